@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 90, unit = TimeUnit.MINUTES)
 @Tag("slow")
 class DashboardForLongIT {
-  private static final Duration LONG =
-      Duration.ofMinutes(Integer.getInteger("cairn.minutes", 3));
+  private static final Duration LONG = Duration.ofMinutes(Integer.getInteger("cairn.minutes", 3));
 
   /** Looks in each of the two halves that are compared. */
   private static final int LOOKS = 6;

@@ -1,17 +1,18 @@
 package io.cairn.chaos.pages;
 
+import io.cairn.cli.hdfs.HdfsProcess;
 import io.cairn.coordinator.admin.AdminAccess;
 import io.cairn.coordinator.admin.AdminServer;
 import io.cairn.coordinator.admin.Cluster;
 import io.cairn.coordinator.admin.Observation;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.Placement;
-import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.AgentId;
@@ -24,7 +25,6 @@ import io.cairn.coordinator.movement.RecentPaces;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.Membership;
-import io.cairn.cli.hdfs.HdfsProcess;
 import io.cairn.process.HostPort;
 import io.cairn.process.Repeated;
 import io.cairn.storage.blob.InMemoryBlobStore;
@@ -141,7 +141,12 @@ public final class PlayedCluster implements AutoCloseable {
         playedUntil,
         List.of(
             new Event.RegisterAgent(
-                new AgentId(id), id, "10.0.0." + (10 + log.state().agents().size()), 7400, slots, SalvageWait.NONE)));
+                new AgentId(id),
+                id,
+                "10.0.0." + (10 + log.state().agents().size()),
+                7400,
+                slots,
+                SalvageWait.NONE)));
   }
 
   /** Submits a job and lets it run, if there are slots. */
@@ -215,7 +220,11 @@ public final class PlayedCluster implements AutoCloseable {
         playedUntil,
         List.of(
             new Event.SettingsChanged(
-                "change " + setting, job.id(), who, playedUntil, new TreeMap<>(Map.of(setting, value)))));
+                "change " + setting,
+                job.id(),
+                who,
+                playedUntil,
+                new TreeMap<>(Map.of(setting, value)))));
   }
 
   private List<Placement> free(int wanted) {
@@ -297,7 +306,8 @@ public final class PlayedCluster implements AutoCloseable {
     if (!now && playedUntil - notedAt >= RecentPaces.EVERY_MILLIS) {
       notedAt = playedUntil;
       for (PlayedJob job : all) {
-        past.computeIfAbsent(job.id(), any -> new ArrayList<>()).add(job.point(playedUntil, System.currentTimeMillis() - playedUntil));
+        past.computeIfAbsent(job.id(), any -> new ArrayList<>())
+            .add(job.point(playedUntil, System.currentTimeMillis() - playedUntil));
       }
     }
   }

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a connector's task which of its records are safe: those whose checkpoint is complete. It may
- * tell the outside then, as for a queue that deletes what was read; that has a thread of its own.
+ * Tells a connector's task which of its records are safe: those whose checkpoint is complete. It
+ * may tell the outside then, as for a queue that deletes what was read; that has a thread of its
+ * own.
  */
 final class Confirmations {
   private static final Logger log = LoggerFactory.getLogger(Confirmations.class);

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gives records to the task of a connector that writes, each with an offset that it keeps whatever
- * fails. The connector keeps no marks, so after a failure it may be given records again that it has:
- * with the same offsets, in the same order.
+ * fails. The connector keeps no marks, so after a failure it may be given records again that it
+ * has: with the same offsets, in the same order.
  *
  * <p>The task's thread gives them their places; the one that delivers does the rest.
  */
@@ -54,8 +54,7 @@ final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Plac
   }
 
   Serializer<Map.Entry<Place, T>> serializer() {
-    return Serializers.pairOf(
-        Serializers.records(Place.class), Serializers.records(form.type()));
+    return Serializers.pairOf(Serializers.records(Place.class), Serializers.records(form.type()));
   }
 
   /** A record with its place. Of the task's thread. */

@@ -112,10 +112,10 @@ public final class Connector {
   }
 
   /**
-   * Gives the connector a job's records, with a schema that is made of their type. Each is given when
-   * its checkpoint is complete, and has an offset that never changes: so a connector that writes over
-   * what has the same key, or keeps the offsets with what it writes, has each once. With others, a
-   * record may be there twice after a failure.
+   * Gives the connector a job's records, with a schema that is made of their type. Each is given
+   * when its checkpoint is complete, and has an offset that never changes: so a connector that
+   * writes over what has the same key, or keeps the offsets with what it writes, has each once.
+   * With others, a record may be there twice after a failure.
    *
    * @param topic what the connector thinks they come from, such as the name of a table
    * @param keys components of the record that are its key; none: it has no key

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How far a connector has read one of its partitions, as a checkpoint has it. The values are as they
- * are after Kafka Connect has kept them as JSON, which is what connectors expect: whole numbers are
- * {@code Long}, others {@code Double}, octets are text in Base64.
+ * How far a connector has read one of its partitions, as a checkpoint has it. The values are as
+ * they are after Kafka Connect has kept them as JSON, which is what connectors expect: whole
+ * numbers are {@code Long}, others {@code Double}, octets are text in Base64.
  */
 record SourceOffset(Map<String, Object> partition, Map<String, Object> offset) {
   private static final String SCHEMA = "connect-offset/1";

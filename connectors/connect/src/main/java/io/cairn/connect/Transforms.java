@@ -48,7 +48,8 @@ final class Transforms<R extends ConnectRecord<R>> implements AutoCloseable {
       String only = own.remove("predicate");
       boolean negated = Boolean.parseBoolean(own.remove("negate"));
       if (only != null && !predicates.containsKey(only)) {
-        throw new IOException("transforms.%s.predicate: there is no predicate '%s'".formatted(name, only));
+        throw new IOException(
+            "transforms.%s.predicate: there is no predicate '%s'".formatted(name, only));
       }
       Transformation<R> transform =
           Settings.made(type(name, own), Transformation.class, "the transform");

@@ -93,7 +93,8 @@ class ConnectorTest {
         LocalJob.start(
             (define, arguments) ->
                 define
-                    .source("counts", 2, NUMBERS.source(Count.class), Serializers.records(Count.class))
+                    .source(
+                        "counts", 2, NUMBERS.source(Count.class), Serializers.records(Count.class))
                     .sink(
                         "out",
                         1,
@@ -170,8 +171,7 @@ class ConnectorTest {
             .getMessage();
     assertTrue(converter.contains("Leave it out"), converter);
     String key =
-        assertThrows(
-                IllegalArgumentException.class, () -> TABLE.sink(Count.class, "counts", "id"))
+        assertThrows(IllegalArgumentException.class, () -> TABLE.sink(Count.class, "counts", "id"))
             .getMessage();
     assertTrue(key.contains("Count has no component 'id'"), key);
   }

@@ -82,7 +82,13 @@ public final class NumbersConnector extends SourceConnector {
   @Override
   public ConfigDef config() {
     return new ConfigDef()
-        .define("step", ConfigDef.Type.INT, 1, ConfigDef.Range.atLeast(1), ConfigDef.Importance.LOW, "");
+        .define(
+            "step",
+            ConfigDef.Type.INT,
+            1,
+            ConfigDef.Range.atLeast(1),
+            ConfigDef.Importance.LOW,
+            "");
   }
 
   @Override
@@ -93,7 +99,10 @@ public final class NumbersConnector extends SourceConnector {
   /** Counts a range. */
   public static final class Counting extends SourceTask {
     private static final Schema SCHEMA =
-        SchemaBuilder.struct().field("range", Schema.STRING_SCHEMA).field("number", Schema.INT32_SCHEMA).build();
+        SchemaBuilder.struct()
+            .field("range", Schema.STRING_SCHEMA)
+            .field("number", Schema.INT32_SCHEMA)
+            .build();
 
     private String range = "";
     private int next;
@@ -121,8 +130,7 @@ public final class NumbersConnector extends SourceConnector {
       for (; next < end; next++) {
         Struct value = new Struct(SCHEMA).put("range", range).put("number", next);
         batch.add(
-            new SourceRecord(
-                Map.of(RANGE, range), Map.of("next", end), "numbers", SCHEMA, value));
+            new SourceRecord(Map.of(RANGE, range), Map.of("next", end), "numbers", SCHEMA, value));
       }
       return batch;
     }

@@ -23,8 +23,8 @@ public final class TableConnector extends SinkConnector {
   /** What others see, by partition and offset. */
   static final Map<String, SinkRecord> TABLE = new TreeMap<>();
 
-  static final Map<TopicPartition, Long> OFFSETS = new TreeMap<>(
-      java.util.Comparator.comparing(TopicPartition::toString));
+  static final Map<TopicPartition, Long> OFFSETS =
+      new TreeMap<>(java.util.Comparator.comparing(TopicPartition::toString));
 
   private static final Random RANDOM = new Random(1);
 

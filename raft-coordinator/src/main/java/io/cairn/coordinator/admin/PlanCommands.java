@@ -75,7 +75,9 @@ final class PlanCommands {
               if (found == null) {
                 throw failure instanceof TimeoutException
                     ? ProblemException.of(
-                        503, "timeout", "no agent has answered; is one registered, of this release?")
+                        503,
+                        "timeout",
+                        "no agent has answered; is one registered, of this release?")
                     : new IllegalStateException("no answer of an agent", failure);
               }
               return reply(found);

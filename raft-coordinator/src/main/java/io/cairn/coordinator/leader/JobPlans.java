@@ -13,9 +13,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Questions of people who have a job's jar, and want to know what it defines. An agent finds out, as
- * it does before a deployment: code of users never runs in a coordinator. Each question is with one
- * agent at a time, and with the next when that one is silent. The leader's memory; any thread.
+ * Questions of people who have a job's jar, and want to know what it defines. An agent finds out,
+ * as it does before a deployment: code of users never runs in a coordinator. Each question is with
+ * one agent at a time, and with the next when that one is silent. The leader's memory; any thread.
  */
 public final class JobPlans {
   /** Open at the same time: people ask, and wait for the answer. */

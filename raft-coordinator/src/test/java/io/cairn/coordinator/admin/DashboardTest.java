@@ -82,7 +82,8 @@ class DashboardTest {
     HttpResponse<String> page = get("/");
     assertEquals(200, page.statusCode());
     assertTrue(page.body().contains("/js/main.js"));
-    for (String file : List.of("/app.css", "/css/job.css", "/icon.svg", "/js/main.js", "/js/pages/overview.js")) {
+    for (String file :
+        List.of("/app.css", "/css/job.css", "/icon.svg", "/js/main.js", "/js/pages/overview.js")) {
       assertEquals(200, get(file).statusCode(), file);
     }
     for (String library : List.of("lit-html.js", "directives/ref.js", "uplot.js")) {

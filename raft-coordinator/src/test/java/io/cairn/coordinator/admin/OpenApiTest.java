@@ -200,8 +200,7 @@ class OpenApiTest {
               asked.forEach(
                   each ->
                       plans.answered(
-                          each.number(),
-                          new JobPlans.Answer(List.of(), Optional.of(graph), "")));
+                          each.number(), new JobPlans.Answer(List.of(), Optional.of(graph), "")));
             });
     agent.start();
     try {

@@ -64,8 +64,7 @@ class JobQuestionsTest {
 
   @Test
   void theJobsOfAJarAreFound() {
-    assertEquals(
-        List.of(TallyJob.class.getName()), ask(jar, "", Map.of()).getEntryClassesList());
+    assertEquals(List.of(TallyJob.class.getName()), ask(jar, "", Map.of()).getEntryClassesList());
   }
 
   @Test
