@@ -92,7 +92,7 @@ public record JobPlan(
    *     Long#MAX_VALUE}: they never do
    */
   public record Entry<T>(int input, Function<? super T, ?> as, long aheadMillis) {
-    private static final Function<Object, Object> ITSELF = record -> record;
+    private static final Function<Object, Object> ITSELF = Function.identity();
 
     /** Of an operator that reads one stream. */
     static <T> Entry<T> only() {

@@ -89,7 +89,8 @@ class SchemaRegistryTest {
         """
         {"schema": "{\\"type\\":\\"record\\",\\"name\\":\\"O\\",\\"fields\\":[\
         {\\"name\\":\\"thing\\",\\"type\\":\\"shop.Thing\\"},\
-        {\\"name\\":\\"item\\",\\"type\\":\\"string\\"},{\\"name\\":\\"ID\\",\\"type\\":\\"int\\"}]}",
+        {\\"name\\":\\"item\\",\\"type\\":\\"string\\"},\
+        {\\"name\\":\\"ID\\",\\"type\\":\\"int\\"}]}",
         "references": [{"name": "shop.Thing", "subject": "a thing", "version": 2}]}""");
     answers.put(
         "/subjects/a%20thing/versions/2",

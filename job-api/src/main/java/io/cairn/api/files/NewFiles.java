@@ -72,8 +72,8 @@ final class NewFiles {
     if (restored.isEmpty() && context.restoredSplits().isPresent()) {
       throw new IllegalStateException(
           files.given()
-              + " was not watched before: nobody knows which of its files came later. Submit the job"
-              + " with --drop-state "
+              + " was not watched before: nobody knows which of its files came later. Submit the"
+              + " job with --drop-state "
               + context.operatorId()
               + " to read all that are there now");
     }

@@ -132,17 +132,8 @@ public final class AdminServer implements AutoCloseable {
             toLeader,
             new JobPaces.Leading(cluster.members(), peers),
             System::nanoTime);
-    Links links = new Links(cluster.replica(), live.links());
-    Map<String, Supplier<@Nullable Object>> sights = new LinkedHashMap<>();
-    sights.put("storeTrouble", store::trouble);
-    sights.put("diskTrouble", () -> disk.map(Probe::trouble).orElse(null));
-    sights.put("standstills", movements::standstills);
-    sights.put("failedLinks", links::failed);
-    sights.put("refusedAgents", () -> Refusals.RefusalJson.of(live.refusals(), cluster.replica()));
-    sights.put(
-        "uploadTroubles", () -> UploadTroubles.TroubleJson.of(live, cluster.replica().state()));
-    sights.put("expiredPeers", () -> Certificates.ExpiredJson.of(entrance.tls()));
-    ReplicaRoute self = new ReplicaRoute(cluster, sights, routeThreads);
+    ReplicaRoute self =
+        new ReplicaRoute(cluster, sights(entrance, cluster, live, movements), routeThreads);
     HealthCheck health = new HealthCheck(cluster, self, peers, readThreads);
     this.alarms = new AlarmWatch(health, cluster.replica()::leadership);
     this.routes =
@@ -285,5 +276,21 @@ public final class AdminServer implements AutoCloseable {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
     return thread;
+  }
+
+  /** What only this coordinator can see, by its name in the answer to the others. */
+  private Map<String, Supplier<@Nullable Object>> sights(
+      Entrance entrance, Cluster cluster, LiveProgress live, Movements movements) {
+    Links links = new Links(cluster.replica(), live.links());
+    Map<String, Supplier<@Nullable Object>> sights = new LinkedHashMap<>();
+    sights.put("storeTrouble", store::trouble);
+    sights.put("diskTrouble", () -> disk.map(Probe::trouble).orElse(null));
+    sights.put("standstills", movements::standstills);
+    sights.put("failedLinks", links::failed);
+    sights.put("refusedAgents", () -> Refusals.RefusalJson.of(live.refusals(), cluster.replica()));
+    sights.put(
+        "uploadTroubles", () -> UploadTroubles.TroubleJson.of(live, cluster.replica().state()));
+    sights.put("expiredPeers", () -> Certificates.ExpiredJson.of(entrance.tls()));
+    return sights;
   }
 }

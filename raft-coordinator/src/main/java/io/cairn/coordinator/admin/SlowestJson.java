@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +60,7 @@ record SlowestJson(int task, String operator, int instance, String agent, Part p
   private static long missing(@Nullable TaskProgress progress) {
     return progress == null
         ? Part.values().length
-        : progress.isAcked() ? 0 : Part.values().length - doing(progress).ordinal();
+        : progress.isAcked() ? 0 : EnumSet.range(doing(progress), Part.UPLOAD).size();
   }
 
   private static Part doing(@Nullable TaskProgress progress) {

@@ -52,7 +52,7 @@ class JobPlansTest {
   void noMoreThanTheBoundAreOpen() {
     CompletableFuture<JobPlans.Answer> first = ask();
     for (int i = 1; i < JobPlans.MOST; i++) {
-      ask();
+      var unused = ask();
     }
     assertTrue(plans.ask("0".repeat(64), "", Map.of()).isEmpty());
     first.cancel(false); // whoever asked is gone

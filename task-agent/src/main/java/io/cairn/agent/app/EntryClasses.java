@@ -56,7 +56,7 @@ final class EntryClasses {
   private static boolean isJob(JobClassLoader loader, String name) {
     try {
       Class<?> type = Class.forName(name, false, loader);
-      type.getConstructor();
+      var unused = type.getConstructor(); // throws if there is none
       return Job.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers());
     } catch (ReflectiveOperationException | LinkageError none) {
       return false;
