@@ -39,6 +39,15 @@ public interface TaskContext {
     return olderInstance % parallelism() == instance();
   }
 
+  /**
+   * The cluster's format level when this attempt began. During an upgrade an older release may go
+   * on from this task's snapshots, so the sources and sinks that come with Cairn write nothing
+   * newer.
+   */
+  default int formatLevel() {
+    return Integer.MAX_VALUE;
+  }
+
   /** What was given when the job was submitted. */
   JobArguments arguments();
 

@@ -65,6 +65,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
   private long awaySince;
 
   private boolean away;
+  private int formatLevel;
 
   /** What this instance reads of the file in all passes, in bytes; after a rescale about that. */
   private long share;
@@ -106,6 +107,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
 
   @Override
   public void open(TaskContext context) throws IOException {
+    formatLevel = context.formatLevel();
     if (settings.watched().isPresent()) {
       watch(context, settings.watched().get());
       return;
@@ -244,7 +246,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     if (directory != null) {
       directory.files().keep();
     }
-    return splits.divided(current).stream().map(FileSplit::encode).toList();
+    return splits.divided(current).stream().map(one -> one.ofLevel(formatLevel).encode()).toList();
   }
 
   /** In bytes, of all passes. */

@@ -31,6 +31,9 @@ record FileSplit(
   /** As written without a fingerprint. */
   private static final byte WITHOUT_PRINT = 4;
 
+  /** The format level from which every agent reads fingerprints. */
+  private static final int LEVEL_OF_PRINTS = 6;
+
   private static final byte VERSION = 5;
   private static final int BYTES = 1 + 5 * Long.BYTES;
 
@@ -51,6 +54,11 @@ record FileSplit(
   /** The same, of a file that is known again by this. */
   FileSplit withPrint(long taken) {
     return new FileSplit(pass, at, index, from, to, fileLength, taken, file);
+  }
+
+  /** As much of it as all agents of a cluster can read. */
+  FileSplit ofLevel(int formatLevel) {
+    return formatLevel < LEVEL_OF_PRINTS ? withPrint(Fingerprint.UNKNOWN) : this;
   }
 
   private byte version() {

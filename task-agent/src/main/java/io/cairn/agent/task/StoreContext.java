@@ -275,8 +275,8 @@ public final class StoreContext implements KeyedContext {
     return identity.node().time();
   }
 
-  /** What the cluster can read. */
-  int formatLevel() {
+  @Override
+  public int formatLevel() {
     return identity.spec().formatLevel();
   }
 

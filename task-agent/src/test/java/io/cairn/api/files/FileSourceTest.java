@@ -210,6 +210,15 @@ class FileSourceTest {
   }
 
   @Test
+  void during_an_upgrade_positions_are_those_that_older_agents_read() throws Exception {
+    try (FileSource<String> source = source(write("a\nb\n")).build()) {
+      source.open(TestContext.of(0, 1).atLevel(5));
+      assertEquals(
+          List.of(2), source.splits().stream().map(one -> (int) one[0]).distinct().toList());
+    }
+  }
+
+  @Test
   void a_position_of_a_newer_release_is_named_so() {
     byte[] newer = new FileSplit(0, 1, 2, 0, 9, 9, Fingerprint.OF_NOTHING, "part").encode();
     newer[0]++;

@@ -3,6 +3,7 @@ package io.cairn.api.files;
 import io.cairn.api.JobArguments;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.TaskContext;
+import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import java.io.IOException;
@@ -17,25 +18,36 @@ record TestContext(
     int instance,
     int parallelism,
     long attempt,
-    Optional<List<byte[]>> restoredSplits)
+    Optional<List<byte[]>> restoredSplits,
+    int formatLevel)
     implements TaskContext {
 
   static TestContext of(int instance, int parallelism) {
     return new TestContext(
-        "31f0c2aa-8a4e-4b7e-9d59-0a4a38bb8e11", instance, parallelism, 1, Optional.empty());
+        "31f0c2aa-8a4e-4b7e-9d59-0a4a38bb8e11",
+        instance,
+        parallelism,
+        1,
+        Optional.empty(),
+        FormatLevel.NEWEST);
   }
 
   /** With parts of a position; null: it starts from nothing. */
   TestContext goingOnWith(List<byte[]> splits) {
-    return new TestContext(clusterId, instance, parallelism, attempt, Optional.ofNullable(splits));
+    return new TestContext(
+        clusterId, instance, parallelism, attempt, Optional.ofNullable(splits), formatLevel);
   }
 
   TestContext inAttempt(long number) {
-    return new TestContext(clusterId, instance, parallelism, number, restoredSplits);
+    return new TestContext(clusterId, instance, parallelism, number, restoredSplits, formatLevel);
+  }
+
+  TestContext atLevel(int level) {
+    return new TestContext(clusterId, instance, parallelism, attempt, restoredSplits, level);
   }
 
   TestContext inCluster(String id) {
-    return new TestContext(id, instance, parallelism, attempt, restoredSplits);
+    return new TestContext(id, instance, parallelism, attempt, restoredSplits, formatLevel);
   }
 
   @Override
