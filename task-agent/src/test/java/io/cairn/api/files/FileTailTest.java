@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
+import io.cairn.api.Serializers;
 import io.cairn.api.Source;
 import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -312,5 +315,28 @@ class FileTailTest {
         .filter(one -> one.getValue() > 0)
         .map(one -> one.getKey() + " x" + one.getValue())
         .toList();
+  }
+
+  @Test
+  void what_is_known_of_files_is_stored_as_ever() throws Exception {
+    String tailed =
+        "07"
+            + "0161"
+            + "03612e31"
+            + "0000000000000002"
+            + "00000003"
+            + "0000000000000004"
+            + "0000000000000005"
+            + "0000000000000006";
+    assertEquals(tailed, stored(TailedFile.class, new TailedFile("a", "a.1", 2, 3, 4, 5, 6)));
+    assertEquals(
+        "02" + "ca978112ca1bbdca" + "0000000000000007",
+        stored(SeenFile.class, new SeenFile(SeenFile.idOf("a"), 7)));
+  }
+
+  private static <R extends Record> String stored(Class<R> type, R record) throws IOException {
+    ByteArrayOutputStream octets = new ByteArrayOutputStream();
+    Serializers.records(type).write(record, new DataOutputStream(octets));
+    return HexFormat.of().formatHex(octets.toByteArray());
   }
 }

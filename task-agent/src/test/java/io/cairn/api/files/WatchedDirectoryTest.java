@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.Poll;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -119,7 +120,7 @@ class WatchedDirectoryTest {
     boolean packed = random.nextBoolean();
     try (OutputStream out = Files.newOutputStream(half);
         OutputStream packing = packed ? new GZIPOutputStream(out) : out) {
-      packing.write(text.getBytes());
+      packing.write(text.getBytes(StandardCharsets.UTF_8));
       poll(8);
     }
     Files.move(half, packed ? directory.resolve(name + ".gz") : file);
