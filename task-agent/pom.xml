@@ -22,7 +22,6 @@
       <!-- For jobs: the agent itself reads no such files. -->
       <groupId>io.cairn</groupId>
       <artifactId>cairn-formats</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>

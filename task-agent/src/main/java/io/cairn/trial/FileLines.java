@@ -1,6 +1,10 @@
 package io.cairn.trial;
 
 import io.cairn.api.files.TransactionalFileSink;
+import io.cairn.formats.FileContent;
+import io.cairn.storage.blob.BlobInput;
+import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.BlobStores;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.CharacterCodingException;
@@ -49,6 +53,15 @@ record FileLines(String argument) implements CommittedRecords {
   }
 
   private static List<String> lines(Path file) throws IOException {
+    String name = String.valueOf(file.getFileName());
+    if (name.endsWith(".parquet") || name.endsWith(".avro")) {
+      try (BlobStore store = BlobStores.open(file.resolveSibling("").toUri(), Map.of());
+          BlobInput octets = store.open(name)) {
+        return FileContent.of(octets, name, Integer.MAX_VALUE, null).rows().stream()
+            .map(Object::toString)
+            .toList();
+      }
+    }
     try {
       return Files.readAllLines(file);
     } catch (CharacterCodingException e) {

@@ -69,7 +69,19 @@ public final class JobTrial {
   }
 
   /**
-   * For output that is no text, or in no files.
+   * For a job that writes to a topic, a table or another {@link io.cairn.api.ReadableOutput}. Each
+   * run writes to a new one beside it, which is removed afterwards.
+   *
+   * @param argument names it
+   * @param model one that is there; it stays as it is
+   */
+  public JobTrial outputLike(String argument, String model) {
+    ConnectorPlaces places = new ConnectorPlaces(job, arguments, argument, model);
+    return committedBy(argument, places, places);
+  }
+
+  /**
+   * For output that the test reads itself.
    *
    * @param argument says where the job writes; no two runs may share a place
    * @param place the value of that argument for each run, by its number
@@ -164,7 +176,7 @@ public final class JobTrial {
     if (outcome.output().isEmpty()) {
       throw new AssertionError(
           "the job has committed nothing where the trial looks, so it proves nothing; see"
-              + " outputArgument(…) and committedBy(…)");
+              + " outputArgument(…), outputLike(…) and committedBy(…)");
     }
     return new Peace(outcome, samples);
   }

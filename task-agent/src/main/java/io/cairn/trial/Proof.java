@@ -1,5 +1,6 @@
 package io.cairn.trial;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,16 @@ public final class Proof {
   public Optional<String> differs(Map<String, String> arguments) throws Exception {
     Difference difference = Difference.between(output, settings.output(arguments));
     return difference.isNone() ? Optional.empty() : Optional.of(difference.told());
+  }
+
+  /**
+   * The arguments for a further run, with a new place for its output.
+   *
+   * @param run its number, from 1
+   * @param directory is that place, if the job writes files
+   */
+  public Map<String, String> argumentsOf(int run, Path directory) {
+    return settings.of(run, directory);
   }
 
   @Override

@@ -48,6 +48,17 @@ final class Runs implements AutoCloseable {
       Function<String, String> compared) {
 
     /** What of the output of a run counts. */
+    /** The arguments of a run; files that it writes are in {@code directory}. */
+    Map<String, String> of(int run, Path directory) {
+      Map<String, String> all = new TreeMap<>(arguments);
+      ofEachRun.forEach(
+          (name, place) -> {
+            String given = place.apply(run);
+            all.put(name, given.isEmpty() ? directory.toUri().toString() : given);
+          });
+      return all;
+    }
+
     List<String> output(Map<String, String> given) throws Exception {
       return committed.read(given).stream().map(compared).toList();
     }
@@ -91,18 +102,7 @@ final class Runs implements AutoCloseable {
   }
 
   private Map<String, String> arguments(int run) {
-    Map<String, String> all = new TreeMap<>(settings.arguments());
-    settings
-        .ofEachRun()
-        .forEach((name, value) -> all.put(name, located(value.apply(run), name, run)));
-    return all;
-  }
-
-  /** An empty value stands for a directory of the run. */
-  private String located(String value, String name, int run) {
-    return value.isEmpty()
-        ? directory.resolve("run-" + run).resolve("output-" + name).toUri().toString()
-        : value;
+    return settings.of(run, directory.resolve("run-" + run).resolve("output"));
   }
 
   /**

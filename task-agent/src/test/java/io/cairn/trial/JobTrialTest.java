@@ -1,5 +1,6 @@
 package io.cairn.trial;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +18,7 @@ import io.cairn.api.TaskContext;
 import io.cairn.api.ValueState;
 import io.cairn.api.files.TransactionalFileSink;
 import io.cairn.api.generator.GeneratorSource;
+import io.cairn.formats.Parquet;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -209,5 +211,27 @@ class JobTrialTest {
               .sink("lines", 1, () -> new Hasty(Path.of(output).resolve("lines")));
         };
     assertFound(job, "likely reason: sink 'lines' shows records before their checkpoint");
+  }
+
+  record Numbered(long number) {}
+
+  @Test
+  void rowsOfParquetAreReadBack() throws Exception {
+    Job job =
+        (define, arguments) ->
+            define
+                .source(
+                    "numbers",
+                    1,
+                    () -> new GeneratorSource<>(Numbered::new, 20, 0),
+                    Serializers.records(Numbered.class))
+                .sink(
+                    "rows",
+                    1,
+                    () ->
+                        new TransactionalFileSink<>(
+                            arguments.location("output"), Parquet.of(Numbered.class)));
+
+    assertEquals(20, JobTrial.of(job).runs(1).check().records());
   }
 }

@@ -109,7 +109,10 @@ public final class Database {
 
   private <T extends Record> Supplier<Sink<T>> sink(Class<T> type, Writing writing) {
     RowForm<T> form = new RowForm<>(type, writing.id());
-    return () -> new Outbox<>(form::row, new RowOctets(), new TableStore(this, writing));
+    return new TableOutput<>(
+        this,
+        writing,
+        () -> new Outbox<>(form::row, new RowOctets(), new TableStore(this, writing)));
   }
 
   /**

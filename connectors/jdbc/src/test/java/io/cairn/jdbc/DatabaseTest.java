@@ -126,6 +126,27 @@ class DatabaseTest {
         IntStream.range(0, 10).mapToObj(n -> "word " + n + "=49" + n).toList(), rows(url, select));
   }
 
+  @Test
+  void aTrialWritesToTablesOfItsOwnAndLeavesNone() throws Exception {
+    String url = emptyWords("trial");
+    execute(url, "insert into words values ('mine', 1)");
+    Job job =
+        (define, arguments) ->
+            counting(Database.at(url).upsert(Count.class, arguments.text("table"), "word"), 100)
+                .define(define, arguments);
+
+    assertEquals(10, JobTrial.of(job).outputLike("table", "words").runs(1).check().records());
+    assertTold(
+        "let it name the topic or table",
+        () -> JobTrial.of(job).set("table", "words").outputLike("other", "words").check());
+
+    assertEquals(List.of("mine=1"), rows(url, "select * from words"));
+    assertEquals(
+        List.of("WORDS=1"),
+        rows(
+            url, "select table_name, 1 from information_schema.tables where table_name like 'W%'"));
+  }
+
   private static String emptyWords(String name) {
     try {
       return database(

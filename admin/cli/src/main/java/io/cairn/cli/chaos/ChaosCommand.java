@@ -76,11 +76,12 @@ public final class ChaosCommand implements Callable<Integer> {
 
   @Option(
       names = "--output",
-      paramLabel = "KEY",
+      paramLabel = "KEY[=NAME]",
       defaultValue = "output",
       description = {
         "The argument that says where the job writes its files (default ${DEFAULT-VALUE});",
-        "each run gets a directory of its own."
+        "each run gets a directory of its own. With NAME it names a topic or a table: each run"
+            + " gets a new one like NAME."
       })
   private String output = "";
 
@@ -146,7 +147,11 @@ public final class ChaosCommand implements Callable<Integer> {
   }
 
   private JobTrial trial(LoadedJob loaded) {
-    JobTrial trial = JobTrial.of(loaded.job()).outputArgument(output);
+    String[] place = output.split("=", 2);
+    JobTrial trial =
+        place.length == 1
+            ? JobTrial.of(loaded.job()).outputArgument(output)
+            : JobTrial.of(loaded.job()).outputLike(place[0], place[1]);
     arguments.forEach(trial::set);
     String regex = ignored;
     if (regex != null) {
@@ -171,10 +176,7 @@ public final class ChaosCommand implements Callable<Integer> {
         cluster.start();
         ClusterTrial trial =
             new ClusterTrial(
-                cluster,
-                new ClusterTrial.Work(jar, entryClass, arguments, output),
-                proof,
-                new Random(seed));
+                cluster, new ClusterTrial.Work(jar, entryClass), proof, new Random(seed));
         return rounds(trial, page, out);
       } catch (ChildFailedException | AdminException e) {
         if (cluster.interrupted()) {

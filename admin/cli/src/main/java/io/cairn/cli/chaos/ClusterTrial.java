@@ -37,12 +37,8 @@ final class ClusterTrial {
   private int rounds;
   private long usualMillis;
 
-  /**
-   * The job.
-   *
-   * @param output the argument that says where it writes
-   */
-  record Work(Path jar, String entryClass, Map<String, String> arguments, String output) {}
+  /** The job. */
+  record Work(Path jar, String entryClass) {}
 
   ClusterTrial(LocalCluster cluster, Work work, Proof proof, Random random) {
     this.cluster = cluster;
@@ -56,8 +52,7 @@ final class ClusterTrial {
     boolean peace = rounds == 0;
     rounds++;
     Path output = cluster.directory().resolve("output-" + rounds);
-    Map<String, String> arguments = new TreeMap<>(work.arguments());
-    arguments.put(work.output(), output.toUri().toString());
+    Map<String, String> arguments = proof.argumentsOf(rounds, output);
     Map<String, String> given = new TreeMap<>(arguments);
     if (proof.isOfOneTaskEach()) {
       given.put("parallelism", "1");
@@ -74,8 +69,8 @@ final class ClusterTrial {
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
       long millis = now() - begun;
       blows.go();
-      commits.look(millis);
       JsonNode job = look(id);
+      commits.look(millis, job.path("lastCompleted").asLong());
       String state = job.path("state").asText();
       if (millis > usualMillis + PATIENCE_MILLIS) {
         failure = Optional.of("the job has not come to its end; it is " + state);

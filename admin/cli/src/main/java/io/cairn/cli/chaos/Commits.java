@@ -17,11 +17,15 @@ final class Commits {
     this.directory = directory;
   }
 
-  /** To be called every now and then. */
-  void look(long nowMillis) {
-    long files = files();
-    if (files != seen) {
-      seen = files;
+  /**
+   * To be called every now and then.
+   *
+   * @param checkpoint the newest that is complete, or 0; it stands for output that is in no files
+   */
+  void look(long nowMillis, long checkpoint) {
+    long now = Files.exists(directory.resolveSibling("")) ? files() : Math.max(seen, checkpoint);
+    if (now != seen) {
+      seen = now;
       sinceMillis = nowMillis;
     }
     longestMillis = Math.max(longestMillis, nowMillis - sinceMillis);

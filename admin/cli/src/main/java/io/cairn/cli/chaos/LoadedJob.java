@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.sql.Driver;
+import java.util.ServiceLoader;
 
 /** A job out of its jar, for this process. Libraries of the job look where its classes are. */
 final class LoadedJob implements Closeable {
@@ -34,6 +36,8 @@ final class LoadedJob implements Closeable {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(loader);
+        // DriverManager looks for drivers only once, and perhaps has.
+        ServiceLoader.load(Driver.class, loader).forEach(registered -> {});
         return new LoadedJob(loader, before, job);
       }
       loader.close();

@@ -1,0 +1,69 @@
+package io.cairn.jdbc;
+
+import io.cairn.api.ReadableOutput;
+import io.cairn.api.Sink;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.Supplier;
+
+/** A table that a job writes rows to, and that a trial of the job reads back. */
+record TableOutput<T>(Database database, Writing writing, Supplier<Sink<T>> sink)
+    implements Supplier<Sink<T>>, ReadableOutput {
+  @Override
+  public Sink<T> get() {
+    return sink.get();
+  }
+
+  @Override
+  public String place() {
+    return writing.table();
+  }
+
+  /** Only with the columns that the job writes: a serial number would differ from run to run. */
+  @Override
+  public void makeLike(String model) throws SQLException, IOException {
+    try (Connection connection = database.connect();
+        Statement statement = connection.createStatement()) {
+      Columns columns = Columns.of(connection, model);
+      statement.execute(
+          "create table %s as select %s from %s where 1 = 0"
+              .formatted(place(), String.join(", ", columns.of(writing.names())), model));
+      if (!writing.keys().isEmpty()) {
+        statement.execute(
+            "alter table %s add unique (%s)"
+                .formatted(place(), String.join(", ", columns.of(writing.keys()))));
+      }
+    }
+  }
+
+  @Override
+  public List<String> committed() throws SQLException, IOException {
+    List<String> rows = new ArrayList<>();
+    try (Connection connection = database.connect();
+        Statement statement = connection.createStatement();
+        ResultSet found = statement.executeQuery("select * from " + place())) {
+      while (found.next()) {
+        StringJoiner row = new StringJoiner(", ");
+        for (int column = 1; column <= writing.names().size(); column++) {
+          row.add(found.getString(column));
+        }
+        rows.add(row.toString());
+      }
+    }
+    return rows;
+  }
+
+  @Override
+  public void remove() throws SQLException, IOException {
+    try (Connection connection = database.connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute("drop table " + place());
+    }
+  }
+}

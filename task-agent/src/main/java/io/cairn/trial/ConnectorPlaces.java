@@ -1,0 +1,71 @@
+package io.cairn.trial;
+
+import io.cairn.api.Job;
+import io.cairn.api.JobArguments;
+import io.cairn.api.JobDefinition;
+import io.cairn.api.JobDefinitionException;
+import io.cairn.api.JobPlan;
+import io.cairn.api.OperatorCode;
+import io.cairn.api.ReadableOutput;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.IntFunction;
+
+/** Gives each run a topic or table of its own, and reads it, by the connector of the job's sink. */
+final class ConnectorPlaces implements IntFunction<String>, CommittedRecords {
+  private final Job job;
+  private final Map<String, String> arguments;
+  private final String argument;
+  private final String model;
+
+  /** {@code argument} says where the job writes; outside of trials that is {@code model}. */
+  ConnectorPlaces(Job job, Map<String, String> arguments, String argument, String model) {
+    this.job = job;
+    this.arguments = arguments;
+    this.argument = argument;
+    this.model = model;
+  }
+
+  /** Makes the place of a run. Run 0 is only defined, and needs none. */
+  @Override
+  public String apply(int run) {
+    String place = model + "_trial_" + UUID.randomUUID().toString().substring(0, 8);
+    ReadableOutput output = at(place);
+    try {
+      if (run > 0) {
+        output.makeLike(model);
+      }
+    } catch (Exception e) { // each connector has its own
+      throw new JobDefinitionException(
+          "a trial needs a place like '" + model + "', and cannot make one: " + e.getMessage());
+    }
+    return place;
+  }
+
+  @Override
+  public List<String> read(Map<String, String> given) throws Exception {
+    ReadableOutput output = at(String.valueOf(given.get(argument)));
+    try {
+      return output.committed();
+    } finally {
+      output.remove();
+    }
+  }
+
+  private ReadableOutput at(String place) {
+    Map<String, String> given = new TreeMap<>(arguments);
+    given.put(argument, place);
+    for (JobPlan.Node node : JobDefinition.of(job, JobArguments.of(given)).plan().nodes()) {
+      if (node.code() instanceof OperatorCode.OfSink<?> sink
+          && sink.code() instanceof ReadableOutput output
+          && output.place().equals(place)) {
+        return output;
+      }
+    }
+    throw new JobDefinitionException(
+        "no sink that can be read back writes where the argument '%s' says".formatted(argument)
+            + "; let it name the topic or table");
+  }
+}
