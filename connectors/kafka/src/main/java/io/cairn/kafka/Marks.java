@@ -112,7 +112,7 @@ final class Marks {
     }
     byte[] name = outbox.getBytes(UTF_8);
     OptionalLong newest = OptionalLong.empty();
-    try (Consumer<byte[], byte[]> consumer = consumer()) {
+    try (Consumer<byte[], byte[]> consumer = committedReader(kafka)) {
       consumer.assign(List.of(PLACE));
       consumer.seekToBeginning(List.of(PLACE));
       long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
@@ -131,7 +131,8 @@ final class Marks {
     return newest;
   }
 
-  private Consumer<byte[], byte[]> consumer() throws IOException {
+  /** One that reads what is committed, from the beginning. */
+  static Consumer<byte[], byte[]> committedReader(Kafka kafka) throws IOException {
     Map<String, Object> own =
         Map.of(
             ConsumerConfig.ISOLATION_LEVEL_CONFIG,
@@ -142,7 +143,9 @@ final class Marks {
             ANSWER_WITHIN_MILLIS,
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
             "earliest");
-    return new KafkaConsumer<>(
-        kafka.settings(own), new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    // Whatever the job says for its input: the mark of an aborted transaction would lose output.
+    Map<String, Object> settings = kafka.settings(Map.of());
+    settings.putAll(own);
+    return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
   }
 }

@@ -2,7 +2,6 @@ package io.cairn.kafka;
 
 import io.cairn.api.InputPart;
 import io.cairn.api.TaskContext;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -33,11 +32,13 @@ final class Partitions {
     private final InputPart part;
     private final long end;
     private long next;
+    private long fetched;
 
     Reading(TopicPartition partition, InputPart part, long next, long end) {
       this.partition = partition;
       this.part = part;
       this.next = next;
+      this.fetched = next;
       this.end = end;
     }
 
@@ -90,27 +91,61 @@ final class Partitions {
         read(partition, known.offset(), known.end());
       }
     }
-    add(fresh);
-  }
-
-  /** Partitions that no checkpoint knows. */
-  void add(Set<TopicPartition> found) {
-    Set<TopicPartition> beginning = new HashSet<>();
-    Set<TopicPartition> later = new HashSet<>();
-    for (TopicPartition partition : found) {
-      if (isOwn(partition)) {
-        (topics.contains(partition.topic()) ? later : beginning).add(partition);
-      }
+    // A topic that fits a pattern was made since the checkpoint; one that is named was added to the
+    // job.
+    boolean begun = !restored.isEmpty() || context.restored().isPresent();
+    if (!begun) {
+      checkOffsets(all);
     }
-    found.forEach(partition -> topics.add(partition.topic()));
-    Map<TopicPartition, Long> ends =
-        input.ends() ? consumer.endOffsets(beginning) : Map.<TopicPartition, Long>of();
+    Set<TopicPartition> later = new HashSet<>(fresh);
+    if (!begun || !input.named().isEmpty()) {
+      later.removeIf(partition -> !topics.contains(partition.topic()));
+    }
+    fresh.removeAll(later);
+    List<TopicPartition> beginning = take(fresh);
+    Map<TopicPartition, Long> ends = input.ends() ? consumer.endOffsets(beginning) : Map.of();
     start(beginning)
         .forEach((p, from) -> read(p, from, ends.getOrDefault(p, PartitionOffset.NEVER)));
+    add(later);
+  }
+
+  private void checkOffsets(Set<TopicPartition> all) {
+    Set<String> unknown = new TreeSet<>(input.start().offsets().keySet());
+    all.forEach(partition -> unknown.remove(partition.toString()));
+    if (!unknown.isEmpty()) {
+      throw new IllegalArgumentException(
+          "Start.offsets names "
+              + unknown
+              + ", which the source does not read; write TOPIC-PARTITION, as in orders-0");
+    }
+  }
+
+  /** Partitions that came later than the job: all that is in them is new to it. */
+  void add(Set<TopicPartition> found) {
+    List<TopicPartition> later = take(found);
     if (!input.ends()) {
       consumer.beginningOffsets(later).forEach((p, from) -> read(p, from, PartitionOffset.NEVER));
     }
     assign();
+  }
+
+  /** Notes their topics; returns those that are read here. */
+  private List<TopicPartition> take(Set<TopicPartition> found) {
+    found.forEach(partition -> topics.add(partition.topic()));
+    return found.stream().filter(this::isOwn).toList();
+  }
+
+  /** The consumer has come so far. */
+  void fetched(Map<TopicPartition, OffsetAndMetadata> next) {
+    next.forEach((partition, offset) -> of(partition).fetched = offset.offset());
+  }
+
+  /**
+   * All that was fetched is emitted. The ends of transactions, and aborted ones, take offsets too:
+   * they would count as left to read for ever.
+   */
+  void emitted() {
+    own.values().forEach(reading -> reading.next = Math.max(reading.next, reading.fetched));
   }
 
   private void read(TopicPartition partition, long from, long end) {
@@ -129,6 +164,11 @@ final class Partitions {
     return switch (input.start().from()) {
       case EARLIEST -> consumer.beginningOffsets(partitions);
       case LATEST -> consumer.endOffsets(partitions);
+      case OFFSETS -> {
+        Map<TopicPartition, Long> from = new HashMap<>(consumer.beginningOffsets(partitions));
+        from.replaceAll((p, first) -> input.start().offsets().getOrDefault(p.toString(), first));
+        yield from;
+      }
       case GROUP -> {
         Map<TopicPartition, Long> from = new HashMap<>(consumer.beginningOffsets(partitions));
         consumer
@@ -194,8 +234,9 @@ final class Partitions {
   long left() {
     long left = 0;
     for (Reading reading : own.values()) {
-      long seen = consumer.position(reading.partition, Duration.ZERO);
-      long end = Math.min(reading.end, seen + consumer.currentLag(reading.partition).orElse(0));
+
+      long end =
+          Math.min(reading.end, reading.fetched + consumer.currentLag(reading.partition).orElse(0));
       left += Math.max(0, end - reading.next);
     }
     return left;

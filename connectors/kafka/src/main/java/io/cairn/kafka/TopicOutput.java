@@ -2,10 +2,12 @@ package io.cairn.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.cairn.api.ReadableOutput;
 import io.cairn.api.Sink;
 import io.cairn.api.outbox.Outbox;
 import io.cairn.formats.MessageForm;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -15,13 +17,14 @@ import java.util.function.Supplier;
  * <p>Each is written once: when its checkpoint is complete, in a transaction that lasts some
  * milliseconds. Readers with {@code isolation.level=read_committed} see it then, and see it once.
  *
+ * @param place the topic, unless a message names another
  * @param writing makes messages of records, one of these for each instance
  * @param exactlyOnce whether they wait for their checkpoint
  * @param <T> the record type
  */
 public record TopicOutput<T>(
-    Kafka kafka, Supplier<? extends Writing<T>> writing, boolean exactlyOnce)
-    implements Supplier<Sink<T>> {
+    Kafka kafka, String place, Supplier<? extends Writing<T>> writing, boolean exactlyOnce)
+    implements Supplier<Sink<T>>, ReadableOutput {
 
   /**
    * Makes a message of a record. Of one instance.
@@ -36,6 +39,7 @@ public record TopicOutput<T>(
   static <T> TopicOutput<T> of(Kafka kafka, String topic, Supplier<MessageForm<T>> form) {
     return new TopicOutput<>(
         kafka,
+        topic,
         () -> {
           MessageForm<T> values = form.get();
           return record -> Message.to(topic, null, values.write(record));
@@ -71,6 +75,7 @@ public record TopicOutput<T>(
     Supplier<? extends Writing<T>> before = writing;
     return new TopicOutput<>(
         kafka,
+        place,
         () -> {
           Writing<T> message = before.get();
           return record -> change.of(record, message.write(record));
@@ -93,7 +98,7 @@ public record TopicOutput<T>(
    * were written before it.
    */
   public TopicOutput<T> atLeastOnce() {
-    return new TopicOutput<>(kafka, writing, false);
+    return new TopicOutput<>(kafka, place, writing, false);
   }
 
   /** A sink of its own for one instance. */
@@ -103,5 +108,20 @@ public record TopicOutput<T>(
     return exactlyOnce
         ? new Outbox<>(own::write, new MessageOctets(), new TopicStore(kafka))
         : new DirectSink<>(kafka, own);
+  }
+
+  @Override
+  public void makeLike(String model) throws Exception {
+    new TrialTopic(kafka, place).makeLike(model);
+  }
+
+  @Override
+  public List<String> committed() throws Exception {
+    return new TrialTopic(kafka, place).committed();
+  }
+
+  @Override
+  public void remove() throws Exception {
+    new TrialTopic(kafka, place).remove();
   }
 }

@@ -161,6 +161,7 @@ final class TopicSource<T> implements Source<T> {
   }
 
   private boolean fetch(Opened open) throws IOException {
+    open.partitions().emitted();
     var added = open.topics().added();
     if (!added.isEmpty()) {
       open.partitions().add(added);
@@ -177,6 +178,7 @@ final class TopicSource<T> implements Source<T> {
                   e.offsetOutOfRangePartitions().keySet(), e.offsetOutOfRangePartitions().values()),
           e);
     }
+    open.partitions().fetched(fetched.nextOffsets());
     rest = fetched.partitions().iterator();
     open.partitions().noteIdle(fetched.partitions());
     return rest.hasNext();

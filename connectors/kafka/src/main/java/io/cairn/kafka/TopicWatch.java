@@ -57,7 +57,11 @@ final class TopicWatch implements Closeable {
   }
 
   private CompletionStage<Map<String, TopicDescription>> matching(Set<String> names) {
-    return describe(names.stream().filter(name -> input.topics().matcher(name).matches()).toList());
+    return describe(
+        names.stream()
+            .filter(name -> !name.equals(Marks.TOPIC))
+            .filter(name -> input.topics().matcher(name).matches())
+            .toList());
   }
 
   private CompletionStage<Map<String, TopicDescription>> describe(List<String> topics) {

@@ -10,7 +10,7 @@ import io.cairn.jdbc.Database;
 
 /**
  * Copies the topic {@code in} to {@code out}, and to the table {@code copies}; the arguments {@code
- * kafka} and {@code database} say where.
+ * kafka} and {@code database} say where. It speaks TLS to Kafka, and logs in.
  */
 public final class CopyJob implements Job {
   /** A row of the table. */
@@ -18,7 +18,11 @@ public final class CopyJob implements Job {
 
   @Override
   public void define(JobBuilder job, JobArguments arguments) {
-    Kafka kafka = Kafka.at(arguments.text("kafka"));
+    Kafka kafka =
+        Kafka.at(arguments.text("kafka"))
+            .login("cairn", arguments.secret("password"))
+            .property("ssl.truststore.location", arguments.text("trusted"))
+            .property("ssl.truststore.password", arguments.secret("password"));
     Stream<String> same =
         job.source("in", 2, kafka.source("in", Messages.text()).group("copy"), Serializers.string())
             .keyBy(text -> text, Serializers.string())

@@ -18,11 +18,18 @@ import io.cairn.testing.SinkContract;
 import io.cairn.testing.SourceContract;
 import io.cairn.trial.JobTrial;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -93,21 +100,9 @@ class KafkaIT {
                     2,
                     kafka.sink(arguments.text("to"), Messages.json(Order.class)).key(Order::id));
 
-    JobTrial.of(copy)
-        .committedBy(
-            "to",
-            run -> {
-              String out = "out" + run + "-" + UUID.randomUUID();
-              try {
-                topics.make(out, 2);
-              } catch (Exception e) {
-                throw new IllegalStateException(e);
-              }
-              return out;
-            },
-            arguments -> topics.committed(arguments.get("to")))
-        .runs(2)
-        .check();
+    assertEquals(300, JobTrial.of(copy).outputLike("to", "in").runs(2).check().records());
+    Strikes.until(
+        "the trial", () -> !topics.admin().listTopics().names().get().toString().contains("trial"));
   }
 
   private static final SideOutput<BrokenLine> BROKEN =
@@ -201,5 +196,87 @@ class KafkaIT {
     assertEquals(null, first.value());
     assertEquals(List.of("a", "a"), first.headers().stream().map(Map.Entry::getKey).toList());
     assertEquals(2, first.headers().get(1).getValue()[0]);
+  }
+
+  private static LocalJob copying(TopicInput<String> input, String to) throws Exception {
+    topics.make(to, 1);
+    return LocalJob.start(
+        (job, arguments) ->
+            job.source("in", 2, input, Serializers.string())
+                .sink("out", 1, kafka.sink(to, Messages.text()).atLeastOnce()),
+        Map.of());
+  }
+
+  private static List<String> readFrom(Start start) throws Exception {
+    String to = UUID.randomUUID().toString();
+    var input = kafka.source("begin", Messages.text()).group("begin").from(start).untilNow();
+    try (LocalJob job = copying(input, to)) {
+      job.awaitEnd();
+    }
+    return topics.committed(to);
+  }
+
+  @Test
+  void beginsWhereItIsTold() throws Exception {
+    topics.make("begin", 1);
+    Instant first = Instant.now().minusSeconds(60);
+    try (var producer = topics.producer()) {
+      for (int i = 0; i < 4; i++) {
+        producer.send(new ProducerRecord<>("begin", 0, first.toEpochMilli() + i, "", "" + i)).get();
+      }
+    }
+    var stands = Map.of(new TopicPartition("begin", 0), new OffsetAndMetadata(3));
+    topics.admin().alterConsumerGroupOffsets("begin", stands).all().get();
+
+    assertEquals(List.of("3"), readFrom(Start.group()));
+    assertEquals(List.of("2", "3"), readFrom(Start.at(first.plusMillis(2))));
+    assertEquals(List.of("1", "2", "3"), readFrom(Start.offsets(Map.of("begin-0", 1L))));
+    assertEquals(List.of(), readFrom(Start.latest()));
+    Exception failed =
+        assertThrows(Exception.class, () -> readFrom(Start.offsets(Map.of("0", 1L))));
+    assertTrue(failed.getMessage().contains("write TOPIC-PARTITION"), "" + failed);
+  }
+
+  @Test
+  void readsAllOfTopicsAndPartitionsThatComeLater() throws Exception {
+    topics.make("shop-a", 1);
+    topics.write("shop-a", List.of("too old"));
+    var shops = kafka.source(Pattern.compile("shop-.*"), Messages.text()).from(Start.latest());
+    try (LocalJob job = copying(shops.group("shops"), "shops")) {
+      Strikes.until("the start", () -> topics.readBy("shops") == 1);
+      topics.admin().createPartitions(Map.of("shop-a", NewPartitions.increaseTo(3))).all().get();
+      topics.make("shop-b", 2);
+      topics.write("shop-a", numbers(40).subList(0, 20));
+      topics.write("shop-b", numbers(40).subList(20, 40));
+      Strikes.until("new partitions", () -> topics.readBy("shops") == 41);
+      job.drain();
+      job.awaitEnd();
+    }
+    assertEquals(
+        numbers(40).stream().sorted().toList(),
+        topics.committed("shops").stream().sorted().toList());
+  }
+
+  @Test
+  void nothingIsLeftToReadBehindTheEndOfATransaction() throws Exception {
+    topics.make("paid", 1);
+    topics.write(new ProducerRecord<>("paid", "kept".getBytes(UTF_8)), true);
+    topics.write(new ProducerRecord<>("paid", "undone".getBytes(UTF_8)), false);
+    try (LocalJob job = copying(kafka.source("paid", Messages.text()).group("paid"), "booked")) {
+      Strikes.until("two transactions", () -> topics.readBy("paid") == 4);
+      job.drain();
+      job.awaitEnd();
+    }
+    assertEquals(List.of("kept"), topics.committed("booked"));
+  }
+
+  @Test
+  void anAbortedMarkDoesNotCountThoughTheJobReadsWhatIsNotCommitted() throws Exception {
+    Marks marks = new Marks(kafka.property("isolation.level", "read_uncommitted"));
+    marks.prepare();
+    topics.write(Marks.mark("outbox", 1), true);
+    topics.write(Marks.mark("outbox", 2), false);
+
+    assertEquals(OptionalLong.of(1), marks.read("outbox"));
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.cli.demo.JobJar;
 import io.cairn.jdbc.Database;
 import io.cairn.servers.KafkaServer;
 import io.cairn.servers.PostgresServer;
@@ -69,7 +70,7 @@ class KafkaKillsIT {
       execute(database, "create table copies (text text)");
       cluster.start();
       Path jar =
-          FatJar.of(
+          JobJar.withLibraries(
               directory.resolve("job.jar"),
               CopyJob.class,
               Kafka.class,

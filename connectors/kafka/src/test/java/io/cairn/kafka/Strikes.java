@@ -10,6 +10,7 @@ import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.servers.KafkaServer;
 import io.cairn.servers.PostgresServer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -51,22 +52,39 @@ final class Strikes {
     this.server = server;
     this.database = database;
     this.topics = topics;
+    Path password = Files.writeString(jar.resolveSibling("password"), KafkaServer.PASSWORD);
     JsonNode sent =
         new JobSubmission(
                 jar,
                 CopyJob.class.getName(),
                 "copy",
-                Map.of("kafka", server.address(), "database", database.url()),
+                Map.of(
+                    "kafka",
+                    server.securedAddress(),
+                    "trusted",
+                    server.keys().toString(),
+                    "password",
+                    "file:" + password,
+                    "database",
+                    database.url()),
                 new JobSubmission.Policy(500, 120_000, 3, 200))
             .send(cluster.admin());
     this.job = "jobs/" + sent.path("jobId").asLong();
   }
 
-  /** The next one; returns when output comes again. */
+  /** The next kill, and the rescales that are drawn before it; returns when output comes again. */
   void next() throws Exception {
+    String struck;
+    do {
+      struck = ALL.get(random.nextInt(ALL.size()));
+      strike(struck);
+    } while (struck.equals("rescale"));
+  }
+
+  private void strike(String struck) throws Exception {
     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(random.nextInt(MOMENTS_MILLIS)));
     long before = topics.size("out");
-    String struck = ALL.get(random.nextInt(ALL.size()));
+
     log.info("strikes {}", struck);
     switch (struck) {
       case "kafka" -> {

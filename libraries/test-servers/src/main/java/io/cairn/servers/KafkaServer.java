@@ -12,17 +12,22 @@ import java.util.List;
  * what is on its disk. Of one thread.
  */
 public final class KafkaServer implements Closeable {
+  /** Of the user {@code cairn} at {@link #securedAddress}, and of {@link #keys}. */
+  public static final String PASSWORD = "for-tests";
+
   private static final int HEAP_MIB = 400;
 
   private final Path directory;
   private final int port;
   private final int controllerPort;
+  private final int securedPort;
   private ServerProcess process;
 
   private KafkaServer(Path directory, List<Integer> ports) throws IOException {
     this.directory = directory;
     this.port = ports.get(0);
     this.controllerPort = ports.get(1);
+    this.securedPort = ports.get(2);
     this.process = run();
   }
 
@@ -32,7 +37,7 @@ public final class KafkaServer implements Closeable {
    * @param directory for its data and its log; exists
    */
   public static KafkaServer start(Path directory) throws IOException {
-    return new KafkaServer(directory, FreePorts.find(2));
+    return new KafkaServer(directory, FreePorts.find(3));
   }
 
   private ServerProcess run() throws IOException {
@@ -41,13 +46,24 @@ public final class KafkaServer implements Closeable {
         List.of(),
         List.of("-Xmx" + HEAP_MIB + "m"),
         "io.cairn.servers.KafkaServerMain",
-        List.of(data.toString(), "" + port, "" + controllerPort),
+        List.of(
+            data.toString(), "" + port, "" + controllerPort, "" + securedPort, keys().toString()),
         directory.resolve("kafka.log"));
   }
 
   /** What clients are given as {@code bootstrap.servers}. */
   public String address() {
     return "127.0.0.1:" + port;
+  }
+
+  /** The same for clients that speak TLS, and log in by SCRAM-SHA-512. */
+  public String securedAddress() {
+    return "127.0.0.1:" + securedPort;
+  }
+
+  /** A store with its certificate, for such clients to trust. */
+  public Path keys() {
+    return directory.resolve("kafka.p12");
   }
 
   /** Ends it as a power failure of its process would. */

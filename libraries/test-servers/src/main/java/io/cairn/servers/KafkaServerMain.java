@@ -1,5 +1,9 @@
 package io.cairn.servers;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +12,10 @@ import kafka.server.KafkaRaftServer;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
 
-/** Kafka's broker and controller in one process. Arguments: a directory, and two ports. */
+/**
+ * Kafka's broker and controller in one process. Arguments: a directory, three ports, and the file
+ * of its keys.
+ */
 final class KafkaServerMain {
   private static final String CLUSTER = "cairnTestsCairnTests00";
 
@@ -19,6 +26,10 @@ final class KafkaServerMain {
     String data = args[0];
     String broker = "127.0.0.1:" + args[1];
     String controller = "127.0.0.1:" + args[2];
+    String listeners = "PLAINTEXT://" + broker + ",SASL_SSL://127.0.0.1:" + args[3];
+    if (!Files.exists(Path.of(args[4]))) {
+      makeKeys(args[4]);
+    }
     Formatter formatter = new Formatter();
     formatter
         .setPrintStream(System.err)
@@ -28,14 +39,24 @@ final class KafkaServerMain {
         .setMetadataLogDirectory(data)
         .setControllerListenerName("CONTROLLER")
         .setIgnoreFormatted(true)
+        .setScramArguments(
+            List.of("SCRAM-SHA-512=[name=cairn,password=" + KafkaServer.PASSWORD + "]"))
         .run();
     Map<String, String> settings = new HashMap<>();
     settings.put("process.roles", "broker,controller");
     settings.put("node.id", "1");
     settings.put("controller.quorum.voters", "1@" + controller);
-    settings.put("listeners", "PLAINTEXT://" + broker + ",CONTROLLER://" + controller);
-    settings.put("advertised.listeners", "PLAINTEXT://" + broker);
-    settings.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
+    settings.put("listeners", listeners + ",CONTROLLER://" + controller);
+    settings.put("advertised.listeners", listeners);
+    settings.put(
+        "listener.security.protocol.map",
+        "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL_SSL:SASL_SSL");
+    settings.put("ssl.keystore.location", args[4]);
+    settings.put("ssl.keystore.password", KafkaServer.PASSWORD);
+    settings.put("sasl.enabled.mechanisms", "SCRAM-SHA-512");
+    settings.put(
+        "listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config",
+        "org.apache.kafka.common.security.scram.ScramLoginModule required;");
     settings.put("controller.listener.names", "CONTROLLER");
     settings.put("log.dirs", data);
     settings.put("num.partitions", "4");
@@ -47,5 +68,17 @@ final class KafkaServerMain {
     settings.put("group.initial.rebalance.delay.ms", "0");
     new KafkaRaftServer(new KafkaConfig(settings), Time.SYSTEM).startup();
     ServerProcess.ready(broker);
+  }
+
+  private static void makeKeys(String file) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+    command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=kafka"));
+    command.addAll(List.of("-ext", "san=ip:127.0.0.1"));
+    command.addAll(List.of("-keystore", file, "-storepass", KafkaServer.PASSWORD));
+    if (new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start().waitFor()
+        != 0) {
+      throw new IOException(command + " has failed");
+    }
   }
 }

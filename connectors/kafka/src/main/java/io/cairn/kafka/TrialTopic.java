@@ -1,0 +1,77 @@
+package io.cairn.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** A topic that one run of a trial writes to. */
+record TrialTopic(Kafka kafka, String name) {
+  /** Four times as long as a transaction of a writer that has died stays open. */
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  void makeLike(String model) throws Exception {
+    try (Admin admin = Admin.create(kafka.settings(Map.of()))) {
+      Optional<Integer> partitions = Optional.of(partitions(admin, model).size());
+      admin.createTopics(List.of(new NewTopic(name, partitions, Optional.empty()))).all().get();
+    }
+  }
+
+  private static List<TopicPartition> partitions(Admin admin, String topic) throws Exception {
+    return admin.describeTopics(List.of(topic)).allTopicNames().get().values().stream()
+        .flatMap(described -> described.partitions().stream())
+        .map(one -> new TopicPartition(topic, one.partition()))
+        .toList();
+  }
+
+  /** Key and value of each message. A transaction that is just ending is waited for. */
+  List<String> committed() throws Exception {
+    List<String> messages = new ArrayList<>();
+    try (Admin admin = Admin.create(kafka.settings(Map.of()));
+        Consumer<byte[], byte[]> consumer = Marks.committedReader(kafka)) {
+      Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
+      partitions(admin, name).forEach(partition -> asked.put(partition, OffsetSpec.latest()));
+      var ends = admin.listOffsets(asked).all().get().entrySet();
+      consumer.assign(asked.keySet());
+      long deadline = System.nanoTime() + PATIENCE.toNanos();
+      while (ends.stream()
+          .anyMatch(end -> consumer.position(end.getKey()) < end.getValue().offset())) {
+        consumer
+            .poll(Duration.ofMillis(20))
+            .forEach(one -> messages.add(text(one.key()) + ": " + text(one.value())));
+        if (System.nanoTime() > deadline) {
+          throw new IOException("topic " + name + " is not read within a minute; try less input");
+        }
+      }
+    }
+    return messages;
+  }
+
+  /** In hexadecimal digits if it is no text, so that different octets stay different. */
+  private static String text(byte @Nullable [] octets) {
+    if (octets == null) {
+      return "";
+    }
+    String text = new String(octets, UTF_8);
+    return Arrays.equals(text.getBytes(UTF_8), octets) ? text : HexFormat.of().formatHex(octets);
+  }
+
+  void remove() throws Exception {
+    try (Admin admin = Admin.create(kafka.settings(Map.of()))) {
+      admin.deleteTopics(List.of(name)).all().get();
+    }
+  }
+}
