@@ -15,6 +15,8 @@
   <description>Reads and writes by connectors of Kafka Connect, without Kafka.</description>
 
   <properties>
+    <!-- Connectors use classes of the client that are no API; 4.4 has moved some that Debezium needs. -->
+    <kafka.version>4.3.2</kafka.version>
     <!-- The newest whose connectors for PostgreSQL and JDBC are both there. -->
     <debezium.version>3.6.0.Final</debezium.version>
   </properties>
@@ -36,6 +38,19 @@
       <artifactId>connect-api</artifactId>
     </dependency>
     <dependency>
+      <!-- Connectors take its classes for granted; its servers are not needed. -->
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-runtime</artifactId>
+      <version>${kafka.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
       <scope>provided</scope>
@@ -54,6 +69,12 @@
       <groupId>io.cairn</groupId>
       <artifactId>cairn-test-servers</artifactId>
       <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -73,13 +94,17 @@
       <version>${debezium.version}</version>
       <scope>test</scope>
       <exclusions>
-        <!-- Its pool of connections and the drivers of other databases. -->
+        <!-- Hibernate, whose version is said below, and the drivers of other databases. -->
         <exclusion>
           <groupId>org.hibernate</groupId>
           <artifactId>*</artifactId>
         </exclusion>
         <exclusion>
           <groupId>org.hibernate.orm</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.oracle.database.jdbc</groupId>
           <artifactId>*</artifactId>
         </exclusion>
         <exclusion>
@@ -98,8 +123,8 @@
     </dependency>
     <dependency>
       <groupId>org.hibernate.orm</groupId>
-      <artifactId>hibernate-core</artifactId>
-      <version>7.2.25.Final</version>
+      <artifactId>hibernate-agroal</artifactId>
+      <version>7.2.0.Final</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -26,6 +26,7 @@ final class Confirmations {
 
   private final String called;
   private final SourceTask task;
+  private final SafeOffsets safe;
 
   /** Whether the task wants to hear of each record. */
   private final boolean each;
@@ -46,9 +47,10 @@ final class Confirmations {
             return thread;
           });
 
-  Confirmations(String called, SourceTask task) {
+  Confirmations(String called, SourceTask task, SafeOffsets safe) {
     this.called = called;
     this.task = task;
+    this.safe = safe;
     this.each = hearsOfEach(task.getClass());
   }
 
@@ -94,13 +96,14 @@ final class Confirmations {
   }
 
   /** What is to be done once the checkpoint that is taken now is complete. */
-  Runnable atCheckpoint() {
+  Runnable atCheckpoint(Offsets offsets) {
     long upTo = passed;
     return () -> {
       long count = upTo - confirmed;
       confirmed = upTo;
       told = false;
-      if (count == 0) {
+      safe.confirm(upTo, offsets);
+      if (count == 0 || calls.isShutdown()) { // the input may have been divided anew
         return;
       }
       SourceRecord[] records = new SourceRecord[each ? (int) count : 0];

@@ -91,17 +91,11 @@ final class ConnectSource<T> implements Source<T> {
     }
   }
 
-  private record OfTask(Map<String, String> configs, Asked asked) implements SourceTaskContext {
-    @Override
-    public OffsetStorageReader offsetStorageReader() {
-      return asked.offsets;
-    }
-
-    @Override
-    public PluginMetrics pluginMetrics() {
-      return asked.figures;
-    }
-  }
+  private record OfTask(
+      Map<String, String> configs,
+      OffsetStorageReader offsetStorageReader,
+      PluginMetrics pluginMetrics)
+      implements SourceTaskContext {}
 
   @Override
   public void open(TaskContext context) throws Exception {
@@ -137,9 +131,10 @@ final class ConnectSource<T> implements Source<T> {
       String called = connector + "-" + now.tasks().size();
       SourceTask task =
           Settings.made(now.connector().taskClass().getName(), SourceTask.class, "the task");
+      SafeOffsets safe = new SafeOffsets(now.offsets().copy());
       Polling polling =
           new Polling(
-              new Polling.Start(called, new OfTask(settings, now.asked()), settings),
+              new Polling.Start(called, new OfTask(settings, safe, now.asked().figures), safe),
               task,
               Transforms.of(now.settings()));
       now.tasks().add(polling);
@@ -249,8 +244,9 @@ final class ConnectSource<T> implements Source<T> {
     if (elsewhere) {
       return Optional.empty();
     }
+    Offsets offsets = running().offsets().copy();
     List<Runnable> all =
-        running().tasks().stream().map(task -> task.confirmations().atCheckpoint()).toList();
+        running().tasks().stream().map(task -> task.confirmations().atCheckpoint(offsets)).toList();
     return Optional.of(() -> all.forEach(Runnable::run));
   }
 

@@ -12,6 +12,7 @@ final class Figures implements PluginMetrics {
   private final Metrics metrics = new Metrics();
 
   @Override
+  @SuppressWarnings("NonApiType") // as Kafka declares it
   public MetricName metricName(
       String name, String description, LinkedHashMap<String, String> tags) {
     return metrics.metricName(name, "connector", description, tags);

@@ -37,6 +37,13 @@ final class Offsets implements OffsetStorageReader {
     }
   }
 
+  /** As they are now. */
+  Offsets copy() {
+    Offsets copy = new Offsets(List.of());
+    copy.byPartition.putAll(byPartition);
+    return copy;
+  }
+
   /** Makes them part of the next checkpoint. */
   void keep(TaskList<SourceOffset> list) {
     list.set(

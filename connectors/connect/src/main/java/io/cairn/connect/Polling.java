@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -43,6 +42,7 @@ final class Polling {
   private final SourceTask task;
   private final Transforms<SourceRecord> transforms;
   private final BlockingQueue<Batch> batches = new ArrayBlockingQueue<>(BATCHES);
+  private final SafeOffsets offsets;
   private final Confirmations confirmations;
   private final Thread thread;
   private final Thread stopper;
@@ -59,13 +59,14 @@ final class Polling {
   record Batch(List<SourceRecord> read, List<SourceRecord> changed) {}
 
   /** How a task begins. */
-  record Start(String called, SourceTaskContext context, Map<String, String> settings) {}
+  record Start(String called, SourceTaskContext context, SafeOffsets offsets) {}
 
   Polling(Start start, SourceTask task, Transforms<SourceRecord> transforms) {
     this.called = start.called();
     this.task = task;
     this.transforms = transforms;
-    this.confirmations = new Confirmations(called, task);
+    this.offsets = start.offsets();
+    this.confirmations = new Confirmations(called, task, offsets);
     this.thread = thread(() -> run(start), called);
     this.stopper = thread(this::stopTask, called + "-stop");
   }
@@ -84,7 +85,7 @@ final class Polling {
   private void run(Start start) {
     try {
       task.initialize(start.context());
-      task.start(start.settings());
+      task.start(start.context().configs());
       pollOn();
     } catch (InterruptedException e) {
       log.debug("{} was interrupted", called);
@@ -106,6 +107,7 @@ final class Polling {
       try {
         read = task.poll();
       } catch (RetriableException e) {
+        offsets.failedForAMoment();
         since = pauseMillis == FIRST_PAUSE_MILLIS ? begun : since;
         if (begun - since > PATIENCE_NANOS) {
           throw e;
@@ -119,6 +121,7 @@ final class Polling {
       }
       pauseMillis = FIRST_PAUSE_MILLIS;
       if (read != null && !read.isEmpty()) {
+        offsets.gave(read.size());
         batches.put(changed(read));
       } else if (System.nanoTime() - begun < NOTHING_NANOS) {
         boolean unused = stopping.await(NOTHING_NANOS, TimeUnit.NANOSECONDS);
@@ -165,6 +168,7 @@ final class Polling {
   /** Asks it to stop, and does not wait: that may take as long as the task likes. */
   void leave() {
     stopping.countDown();
+    offsets.close();
     stopper.start(); // by its contract this ends a poll that waits
     batches.clear();
   }

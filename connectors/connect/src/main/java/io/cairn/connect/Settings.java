@@ -58,7 +58,8 @@ final class Settings {
     } catch (ClassCastException e) {
       throw new IOException("%s is no %s".formatted(type, kind.getSimpleName()), e);
     } catch (ReflectiveOperationException | LinkageError e) {
-      throw new IOException("%s %s cannot be made: %s".formatted(what, type, e), e);
+      Throwable why = e.getCause() == null ? e : e.getCause();
+      throw new IOException("%s %s cannot be made: %s".formatted(what, type, why), e);
     }
   }
 

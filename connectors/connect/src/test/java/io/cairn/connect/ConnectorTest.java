@@ -61,7 +61,7 @@ class ConnectorTest {
             .toString());
   }
 
-  private List<String> committed() throws IOException {
+  static List<String> committed(Path directory) throws IOException {
     List<String> lines = new ArrayList<>();
     Path committed = directory.resolve("committed");
     if (Files.isDirectory(committed)) {
@@ -104,14 +104,15 @@ class ConnectorTest {
             Map.of())) {
       until(() -> NumbersConnector.SAFE.getOrDefault("first", 0) > 0);
       int safe = NumbersConnector.SAFE.get("first");
-      until(() -> committed().size() >= safe);
+      until(() -> committed(directory).size() >= safe);
       NumbersConnector.more.countDown();
       until(() -> NumbersConnector.SAFE.getOrDefault("second", 0) > 100);
       job.drain();
       job.awaitEnd();
     }
     for (String range : List.of("first", "second")) {
-      List<String> read = committed().stream().filter(line -> line.startsWith(range)).toList();
+      List<String> read =
+          committed(directory).stream().filter(line -> line.startsWith(range)).toList();
       List<String> expected =
           IntStream.range(0, read.size()).mapToObj(i -> range + " " + i).sorted().toList();
       assertEquals(expected, read.stream().sorted().toList());

@@ -32,6 +32,10 @@ public final class TableConnector extends SinkConnector {
     return List.copyOf(TABLE.values());
   }
 
+  private static synchronized long next(TopicPartition partition) {
+    return OFFSETS.getOrDefault(partition, 0L);
+  }
+
   static synchronized void reset() {
     TABLE.clear();
     OFFSETS.clear();
@@ -87,9 +91,7 @@ public final class TableConnector extends SinkConnector {
 
     @Override
     public void open(Collection<TopicPartition> partitions) {
-      synchronized (TableConnector.class) {
-        partitions.forEach(one -> context.offset(one, OFFSETS.getOrDefault(one, 0L)));
-      }
+      partitions.forEach(one -> context.offset(one, next(one)));
     }
 
     @Override

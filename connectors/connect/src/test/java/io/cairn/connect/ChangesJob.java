@@ -1,0 +1,50 @@
+package io.cairn.connect;
+
+import io.cairn.api.Job;
+import io.cairn.api.JobArguments;
+import io.cairn.api.JobBuilder;
+import io.cairn.api.Serializers;
+import io.cairn.api.Stream;
+import io.cairn.api.files.TransactionalFileSink;
+
+/**
+ * Reads the changes of the table {@code orders} by Debezium. Each becomes a line of the output, and
+ * by Debezium's connector for JDBC a row of {@code copies}.
+ */
+public final class ChangesJob implements Job {
+  record Order(int id, String article) {}
+
+  @Override
+  public void define(JobBuilder job, JobArguments arguments) {
+    String database = arguments.text("database");
+    Connector changes =
+        Connector.of("io.debezium.connector.postgresql.PostgresConnector")
+            .set("database.hostname", "127.0.0.1")
+            .set("database.port", database.replaceFirst(".*:(\\d+)/.*", "$1"))
+            .set("database.user", "cairn")
+            .set("database.dbname", "postgres")
+            .set("topic.prefix", "shop")
+            .set("plugin.name", "pgoutput")
+            .set("table.include.list", "public.orders")
+            .set("publication.autocreate.mode", "filtered")
+            .set("poll.interval.ms", "20")
+            .set("retriable.restart.connector.wait.ms", "100")
+            .set("slot.retry.delay.ms", "1000")
+            .set("transforms", "row")
+            .set("transforms.row.type", "io.debezium.transforms.ExtractNewRecordState");
+    Connector copies =
+        Connector.of("io.debezium.connector.jdbc.JdbcSinkConnector")
+            .set("connection.url", database)
+            .set("connection.username", "cairn")
+            .set("connection.password", "none")
+            .set("insert.mode", "upsert")
+            .set("primary.key.mode", "record_key");
+    Stream<Order> orders =
+        job.source("orders", 1, changes.source(Order.class), Serializers.records(Order.class));
+    orders.sink("copies", 1, copies.sink(Order.class, "copies", "id"));
+    orders.sink(
+        "lines",
+        1,
+        () -> new TransactionalFileSink<>(arguments.location("output"), order -> "" + order.id()));
+  }
+}
