@@ -1,5 +1,6 @@
 package io.cairn.chaos;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.chaos.pages.PlayedCluster;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
  * coordinators, does not grow. For {@code -Dcairn.minutes=60} an hour, else for three minutes.
  */
 @Timeout(value = 90, unit = TimeUnit.MINUTES)
-@Tag("slow")
+@Tag("full")
 class DashboardForLongIT {
   private static final Duration LONG = Duration.ofMinutes(Integer.getInteger("cairn.minutes", 3));
 
@@ -114,8 +115,19 @@ class DashboardForLongIT {
         }
         millis.sort(null);
         System.out.printf("%s is there after %.0f ms (p50)%n", page, millis.get(OPENINGS / 2));
-        assertTrue(millis.get(0) > 0);
       }
+      browser.open(cluster.url("c1"));
+      browser.click("Show all 300");
+      List<Long> millis = new ArrayList<>();
+      for (int i = 0; i < OPENINGS; i++) {
+        browser.awaitRow("tenant-%03d".formatted(i + 1), "RUNNING");
+        long begun = System.nanoTime();
+        browser.awaitRow(cluster.fail(i), "RESTARTING");
+        millis.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun));
+      }
+      millis.sort(null);
+      System.out.println("a job that fails is shown so after these milliseconds: " + millis);
+      assertEquals(List.of(), browser.complaints());
     }
   }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * those of the manual are written anew.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Tag("slow")
+@Tag("full")
 class DashboardPicturesIT {
   private static final List<Integer> WIDTHS = List.of(390, 768, 1400);
 
@@ -61,18 +61,21 @@ class DashboardPicturesIT {
 
   /** The job that the play is about was submitted last. */
   private static List<Page> pages(PlayedCluster cluster) {
-    JobState job = cluster.state().jobs().values().iterator().next();
+    JobState first = cluster.state().jobs().values().iterator().next();
+    JobState job = first;
     for (JobState other : cluster.state().jobs().values()) {
       job = other.id().compareTo(job.id()) > 0 ? other : job;
     }
     String about = "#/jobs/" + job.id().value();
     String operator = job.spec().graph().operators().get(1).id();
-    long checkpoint = Math.max(1, job.newestCompleted().value());
+    JobState saved = job.newestCompleted().value() > 0 ? job : first; // it may have failed at once
+    String checkpoint =
+        "#/jobs/%d/checkpoints/%d".formatted(saved.id().value(), saved.newestCompleted().value());
     return List.of(
         new Page("overview", "#/", "Needs attention"),
         new Page("job", about, "Checkpoints, the last"),
         new Page("operator", about + "/operators/" + operator, "Close"),
-        new Page("checkpoint", about + "/checkpoints/" + checkpoint, "Tasks"),
+        new Page("checkpoint", checkpoint, "Tasks"),
         new Page("settings", about + "/settings", "intervalMillis"),
         new Page("savepoints", about + "/savepoints", "Kept, newest first"),
         new Page("submit", "#/submit", "Choose the job's jar"),

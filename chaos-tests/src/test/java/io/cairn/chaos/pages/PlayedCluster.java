@@ -1,6 +1,5 @@
 package io.cairn.chaos.pages;
 
-import io.cairn.cli.hdfs.HdfsProcess;
 import io.cairn.coordinator.admin.AdminAccess;
 import io.cairn.coordinator.admin.AdminServer;
 import io.cairn.coordinator.admin.Cluster;
@@ -25,6 +24,7 @@ import io.cairn.coordinator.movement.RecentPaces;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.Membership;
+import io.cairn.process.FreePorts;
 import io.cairn.process.HostPort;
 import io.cairn.process.Repeated;
 import io.cairn.storage.blob.InMemoryBlobStore;
@@ -84,15 +84,15 @@ public final class PlayedCluster implements AutoCloseable {
   /** Coordinators c1, c2 and so on, of which the second leads. */
   static PlayedCluster start(int count) throws IOException {
     PlayedCluster cluster = new PlayedCluster();
-    int[] ports = HdfsProcess.freePorts(3 * count);
+    List<Integer> ports = FreePorts.find(3 * count);
     List<ClusterMember> members = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       members.add(
           new ClusterMember(
               "c" + (i + 1),
-              new HostPort("127.0.0.1", ports[3 * i]),
-              new HostPort("127.0.0.1", ports[3 * i + 1]),
-              new HostPort("127.0.0.1", ports[3 * i + 2])));
+              new HostPort("127.0.0.1", ports.get(3 * i)),
+              new HostPort("127.0.0.1", ports.get(3 * i + 1)),
+              new HostPort("127.0.0.1", ports.get(3 * i + 2))));
     }
     cluster.log.append(cluster.playedUntil, List.of(new Event.Bootstrap("played-cluster")));
     for (ClusterMember member : members) {
@@ -212,6 +212,13 @@ public final class PlayedCluster implements AutoCloseable {
   /** A task fails; if the reason is incurable, the job is FAILED. */
   void fail(PlayedJob job, String why, boolean incurable) {
     say(job, TaskPhase.FAILED, why, incurable, 1);
+  }
+
+  /** The job that was submitted as number {@code index}, from 0, loses a task now; its name. */
+  public String fail(int index) throws Exception {
+    PlayedJob job = jobs.get(index);
+    player.submit(() -> fail(job, "read/0 failed: IOException: no such file", false)).get();
+    return state().job(job.id()).spec().name();
   }
 
   /** Somebody changes a setting of its checkpoints. */

@@ -146,7 +146,7 @@ final class PlayedJob {
     all[3] += blocked;
     all[4] += forMillis - busy - blocked;
     TaskFigures.Input input =
-        source && left >= 0 ? new TaskFigures.Input(all[1], left / node.parallelism()) : null;
+        source && left >= 0 ? new TaskFigures.Input(all[1], left / sourceTasks()) : null;
     int queue = node.id().equals(part.slow()) ? 95 : source ? 0 : random.nextInt(20);
     told.put(
         id,
@@ -203,7 +203,7 @@ final class PlayedJob {
     said = new boolean[part.graph().taskCount()];
     takes = new long[said.length];
     for (int task = 0; task < takes.length; task++) {
-      takes[task] = USUAL_MILLIS / 4 + random.nextInt(USUAL_MILLIS);
+      takes[task] = USUAL_MILLIS / 4L + random.nextInt(USUAL_MILLIS);
     }
     int late = random.nextInt(takes.length);
     takes[late] += random.nextInt(5 * USUAL_MILLIS);
@@ -222,7 +222,7 @@ final class PlayedJob {
     boolean aligns = part.graph().operatorOf(task).id().equals(part.slow());
     long align = aligns ? millis * 7 / 10 : millis / 20;
     long local = millis / 8;
-    long bytes = BYTES / 4 + random.nextInt(BYTES);
+    long bytes = BYTES / 4L + random.nextInt(BYTES);
     return new Event.CheckpointComplete(
         id,
         state.attemptNumber(),
@@ -230,5 +230,12 @@ final class PlayedJob {
         new CheckpointId(checkpoint),
         SnapshotHandle.inline(new byte[] {1}, 4L * bytes),
         new SnapshotStats(align, local, millis - align - local, bytes));
+  }
+
+  private int sourceTasks() {
+    return part.graph().operators().stream()
+        .filter(node -> node.kind() == OperatorNode.Kind.SOURCE)
+        .mapToInt(OperatorNode::parallelism)
+        .sum();
   }
 }

@@ -41,8 +41,7 @@ export const sum = (everyMillis) => {
   return [...slots].filter(([slot]) => slot < newest).sort(([a], [b]) => a - b).map(([slot, rate]) => ({ at: slot * everyMillis, rate }));
 };
 
-/** A small picture of one figure; people read the number beside it. */
-export const spark = (points, figure, width, height) => {
+const picture = (points, figure, width, height) => {
   const known = points.filter((point) => point[figure] !== null && point[figure] !== undefined);
   if (known.length < 2) return svg`<svg class="spark" viewBox="0 0 ${width} ${height}" aria-hidden="true"></svg>`;
   const end = known.at(-1).at;
@@ -54,4 +53,13 @@ export const spark = (points, figure, width, height) => {
     <path class="area" d="M${x(known[0])},${height} L${line} L${width},${height} Z"></path>
     <path class="line" d="M${line}"></path>
   </svg>`;
+};
+
+/** A page is drawn far more often than its curves change. */
+const pictures = new WeakMap();
+
+/** A small picture of one figure; people read the number beside it. */
+export const spark = (points, ...how) => {
+  if (pictures.get(points)?.how !== how.join()) pictures.set(points, { how: how.join(), drawn: picture(points, ...how) });
+  return pictures.get(points).drawn;
 };

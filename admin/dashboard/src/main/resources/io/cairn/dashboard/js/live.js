@@ -2,8 +2,8 @@
 // that it has changed, and now and then besides, in case a proxy holds the stream back.
 import { beginLoad, read, readIfServed } from './api.js';
 
-/** The same thing is asked for once in this time at most. */
-const LEAST_MILLIS = 1000;
+/** The same thing is asked for once in this time at most; with its answer, a change is shown within a second. */
+const LEAST_MILLIS = 500;
 const USUAL_MILLIS = 5000;
 
 /** What `merge` answers when the change cannot be told from the event. */
@@ -23,7 +23,7 @@ export class Live {
   #changed;
   #refused;
 
-  /** `changed` is called when there is something new to draw, `refused` when somebody has to log in. */
+  /** `changed(isAnswer)` is called when an answer or an event brings something to draw, `refused` when somebody has to log in. */
   constructor(changed, refused) {
     this.#changed = changed;
     this.#refused = refused;
@@ -66,7 +66,7 @@ export class Live {
       if (merged === ASK) this.#soon(part);
       else if (merged !== part.value) {
         part.value = merged;
-        this.#changed();
+        this.#changed(false);
       }
     }
   }
@@ -115,6 +115,6 @@ export class Live {
     part.loading = false;
     if (part.again) this.#soon(part);
     else this.#schedule(part, typeof part.every === 'function' ? part.every(part.value) : part.every);
-    if (news) this.#changed();
+    if (news) this.#changed(true);
   }
 }

@@ -49,7 +49,18 @@ const askForToken = (why) => {
   draw();
 };
 
-const live = new Live(() => draw(), logOut);
+/** Hundreds of jobs bring events many times a second: those within this time are drawn together. */
+const TOGETHER_MILLIS = 700;
+let drawnAt = -Infinity;
+let drawing = 0;
+
+const drawSoon = (atOnce) => {
+  const wait = atOnce ? 0 : drawnAt + TOGETHER_MILLIS - performance.now();
+  if (wait <= 0) draw();
+  else drawing ||= setTimeout(draw, wait);
+};
+
+const live = new Live(drawSoon, logOut);
 
 const toggleTheme = () => {
   const next = document.documentElement.dataset.theme === 'dark' ? 'light' : 'dark';
@@ -84,6 +95,9 @@ const content = (data) => {
 };
 
 const draw = () => {
+  clearTimeout(drawing);
+  drawing = 0;
+  drawnAt = performance.now();
   const data = login ? null : live.data;
   cluster = data?.cluster ?? cluster;
   document.title = `${shown.page.title(data)} · Cairn`;
@@ -158,7 +172,7 @@ document.addEventListener('visibilitychange', () => {
 });
 
 // "12 s ago" grows older.
-setInterval(() => !document.hidden && !login && live.data && draw(), TICK_MILLIS);
+setInterval(() => !document.hidden && !login && live.data && performance.now() - drawnAt > TOGETHER_MILLIS && draw(), TICK_MILLIS);
 
 const start = async () => {
   try {

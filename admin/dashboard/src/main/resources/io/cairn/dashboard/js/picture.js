@@ -23,7 +23,7 @@ export const leaderChip = (cluster) => {
   const now = leadership();
   const leader = now.known ? now.leader : cluster.leader?.id;
   return html`<a class="chip ${leader ? '' : 'electing'}" href="#/members" title="Term ${now.term || cluster.term}">
-    <span class="dots" aria-hidden="true">${cluster.members.map(({ id }) => html`<i class=${id === leader ? 'leads' : ''}></i>`)}</span>
+    <span class="voters" aria-hidden="true">${cluster.members.map(({ id }) => html`<i class=${id === leader ? 'leads' : ''}></i>`)}</span>
     <span>${words(cluster)}</span>${announce(leader ? `${leader} leads` : 'nobody leads')}
   </a>`;
 };

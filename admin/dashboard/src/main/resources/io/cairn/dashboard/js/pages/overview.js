@@ -17,6 +17,7 @@ const ENDED = ['FINISHED', 'FAILED', 'CANCELLED'];
 const FULL_PERCENT = 80;
 /** A checkpoint is late after so many intervals. */
 const LATE = 3;
+const NAMES = new Intl.Collator('en', { numeric: true });
 
 let filter = '';
 let all = false;
@@ -42,7 +43,7 @@ const merge = (value, { jobs }) => {
 export const parts = () => ({
   jobs: { path: 'jobs', every: 15_000, merge },
   movement: { path: (before) => (before ? 'movement' : 'movement?recent=true'), every: PACE_MILLIS, optional: true },
-  health: { path: 'health', every: 3000, optional: true, when: (change) => change.cluster },
+  health: { path: 'health', every: 3000, optional: true, when: (change) => change.cluster || change.jobs.some(({ state }) => state !== 'RUNNING') },
 });
 
 /** Each answer is taken into the curves once. */
@@ -106,7 +107,7 @@ const row = (job, pace, troubled) => {
 };
 
 /** Who needs attention comes first, then who falls behind; the others by name, so that nothing jumps. */
-const sorted = (jobs, rank) => [...jobs].sort((a, b) => rank(b) - rank(a) || a.name.localeCompare(b.name, 'en', { numeric: true }));
+const sorted = (jobs, rank) => [...jobs].sort((a, b) => rank(b) - rank(a) || NAMES.compare(a.name, b.name));
 
 const search = (event) => {
   filter = event.target.value;
