@@ -17,37 +17,30 @@
     <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-protocol</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-process</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-storage</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-raft-coordinator</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-task-agent</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-examples</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-cli</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>

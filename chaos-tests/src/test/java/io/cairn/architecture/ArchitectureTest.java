@@ -38,7 +38,7 @@ class ArchitectureTest {
     cairn =
         new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("/cairn-chaos-tests"))
+            .withImportOption(location -> !location.contains("/io/cairn/chaos/"))
             .importPackages("io.cairn");
   }
 

@@ -1,6 +1,8 @@
 package io.cairn.chaos;
 
 import io.cairn.chaos.scene.Gates;
+import io.cairn.chaos.workload.LedgerAudit;
+import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.process.failpoint.Failpoint;

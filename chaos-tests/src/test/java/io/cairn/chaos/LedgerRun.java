@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.chaos.workload.LedgerAudit;
+import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.cli.admin.AdminClient;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;

@@ -3,6 +3,8 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.chaos.workload.LedgerAudit;
+import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.process.failpoint.Failpoint;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.chaos.workload.LedgerAudit;
+import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.cli.hdfs.HdfsServers;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.history.HistoryEvent;

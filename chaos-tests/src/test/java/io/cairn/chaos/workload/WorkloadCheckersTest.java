@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.chaos.LedgerAudit;
-import io.cairn.chaos.RecordLedger;
 import io.cairn.chaos.linearizability.Operation;
 import io.cairn.chaos.linearizability.RegisterModel.Call;
 import io.cairn.chaos.linearizability.RegisterModel.Read;

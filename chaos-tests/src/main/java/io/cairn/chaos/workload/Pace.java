@@ -1,6 +1,5 @@
 package io.cairn.chaos.workload;
 
-import io.cairn.chaos.RecordLedger;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;

@@ -1,6 +1,5 @@
 package io.cairn.chaos.workload;
 
-import io.cairn.chaos.RecordLedger;
 import io.cairn.chaos.check.Flow;
 import io.cairn.chaos.check.Verdict;
 import io.cairn.chaos.linearizability.Operation;

@@ -1,6 +1,7 @@
 package io.cairn.chaos.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -82,7 +83,7 @@ public final class StandstillsTold {
         continue;
       }
       long still = nowMillis - before.sinceMillis();
-      if (still <= allowed(checkpoints.get(id))) {
+      if (still <= allowed(checkpoints.getOrDefault(id, MissingNode.getInstance()))) {
         continue;
       }
       if (isTold(job.path("name").asText(), health)) {

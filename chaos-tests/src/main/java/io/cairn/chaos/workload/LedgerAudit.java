@@ -1,10 +1,5 @@
-package io.cairn.chaos;
+package io.cairn.chaos.workload;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
-
-import io.cairn.chaos.workload.SinkFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -50,10 +45,10 @@ public record LedgerAudit(
     for (Path file : SinkFiles.whole(committed)) {
       for (String line : Files.readAllLines(file)) {
         String[] fields = line.split(" ", -1);
-        assertEquals(3, fields.length, file + ": '" + line + "'");
+        expect(3, fields.length, file + ": '" + line + "'");
         long number = Long.parseLong(fields[0]);
         long key = Long.parseLong(fields[1]);
-        assertEquals(RecordLedger.key(number, skewed), key, file + ": the key of " + number);
+        expect(RecordLedger.key(number, skewed), key, file + ": the key of " + number);
         lines.merge(number, 1, Integer::sum);
         long count = Long.parseLong(fields[2]);
         counts.computeIfAbsent(key, k -> new ArrayList<>()).add(count);
@@ -102,29 +97,28 @@ public record LedgerAudit(
    * drained before its sources came there again.
    */
   public void assertExact() {
-    assertTrue(!lines.isEmpty(), "there is output at all");
+    expect(true, !lines.isEmpty(), "there is output at all");
     List<Map.Entry<Long, Integer>> twice =
         lines.entrySet().stream().filter(line -> line.getValue() != 1).limit(10).toList();
-    assertEquals(List.of(), twice, "numbers committed more than once");
+    expect(List.of(), twice, "numbers committed more than once");
     for (int source = 0; source < RecordLedger.PARALLELISM; source++) {
       long next = source;
       for (long number : lines.keySet()) {
         if (number % RecordLedger.PARALLELISM == source) {
-          assertEquals(next, number, "the next number of source " + source);
+          expect(next, number, "the next number of source " + source);
           next += RecordLedger.PARALLELISM;
         }
       }
     }
-    assertEquals(
+    expect(
         List.of(), some(processedLast, lines.keySet()), "processed and not committed in the end");
-    assertEquals(
-        List.of(), some(lines.keySet(), processed.keySet()), "committed and never processed");
+    expect(List.of(), some(lines.keySet(), processed.keySet()), "committed and never processed");
     counts.forEach(
         (key, counted) -> {
           TreeSet<Long> distinct = new TreeSet<>(counted);
-          assertEquals(counted.size(), distinct.size(), "counts of key " + key + ": " + counted);
-          assertEquals(1, distinct.first(), "the first count of key " + key);
-          assertEquals(counted.size(), distinct.last(), "the last count of key " + key);
+          expect(counted.size(), distinct.size(), "counts of key " + key + ": " + counted);
+          expect(1L, distinct.first(), "the first count of key " + key);
+          expect((long) counted.size(), distinct.last(), "the last count of key " + key);
         });
   }
 
@@ -137,7 +131,7 @@ public record LedgerAudit(
           for (long number : numbers.values()) {
             int source = (int) (number % RecordLedger.PARALLELISM);
             if (last[source] >= number) {
-              fail("key " + key + " counted out of order: " + numbers);
+              throw new AssertionError("key " + key + " counted out of order: " + numbers);
             }
             last[source] = number;
           }
@@ -147,5 +141,11 @@ public record LedgerAudit(
   /** Some numbers that one set has and the other has not. */
   private static List<Long> some(Set<Long> has, Set<Long> lacks) {
     return has.stream().filter(number -> !lacks.contains(number)).limit(10).toList();
+  }
+
+  private static <T> void expect(T expected, T found, String what) {
+    if (!expected.equals(found)) {
+      throw new AssertionError(what + ": expected " + expected + ", found " + found);
+    }
   }
 }

@@ -1,4 +1,4 @@
-package io.cairn.chaos;
+package io.cairn.chaos.trial;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

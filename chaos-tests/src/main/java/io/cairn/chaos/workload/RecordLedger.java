@@ -1,4 +1,4 @@
-package io.cairn.chaos;
+package io.cairn.chaos.workload;
 
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
@@ -35,7 +35,7 @@ public final class RecordLedger implements Job {
   /** Instances of each operator. */
   public static final int PARALLELISM = 2;
 
-  static final long KEYS = 2_000;
+  public static final long KEYS = 2_000;
 
   public static final String OUTPUT = "output";
   public static final String WITNESS = "witness";
@@ -83,7 +83,7 @@ public final class RecordLedger implements Job {
   }
 
   /** Once this file is there, a task of that copy throws, and the file is gone. */
-  static Path failure(Path witness) {
+  public static Path failure(Path witness) {
     return witness.resolveSibling(witness.getFileName() + ".fail");
   }
 
@@ -109,7 +109,7 @@ public final class RecordLedger implements Job {
     return new Random(number).nextInt((int) KEYS);
   }
 
-  static long key(long number, boolean skewed) {
+  public static long key(long number, boolean skewed) {
     long turn = number / HOT_RECORDS;
     boolean hot = skewed && turn % 2 == 1 && number / PARALLELISM % 8 != 0;
     return hot ? turn % KEYS : key(number);

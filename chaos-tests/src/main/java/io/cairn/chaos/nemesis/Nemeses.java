@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.ServiceLoader;
 
 /** The faults by name. Immutable. */
 public final class Nemeses {
@@ -15,7 +16,7 @@ public final class Nemeses {
     all.forEach(each -> byName.put(each.name(), each));
   }
 
-  /** All that there are. */
+  /** Ours, and those that jars on the class path name as services of {@link Nemesis}. */
   public static Nemeses all() {
     List<Nemesis> all = new ArrayList<>();
     for (Victims victims : Victims.values()) {
@@ -51,6 +52,7 @@ public final class Nemeses {
     for (StoreFiles files : StoreFiles.values()) {
       all.add(new Named(kebab(files), files));
     }
+    ServiceLoader.load(Nemesis.class).forEach(all::add);
     return new Nemeses(all);
   }
 

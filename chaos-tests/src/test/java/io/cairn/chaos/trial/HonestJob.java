@@ -1,7 +1,8 @@
-package io.cairn.trial;
+package io.cairn.chaos.trial;
 
 import io.cairn.api.Aggregates;
 import io.cairn.api.AsyncCalls;
+import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
 import io.cairn.api.KeyedContext;
@@ -21,14 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** A trial blames no job that keeps the rules, whatever it is made of. */
-@Tag("full")
-class HonestJobsTest {
-  private static final int RUNS = 10;
+/**
+ * Ten jobs that keep the rules, made of all that the API has; the argument {@code shape} says
+ * which.
+ */
+public final class HonestJob implements Job {
   private static final int RECORDS = 400;
   private static final SideOutput<Long> ODD = new SideOutput<>("odd", Serializers.longs());
   private static final SideOutput<Long> LATE = new SideOutput<>("late", Serializers.longs());
@@ -42,7 +41,7 @@ class HonestJobsTest {
   }
 
   /** Each begins with numbers and ends with lines. */
-  private enum Shape {
+  enum Shape {
     NOTHING_BUT_A_SINK {
       @Override
       Stream<String> of(JobBuilder job) {
@@ -71,7 +70,7 @@ class HonestJobsTest {
                         },
                     Serializers.string());
         return even.union(
-            even.side(ODD).process("odd", 1, () -> HonestJobsTest::shown, Serializers.string()));
+            even.side(ODD).process("odd", 1, () -> HonestJob::shown, Serializers.string()));
       }
     },
     LISTS_OF_TWO_SOURCES {
@@ -90,7 +89,7 @@ class HonestJobsTest {
             .processAsync(
                 "calls",
                 2,
-                () -> AsyncCalls.one(HonestJobsTest::answer).inOrder(),
+                () -> AsyncCalls.one(HonestJob::answer).inOrder(),
                 Serializers.string());
       }
     },
@@ -99,7 +98,7 @@ class HonestJobsTest {
       Stream<String> of(JobBuilder job) {
         return numbers(job, "numbers", 2)
             .processAsync(
-                "calls", 1, () -> AsyncCalls.one(HonestJobsTest::answer), Serializers.string());
+                "calls", 1, () -> AsyncCalls.one(HonestJob::answer), Serializers.string());
       }
     },
     WINDOWS {
@@ -130,9 +129,7 @@ class HonestJobsTest {
                     (key, window, sum) -> key + " " + window.start() + " " + sum,
                     Serializers.string());
         return counts.union(
-            counts
-                .side(LATE)
-                .process("late", 1, () -> HonestJobsTest::shown, Serializers.string()));
+            counts.side(LATE).process("late", 1, () -> HonestJob::shown, Serializers.string()));
       }
     },
     TIMERS {
@@ -149,9 +146,9 @@ class HonestJobsTest {
       Stream<String> of(JobBuilder job) {
         return numbers(job, "numbers", 1)
             .separateThread()
-            .process("doubled", 3, () -> HonestJobsTest::twice, Serializers.longs())
+            .process("doubled", 3, () -> HonestJob::twice, Serializers.longs())
             .separateThread()
-            .process("shown", 1, () -> HonestJobsTest::shown, Serializers.string());
+            .process("shown", 1, () -> HonestJob::shown, Serializers.string());
       }
     };
 
@@ -235,20 +232,13 @@ class HonestJobsTest {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void isExact(Shape shape) throws Exception {
-    JobTrial.of(
-            (JobBuilder job, JobArguments arguments) ->
-                shape
-                    .of(job)
-                    .sink(
-                        "lines",
-                        2,
-                        () ->
-                            new TransactionalFileSink<>(
-                                arguments.location("output"), line -> line)))
-        .runs(RUNS)
-        .check();
+  @Override
+  public void define(JobBuilder job, JobArguments arguments) {
+    Shape.valueOf(arguments.text("shape"))
+        .of(job)
+        .sink(
+            "lines",
+            2,
+            () -> new TransactionalFileSink<>(arguments.location("output"), line -> line));
   }
 }

@@ -1,4 +1,4 @@
-package io.cairn.chaos;
+package io.cairn.chaos.workload;
 
 import io.cairn.api.Output;
 import io.cairn.api.Poll;

@@ -1,7 +1,5 @@
 package io.cairn.chaos.workload;
 
-import io.cairn.chaos.LedgerAudit;
-import io.cairn.chaos.RecordLedger;
 import io.cairn.chaos.check.Flow;
 import io.cairn.chaos.check.SinkHistory;
 import io.cairn.chaos.check.Verdict;

@@ -3,7 +3,7 @@ package io.cairn.chaos.nemesis;
 import java.time.Duration;
 
 /** A fault that was seen when it was struck, and is healed once. */
-final class SeenWound implements Wound {
+public final class SeenWound implements Wound {
   private final String evidence;
   private final boolean spares;
   private final Duration lasting;
@@ -11,11 +11,12 @@ final class SeenWound implements Wound {
   private boolean healed;
 
   /** What ends the fault. */
-  interface Healing {
+  public interface Healing {
     void run() throws Exception;
   }
 
-  SeenWound(String evidence, boolean spares, Healing healing) {
+  /** See {@link Wound} for what they mean. */
+  public SeenWound(String evidence, boolean spares, Healing healing) {
     this(evidence, spares, Duration.ZERO, healing);
   }
 

@@ -1,0 +1,8 @@
+/**
+ * Disks that fill up or fail, and damage to files. Begin reading at {@link
+ * io.cairn.chaos.faults.disk.SmallDisk}.
+ */
+@NullMarked
+package io.cairn.chaos.faults.disk;
+
+import org.jspecify.annotations.NullMarked;
