@@ -33,6 +33,7 @@
     <module>connectors/connect</module>
     <module>examples</module>
     <module>admin/cli</module>
+    <module>admin/kafka-demo</module>
     <module>build/distribution</module>
     <module>chaos-tests</module>
   </modules>
@@ -1120,10 +1121,11 @@
       </modules>
     </profile>
     <profile>
-      <!-- What bin/bench nexmark compares with. -->
+      <!-- What bin/bench nexmark and kafka compare with. -->
       <id>flink</id>
       <modules>
         <module>benchmarks/flink</module>
+        <module>benchmarks/flink-kafka</module>
       </modules>
     </profile>
     <profile>

@@ -1,0 +1,202 @@
+package io.cairn.demo.kafka;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.cli.admin.AdminException;
+import io.cairn.cli.admin.JobSubmission;
+import io.cairn.cli.cluster.ClusterPlan;
+import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.cli.demo.JobJar;
+import io.cairn.demo.kafka.Totals.Total;
+import io.cairn.kafka.Kafka;
+import io.cairn.process.ExitCode;
+import io.cairn.servers.KafkaServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.Producer;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code bin/cairn demo kafka}. */
+@Command(
+    name = "cairn demo kafka",
+    description = {
+      "From topic to topic, exactly once, while everything dies.",
+      "",
+      "Starts a broker of Kafka and a local cluster. A job adds up what each customer",
+      "spends, from one topic to another, while the leader, an agent and the broker",
+      "are killed in turn. Ends with code 0 only if each total came once, in order.",
+      ""
+    },
+    mixinStandardHelpOptions = true)
+public final class KafkaDemo implements Callable<Integer> {
+  private static final int PARTITIONS = 4;
+  private static final Duration BOUND = Duration.ofSeconds(90);
+  private static final List<String> STRUCK = List.of("the leader", "an agent", "the broker");
+
+  /** Totals that must come before the next one is struck: about a second's. */
+  private static final int MORE = 2_000;
+
+  private final long startNanos = System.nanoTime();
+
+  @Option(
+      names = "--kills",
+      paramLabel = "N",
+      defaultValue = "6",
+      description = "How many there are (default ${DEFAULT-VALUE}).")
+  private int kills;
+
+  @Option(
+      names = "--seed",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Chooses the agents and the moments (default ${DEFAULT-VALUE}).")
+  private long seed;
+
+  /** See {@code --help}. */
+  public static void main(String[] args) {
+    // Kafka's clients complain of each connection to a broker that was killed.
+    System.setProperty("cairn.log.others", System.getProperty("cairn.log.others", "ERROR"));
+    CommandLine line = new CommandLine(new KafkaDemo());
+    line.setExecutionExceptionHandler(
+        (failure, command, parsed) -> {
+          command.getErr().println("cairn: " + failure.getMessage());
+          return ExitCode.FAILED;
+        });
+    System.exit(line.execute(args));
+  }
+
+  private void say(String line) {
+    double seconds = (System.nanoTime() - startNanos) / 1e9;
+    System.out.printf(Locale.ROOT, "%5.1fs  %s%n", seconds, line);
+  }
+
+  @Override
+  public Integer call() throws Exception {
+    ClusterPlan plan = ClusterPlan.small("cairn-demo-kafka", ClusterPlan.Store.FILE, false);
+    try (LocalCluster cluster = LocalCluster.create(plan, this::say)) {
+      say("starting a broker of Kafka");
+      try (KafkaServer broker = KafkaServer.start(cluster.directory())) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()))) {
+          admin
+              .createTopics(
+                  List.of(
+                      new NewTopic("orders", PARTITIONS, (short) 1),
+                      new NewTopic("totals", PARTITIONS, (short) 1)))
+              .all()
+              .get();
+        }
+        cluster.start();
+        String job = submit(cluster, broker);
+        say("submitted " + job + ": orders -> add-up -> totals");
+        try (Orders orders = new Orders(broker.address());
+            Reader reader = new Reader(broker.address(), PARTITIONS)) {
+          return run(cluster, broker, orders, reader);
+        }
+      }
+    }
+  }
+
+  private static String submit(LocalCluster cluster, KafkaServer broker)
+      throws IOException, InterruptedException {
+    Path jar =
+        JobJar.withLibraries(
+            cluster.directory().resolve("totals.jar"), Totals.class, Kafka.class, Producer.class);
+    JsonNode sent =
+        new JobSubmission(
+                jar,
+                Totals.class.getName(),
+                "totals",
+                Map.of("kafka", broker.address()),
+                JobSubmission.Policy.every(1_000))
+            .send(cluster.admin());
+    return "job " + sent.path("jobId").asLong();
+  }
+
+  private int run(LocalCluster cluster, KafkaServer broker, Orders orders, Reader reader)
+      throws Exception {
+    Random random = new Random(seed);
+    await(reader, MORE + random.nextInt(MORE));
+    for (int kill = 0; kill < kills; kill++) {
+      String struck = STRUCK.get(kill % STRUCK.size());
+
+      long since = System.nanoTime();
+      String name =
+          switch (struck) {
+            case "the leader" -> leader(cluster);
+            case "an agent" -> cluster.agents().get(random.nextInt(cluster.agents().size()));
+            default -> "";
+          };
+      if (name.isEmpty()) {
+        broker.kill();
+        broker.restart();
+      } else {
+        cluster.kill(name);
+        cluster.restart(name);
+      }
+      long before = orders.written();
+      await(reader, before + 1); // the total of an order that came after the kill
+      double silent = (System.nanoTime() - since) / 1e9;
+      say(
+          "%s was killed%s; new orders are added up after %.1f s"
+              .formatted(struck, name.isEmpty() ? "" : " (" + name + ")", silent));
+      await(reader, before + MORE + random.nextInt(MORE));
+      await(reader, () -> name.isEmpty() || cluster.ready(name));
+    }
+    Map<String, Total> expected = orders.end();
+    say(orders.written() + " orders were written; waiting for the last totals");
+    await(reader, orders.written());
+    return judge(expected, reader);
+  }
+
+  private int judge(Map<String, Total> expected, Reader reader) {
+    reader.wrong().stream().limit(5).forEach(wrong -> say("wrong: " + wrong));
+    boolean right = reader.wrong().isEmpty() && expected.equals(reader.last());
+    say(
+        right
+            ? "VERDICT: exact. Each total came once, in order, and the sums are right"
+            : "VERDICT: this run failed");
+    return right ? ExitCode.OK : ExitCode.FAILED;
+  }
+
+  private static String leader(LocalCluster cluster) throws InterruptedException {
+    long deadline = System.nanoTime() + BOUND.toNanos();
+    while (true) {
+      try {
+        String leader = cluster.admin().get("cluster").path("leader").path("id").asText();
+        if (!leader.isEmpty()) {
+          return leader;
+        }
+      } catch (AdminException e) {
+        if (System.nanoTime() > deadline) {
+          throw e;
+        }
+      }
+      TimeUnit.MILLISECONDS.sleep(50);
+    }
+  }
+
+  private static void await(Reader reader, long count) throws Exception {
+    await(reader, () -> reader.read() >= count);
+  }
+
+  private static void await(Reader reader, Callable<Boolean> condition) throws Exception {
+    long deadline = System.nanoTime() + BOUND.toNanos();
+    while (!condition.call()) {
+      long read = reader.read();
+      if (System.nanoTime() > deadline) {
+        throw new IOException(
+            "the demo has not got on for 90 s, after " + read + " totals; is the machine busy?");
+      }
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.cairn.demo.kafka;
+
+import io.cairn.demo.kafka.Totals.Total;
+import io.cairn.formats.MessageForm;
+import io.cairn.formats.Messages;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+/**
+ * Reads the totals as anybody does who says {@code isolation.level=read_committed}, and checks that
+ * each comes once and in its order. Of one thread.
+ */
+final class Reader implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofMillis(50);
+
+  private final Consumer<byte[], byte[]> consumer;
+  private final MessageForm<Total> form = Messages.json(Total.class).get();
+  private final Map<String, Total> last = new TreeMap<>();
+  private final List<String> wrong = new ArrayList<>();
+  private long read;
+
+  Reader(String brokers, int partitions) {
+    consumer =
+        new KafkaConsumer<>(
+            Map.of("bootstrap.servers", brokers, "isolation.level", "read_committed"),
+            new ByteArrayDeserializer(),
+            new ByteArrayDeserializer());
+    List<TopicPartition> all = new ArrayList<>();
+    for (int partition = 0; partition < partitions; partition++) {
+      all.add(new TopicPartition("totals", partition));
+    }
+    consumer.assign(all);
+    consumer.seekToBeginning(all);
+  }
+
+  /** Reads what has come; returns how many there were in all. */
+  long read() throws Exception {
+    for (ConsumerRecord<byte[], byte[]> message : consumer.poll(PATIENCE)) {
+      Total total = form.read(message.value());
+      Total before = last.put(total.customer(), total);
+      long expected = before == null ? 1 : before.orders() + 1;
+      if (total.orders() != expected) {
+        wrong.add("%s, where order %d was expected".formatted(total, expected));
+      }
+      read++;
+    }
+    return read;
+  }
+
+  /** The last total of each customer. */
+  Map<String, Total> last() {
+    return last;
+  }
+
+  /** What came twice, too early or not at all. */
+  List<String> wrong() {
+    return wrong;
+  }
+
+  @Override
+  public void close() {
+    consumer.close();
+  }
+}
