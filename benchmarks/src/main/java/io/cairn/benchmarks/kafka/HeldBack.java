@@ -4,6 +4,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -26,6 +28,9 @@ final class HeldBack {
   private final Thread reader;
   private volatile boolean ended;
   private volatile long mostNanos;
+
+  /** When the reader had so many of the job's own messages. */
+  private final NavigableMap<Long, Long> ownAtNanos = new ConcurrentSkipListMap<>();
 
   /** Begins both. */
   HeldBack(Plain plain, String topic) {
@@ -56,13 +61,17 @@ final class HeldBack {
       List<TopicPartition> only = List.of(new TopicPartition(topic, 0));
       consumer.assign(only);
       consumer.seekToBeginning(only);
+      long own = 0;
       while (!ended) {
         for (ConsumerRecord<byte[], byte[]> message : consumer.poll(Duration.ofMillis(100))) {
           if (message.key() != null) {
             long waited = System.nanoTime() - ByteBuffer.wrap(message.value()).getLong();
             mostNanos = Math.max(mostNanos, waited);
+          } else {
+            own++;
           }
         }
+        ownAtNanos.putIfAbsent(own, System.nanoTime());
       }
     }
   }
@@ -73,5 +82,21 @@ final class HeldBack {
     writer.join();
     reader.join();
     return mostNanos / 1e6;
+  }
+
+  /**
+   * The longest time from a checkpoint's completion until the reader had all its messages.
+   *
+   * @param completedAtNanos by how many messages the job had written before the checkpoint
+   */
+  double mostMillisAfter(Map<Long, Long> completedAtNanos) {
+    long most = 0;
+    for (Map.Entry<Long, Long> checkpoint : completedAtNanos.entrySet()) {
+      Map.Entry<Long, Long> read = ownAtNanos.ceilingEntry(checkpoint.getKey());
+      // The reader has ended with the job, perhaps a moment before it had the last ones.
+      long until = read == null ? System.nanoTime() : read.getValue();
+      most = Math.max(most, until - checkpoint.getValue());
+    }
+    return completedAtNanos.isEmpty() ? Double.NaN : most / 1e6;
   }
 }

@@ -1,13 +1,17 @@
 package io.cairn.benchmarks.kafka;
 
 import io.cairn.api.Job;
+import io.cairn.api.Output;
+import io.cairn.api.Poll;
 import io.cairn.api.Serializers;
 import io.cairn.api.Sink;
+import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
 import io.cairn.api.generator.GeneratorSource;
 import io.cairn.formats.Messages;
 import io.cairn.kafka.Kafka;
 import io.cairn.local.LocalJob;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +19,6 @@ import java.util.Optional;
 /** The same by jobs in this process, with a checkpoint each second. */
 final class Jobs {
   private static final double NANOS = 1e9;
-  private static final int SLOW_RECORDS = 400_000;
-  private static final int SLOW_RATE = 20_000;
 
   private final Kafka kafka;
 
@@ -70,26 +72,67 @@ final class Jobs {
     return counting.perSecond();
   }
 
-  /** Messages a second, until all are committed. */
+  /** Messages a second, from the first record until all are committed. */
   double write(String topic, int messages) throws Exception {
-    long begun = System.nanoTime();
-    LocalJob.run(writing(topic, messages, 0), Map.of());
-    return messages * NANOS / (System.nanoTime() - begun);
+    Written source = run(topic, messages, 0);
+    return messages * NANOS / (System.nanoTime() - source.begunNanos);
   }
 
-  void writeSlowly(String topic) throws Exception {
-    LocalJob.run(writing(topic, SLOW_RECORDS, SLOW_RATE), Map.of());
+  /** When each checkpoint was complete, by how many messages were before it. */
+  Map<Long, Long> writeSlowly(String topic, int messages, int rate) throws Exception {
+    return run(topic, messages, rate).completed;
   }
 
-  private Job writing(String topic, int messages, int rate) {
-    byte[] value = new byte[Plain.MESSAGE_BYTES];
-    return (define, arguments) ->
-        define
-            .source(
-                "numbers",
-                1,
-                () -> new GeneratorSource<>(number -> value, messages, rate),
-                Serializers.bytes())
-            .sink("out", 1, kafka.sink(topic, Messages.octets()));
+  private Written run(String topic, int messages, int rate) throws Exception {
+    Written source = new Written(messages, rate);
+    LocalJob.run(
+        (define, arguments) ->
+            define
+                .source("numbers", 1, () -> source, Serializers.bytes())
+                .sink("out", 1, kafka.sink(topic, Messages.octets())),
+        Map.of());
+    return source;
+  }
+
+  /** Makes the messages, and hears of their checkpoints. */
+  private static final class Written implements Source<byte[]> {
+    private final byte[] value = new byte[Plain.MESSAGE_BYTES];
+    private final Map<Long, Long> completed = new HashMap<>();
+    private final Source<byte[]> numbers;
+    private long count;
+    private long begunNanos;
+
+    Written(int messages, int rate) {
+      numbers = new GeneratorSource<>(number -> next(), messages, rate);
+    }
+
+    private byte[] next() {
+      if (count++ == 0) {
+        begunNanos = System.nanoTime();
+      }
+      return value;
+    }
+
+    @Override
+    public void open(TaskContext context) throws Exception {
+      numbers.open(context);
+    }
+
+    @Override
+    public Poll poll(Output<byte[]> out) throws Exception {
+      return numbers.poll(out);
+    }
+
+    /** It is never restored. */
+    @Override
+    public byte[] snapshot() {
+      return new byte[0];
+    }
+
+    @Override
+    public Optional<Runnable> afterCheckpoint() {
+      long before = count;
+      return Optional.of(() -> completed.putIfAbsent(before, System.nanoTime()));
+    }
   }
 }

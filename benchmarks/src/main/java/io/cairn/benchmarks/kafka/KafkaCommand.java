@@ -1,27 +1,31 @@
 package io.cairn.benchmarks.kafka;
 
 import io.cairn.benchmarks.report.BenchReport;
+import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.report.ReportOptions;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.servers.KafkaServer;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code bench kafka}: a job and Kafka's own clients do the same, in turn. */
+/** {@code bench kafka}: a job, Kafka's own clients and Apache Flink do the same, in turn. */
 @Command(
     name = "kafka",
-    description = "What a job reads from Kafka and writes to it, beside Kafka's own clients.",
+    description = "What a job reads from Kafka and writes to it, beside its clients and Flink.",
     mixinStandardHelpOptions = true)
 public final class KafkaCommand implements Callable<Integer> {
   private static final double LEAST_SOURCE = 0.6;
   private static final double LEAST_SINK = 0.5;
   private static final double MOST_HELD_BACK_MILLIS = 200;
+  private static final int SLOW_RECORDS = 400_000;
+  private static final int SLOW_RATE = 20_000;
 
   @Mixin private WorkOptions work = new WorkOptions();
   @Mixin private ReportOptions options = new ReportOptions();
@@ -39,43 +43,68 @@ public final class KafkaCommand implements Callable<Integer> {
     report.setting("rounds", rounds);
     work.run(
         directory -> {
-          try (KafkaServer server = KafkaServer.start(directory)) {
-            measure(report, new Plain(server.address()), new Jobs(server.address()));
+          try (KafkaServer server = KafkaServer.start(directory);
+              FlinkJobs flink = new FlinkJobs(server.address(), directory)) {
+            Plain plain = new Plain(server.address());
+            Jobs jobs = new Jobs(server.address());
+            throughput(report, plain, jobs, flink);
+            waiting(report, plain, jobs, flink);
           }
         });
     options.publish(report);
     return 0;
   }
 
-  private void measure(BenchReport report, Plain plain, Jobs jobs) throws Exception {
+  private void throughput(BenchReport report, Plain plain, Jobs jobs, FlinkJobs flink)
+      throws Exception {
     plain.make("input", 4);
     plain.produce("input", messages);
-    List<Double> read = new ArrayList<>();
-    List<Double> written = new ArrayList<>();
+    List<Turn> read = new ArrayList<>();
+    List<Turn> written = new ArrayList<>();
     for (int round = 0; round <= rounds; round++) {
-      System.err.println("round " + round);
-      double consumer = plain.consume("input", messages);
-      double source = jobs.read("input");
-      plain.make("plain" + round, 4);
-      double producer = plain.produce("plain" + round, messages);
-      plain.make("job" + round, 4);
-      double sink = jobs.write("job" + round, messages);
-      if (round > 0) { // the first is for the compiler
-        read.add(source / consumer);
-        written.add(sink / producer);
-        report.detail("round " + round, List.of(consumer, source, producer, sink));
+      for (String by : List.of("plain", "job", "flink")) {
+        plain.make(by + round, 4);
       }
+      read.add(
+          new Turn(
+              plain.consume("input", messages), jobs.read("input"), flink.read("input", messages)));
+      written.add(
+          new Turn(
+              plain.produce("plain" + round, messages),
+              jobs.write("job" + round, messages),
+              flink.write("flink" + round, messages, 0)));
+      System.err.printf("read %s%nwritten %s%n", read.get(round), written.get(round));
     }
-    report.figure("sourceOverConsumer", median(read), Target.atLeast(LEAST_SOURCE));
-    report.figure("sinkOverProducer", median(written), Target.atLeast(LEAST_SINK));
-    plain.make("shared", 1);
-    HeldBack others = new HeldBack(plain, "shared");
-    jobs.writeSlowly("shared");
-    report.figure("othersHeldBackMaxMs", others.mostMillis(), Target.atMost(MOST_HELD_BACK_MILLIS));
+    report.figure("sourceOverConsumer", over(read, Turn::plain), Target.atLeast(LEAST_SOURCE));
+    report.figure("sourceOverFlink", over(read, Turn::flink), Target.atLeast(1));
+    report.figure("sinkOverProducer", over(written, Turn::plain), Target.atLeast(LEAST_SINK));
+    report.figure("sinkOverFlink", over(written, Turn::flink), Target.atLeast(1));
+    report.detail("read", read);
+    report.detail("written", written);
   }
 
-  private static double median(List<Double> values) {
-    Collections.sort(values);
-    return values.get(values.size() / 2);
+  /** Messages a second of each. */
+  private record Turn(double plain, double cairn, double flink) {}
+
+  /** The first turn is for the compilers. */
+  private static double over(List<Turn> turns, ToDoubleFunction<Turn> other) {
+    return Contender.median(
+        turns.stream().skip(1).map(turn -> turn.cairn() / other.applyAsDouble(turn)).toList());
+  }
+
+  private static void waiting(BenchReport report, Plain plain, Jobs jobs, FlinkJobs flink)
+      throws Exception {
+    plain.make("shared", 1);
+    HeldBack others = new HeldBack(plain, "shared");
+    Map<Long, Long> completed = jobs.writeSlowly("shared", SLOW_RECORDS, SLOW_RATE);
+    report.figure("othersHeldBackMaxMs", others.mostMillis(), Target.atMost(MOST_HELD_BACK_MILLIS));
+    report.figure(
+        "readableAfterCompletedMaxMs",
+        others.mostMillisAfter(completed),
+        Target.atMost(MOST_HELD_BACK_MILLIS));
+    plain.make("shared-with-flink", 1);
+    others = new HeldBack(plain, "shared-with-flink");
+    flink.write("shared-with-flink", SLOW_RECORDS, SLOW_RATE);
+    report.limit("othersHeldBackByFlinkMaxMs", others.mostMillis());
   }
 }

@@ -34,16 +34,18 @@ final class CairnNexmark {
   /**
    * Runs them.
    *
-   * @param args query, events, how many happen in a second of their own time, whether there is a
-   *     checkpoint each second, rounds
+   * @param args query; how many events happen in a second of their own time; a directory; and for
+   *     each run its events, and whether there is a checkpoint each second
    */
   public static void main(String[] args) throws Exception {
     int query = Integer.parseInt(args[0]);
-    Job job = job(query, Long.parseLong(args[1]), new Events(Long.parseLong(args[2])));
-    Duration every = Boolean.parseBoolean(args[3]) ? Duration.ofSeconds(1) : Duration.ofDays(1);
+    Events events = new Events(Long.parseLong(args[1]));
     OperatingSystemMXBean process =
         (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-    for (int round = Integer.parseInt(args[4]); round > 0; round--) {
+    for (int run = 3; run < args.length; run += 2) {
+      Job job = job(query, Long.parseLong(args[run]), events);
+      Duration every =
+          Boolean.parseBoolean(args[run + 1]) ? Duration.ofSeconds(1) : Duration.ofDays(1);
       RESULTS.reset();
       long wall = System.nanoTime();
       long busy = process.getProcessCpuTime();

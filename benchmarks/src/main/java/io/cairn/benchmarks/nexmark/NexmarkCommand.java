@@ -1,6 +1,8 @@
 package io.cairn.benchmarks.nexmark;
 
+import io.cairn.benchmarks.nexmark.QueryRun.Rates;
 import io.cairn.benchmarks.report.BenchReport;
+import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.report.ReportOptions;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.benchmarks.report.WorkOptions;
@@ -8,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,7 +54,7 @@ public final class NexmarkCommand implements Callable<Integer> {
       names = "--warmup",
       paramLabel = "N",
       defaultValue = "2",
-      description = "Runs in each process before the one that counts (default ${DEFAULT-VALUE}).")
+      description = "Runs in each process before those that count (default ${DEFAULT-VALUE}).")
   private int warmup;
 
   @Option(
@@ -76,34 +79,25 @@ public final class NexmarkCommand implements Callable<Integer> {
 
   private void measure(Path work, BenchReport report) throws Exception {
     for (int query : queries) {
+      QueryRun run = new QueryRun(query, events, perSecond, warmup);
+      List<Rates> cairn = new ArrayList<>();
+      List<Rates> flink = new ArrayList<>();
+      for (int round = 0; round < rounds; round++) {
+        cairn.add(run.by(Contender.cairn(CairnNexmark.class, work), work));
+        flink.add(run.by(Contender.flink("flink", "FlinkNexmark", work), work));
+        System.err.printf(
+            "query %d%n  Cairn %s%n  Flink %s%n", query, cairn.get(round), flink.get(round));
+      }
       for (boolean checkpoints : new boolean[] {false, true}) {
-        List<Double> cairn = new ArrayList<>();
-        List<Double> flink = new ArrayList<>();
-        for (int round = 0; round < rounds; round++) {
-          cairn.add(run(QueryRun.ofCairn(work), query, checkpoints));
-          flink.add(run(QueryRun.ofFlink(work), query, checkpoints));
-        }
+        Function<Rates, Double> rate =
+            checkpoints ? Rates::withCheckpoints : Rates::withoutCheckpoints;
+        double ours = Contender.median(cairn.stream().map(rate).toList());
+        double theirs = Contender.median(flink.stream().map(rate).toList());
         String name = "q" + query + (checkpoints ? "Checkpoints" : "");
-        report.figure(name + "PerSecondAndCore", median(cairn), null);
-        report.limit(name + "PerSecondAndCoreOfFlink", median(flink));
-        report.figure(
-            name + "OverFlink", median(cairn) / median(flink), Target.atLeast(query == 0 ? 1 : 2));
+        report.figure(name + "PerSecondAndCore", ours, null);
+        report.limit(name + "PerSecondAndCoreOfFlink", theirs);
+        report.figure(name + "OverFlink", ours / theirs, Target.atLeast(query == 0 ? 1 : 2));
       }
     }
-  }
-
-  private double run(QueryRun side, int query, boolean checkpoints) throws Exception {
-    return events
-        / side.coreSeconds(
-            List.of(
-                Integer.toString(query),
-                Long.toString(events),
-                Long.toString(perSecond),
-                Boolean.toString(checkpoints),
-                Integer.toString(warmup + 1)));
-  }
-
-  private static double median(List<Double> values) {
-    return values.stream().sorted().toList().get(values.size() / 2);
   }
 }

@@ -66,8 +66,7 @@ final class Kills {
         / 1e6;
   }
 
-  private static double[] killAgent(MeasuredCluster cluster)
-      throws IOException, InterruptedException {
+  static double[] killAgent(MeasuredCluster cluster) throws IOException, InterruptedException {
     String agent = cluster.processes().agents().get(0);
     long[] begun = cluster.progress().stream().mapToLong(ProgressFile::begun).toArray();
     long killed = System.nanoTime();

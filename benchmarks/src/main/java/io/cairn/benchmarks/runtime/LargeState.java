@@ -6,8 +6,6 @@ import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.demo.JobJar;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -82,7 +80,6 @@ final class LargeState {
   }
 
   private Taken watch(MeasuredCluster cluster, long from) throws IOException, InterruptedException {
-    long pid = cluster.processes().pids().getOrDefault(cluster.processes().agents().get(0), 0L);
     long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
     long resident = 0;
     long last = from;
@@ -91,7 +88,7 @@ final class LargeState {
     List<Double> ratios = new ArrayList<>();
     while (System.nanoTime() < end) {
       Thread.sleep(LOOK_MILLIS);
-      resident = Math.max(resident, resident(pid));
+      resident = Math.max(resident, cluster.memoryOfAgent("VmRSS"));
       JsonNode newest = newest(cluster);
       if (newest.path("id").asLong() <= last) {
         continue;
@@ -117,14 +114,5 @@ final class LargeState {
       }
     }
     return MissingNode.getInstance();
-  }
-
-  private static long resident(long pid) throws IOException {
-    for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
-      if (line.startsWith("VmRSS:")) {
-        return Long.parseLong(line.replaceAll("[^0-9]", "")) << 10;
-      }
-    }
-    return 0;
   }
 }

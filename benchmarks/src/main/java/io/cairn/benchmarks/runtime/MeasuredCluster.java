@@ -3,6 +3,7 @@ package io.cairn.benchmarks.runtime;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.api.Job;
 import io.cairn.cli.admin.AdminClient;
 import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.admin.JobSubmission;
@@ -12,6 +13,7 @@ import io.cairn.cli.cluster.Surroundings;
 import io.cairn.cli.demo.JobJar;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,6 +95,12 @@ final class MeasuredCluster implements Closeable {
    */
   void submit(int parallelism, long keys, long rate, long intervalMillis)
       throws IOException, InterruptedException {
+    submit(KeyedCount.class, parallelism, keys, rate, intervalMillis);
+  }
+
+  /** The same with another job that takes the same arguments. */
+  void submit(Class<? extends Job> job, int parallelism, long keys, long rate, long intervalMillis)
+      throws IOException, InterruptedException {
     Path directory = cluster.directory().resolve("progress");
     for (int instance = 0; instance < parallelism; instance++) {
       progress.add(ProgressFile.open(directory, instance));
@@ -104,8 +112,8 @@ final class MeasuredCluster implements Closeable {
     arguments.put(KeyedCount.PROGRESS, directory.toString());
     JobSubmission submission =
         new JobSubmission(
-            JobJar.of(KeyedCount.class, cluster.directory()),
-            KeyedCount.class.getName(),
+            JobJar.of(job, cluster.directory()),
+            job.getName(),
             NAME,
             arguments,
             new JobSubmission.Policy(intervalMillis, TIMEOUT_MILLIS, 3, RESTART_DELAY_MILLIS));
@@ -162,6 +170,17 @@ final class MeasuredCluster implements Closeable {
 
   JsonNode checkpoint(long id) throws InterruptedException {
     return admin.get("jobs/" + NAME + "/checkpoints/" + id);
+  }
+
+  /**
+   * In bytes: {@code VmRSS} is what the first agent has resident, {@code VmHWM} the most it had.
+   */
+  long memoryOfAgent(String kind) throws IOException {
+    Path status = Path.of("/proc/" + cluster.pids().get(cluster.agents().get(0)) + "/status");
+    return Files.readAllLines(status).stream()
+        .filter(line -> line.startsWith(kind + ":"))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) << 10)
+        .sum();
   }
 
   /** The coordinator that leads. */

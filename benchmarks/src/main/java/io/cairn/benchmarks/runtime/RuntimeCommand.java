@@ -39,7 +39,9 @@ public final class RuntimeCommand implements Callable<Integer> {
           "overtaking",
           "goal",
           "large",
-          "reads");
+          "reads",
+          "windows",
+          "count");
 
   @Spec
   @SuppressWarnings("NullAway.Init") // set by picocli
@@ -53,7 +55,7 @@ public final class RuntimeCommand implements Callable<Integer> {
       paramLabel = "PART",
       description =
           "Some of: file, hdfs, shuffle, leader, agent, backpressure, overtaking, goal, large, "
-              + "reads.")
+              + "reads, windows, count.")
   private List<String> only = List.of();
 
   @Option(names = "--rounds", defaultValue = "12", description = "Pairs of windows (12).")
@@ -98,7 +100,7 @@ public final class RuntimeCommand implements Callable<Integer> {
   @Option(
       names = "--older",
       paramLabel = "DIRECTORY",
-      description = "All jars of an older release, that of cli too, for the part reads.")
+      description = "All jars of an older release, that of cli too, for reads and count.")
   private @Nullable Path older;
 
   @Option(names = "--checkpoints", defaultValue = "60", description = "Timed ones (60).")
@@ -117,9 +119,10 @@ public final class RuntimeCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--only " + only + ": give some of " + new TreeSet<>(PARTS));
     }
-    if (only.contains("reads") && older == null) {
+    if ((only.contains("reads") || only.contains("count")) && older == null) {
       throw new ParameterException(
-          spec.commandLine(), "--only reads compares with another release: say --older DIRECTORY");
+          spec.commandLine(),
+          "reads and count compare with another release: say --older DIRECTORY");
     }
     RuntimeSettings settings =
         new RuntimeSettings(
@@ -139,6 +142,13 @@ public final class RuntimeCommand implements Callable<Integer> {
     report.setting("parallelism", 2);
     report.setting("agents", agents);
     report.setting("windows", rounds + " pairs of " + seconds + " s");
+    measure(report, parts, settings);
+    output.publish(report);
+    return 0;
+  }
+
+  private void measure(BenchReport report, Set<String> parts, RuntimeSettings settings)
+      throws IOException, InterruptedException {
     if (parts.contains("file")) {
       throughput(report, ClusterPlan.Store.FILE, "throughputFileOverOff", 0.95, settings);
     }
@@ -166,8 +176,12 @@ public final class RuntimeCommand implements Callable<Integer> {
     if (parts.contains("reads") && older != null) {
       reads(report, new RandomReads(settings, gigabytes, minutes, older));
     }
-    output.publish(report);
-    return 0;
+    if (parts.contains("count") && older != null) {
+      new CountBesideOlder(settings, older).measure(report);
+    }
+    if (parts.contains("windows")) {
+      new OpenWindows(settings).measure(report);
+    }
   }
 
   private static void throughput(

@@ -20,7 +20,10 @@ final class Throughput {
    */
   private static final long WARMUP_INTERVAL_MILLIS = 100;
 
-  /** Fewer COMPLETED per second, and the window with checkpoints does not count. */
+  /**
+   * A window "with checkpoints" counts only if so many were completed each second. With fewer,
+   * checkpoints would look cheaper than they are.
+   */
   private static final double LEAST_COMPLETED_PER_SECOND = 0.95;
 
   private static final int WARMUP_RECORDS_PER_KEY = 4;

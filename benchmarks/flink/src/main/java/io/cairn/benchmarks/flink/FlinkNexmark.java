@@ -29,17 +29,17 @@ public final class FlinkNexmark {
   /**
    * Runs them.
    *
-   * @param args query, events, how many happen in a second of their own time, whether there is a
-   *     checkpoint each second, rounds, a directory
+   * @param args query; how many events happen in a second of their own time; a directory; and for
+   *     each run its events, and whether there is a checkpoint each second
    */
   public static void main(String[] args) throws Exception {
     int query = Integer.parseInt(args[0]);
-    long events = Long.parseLong(args[1]);
-    long perSecond = Long.parseLong(args[2]);
-    Configuration settings = settings(Boolean.parseBoolean(args[3]), Path.of(args[5]));
+    long perSecond = Long.parseLong(args[1]);
     OperatingSystemMXBean process =
         (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-    for (int round = Integer.parseInt(args[4]); round > 0; round--) {
+    for (int run = 3; run < args.length; run += 2) {
+      long events = Long.parseLong(args[run]);
+      Configuration settings = settings(Boolean.parseBoolean(args[run + 1]), Path.of(args[2]));
       RESULTS.reset();
       long wall = System.nanoTime();
       long busy = process.getProcessCpuTime();

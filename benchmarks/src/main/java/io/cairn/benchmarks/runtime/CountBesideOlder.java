@@ -1,0 +1,98 @@
+package io.cairn.benchmarks.runtime;
+
+import io.cairn.benchmarks.report.BenchReport;
+import io.cairn.benchmarks.report.Contender;
+import io.cairn.benchmarks.report.Target;
+import io.cairn.benchmarks.report.WorkOptions;
+import io.cairn.local.LocalJob;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * {@link KeyedCount} with a checkpoint each second, by this release and by an older one. Each runs
+ * in a process of its own, which stands still while the other has its turn.
+ *
+ * @param older a directory with all jars of the older release
+ */
+record CountBesideOlder(RuntimeSettings settings, Path older) {
+  /**
+   * The job, until the input of this process ends. Arguments: its keys, and where it notes its
+   * progress.
+   */
+  static final class Main {
+    private Main() {}
+
+    public static void main(String[] args) throws IOException {
+      LocalJob job =
+          LocalJob.start(
+              new KeyedCount(), Map.of(KeyedCount.KEYS, args[0], KeyedCount.PROGRESS, args[1]));
+      System.in.transferTo(OutputStream.nullOutputStream());
+      job.close();
+    }
+  }
+
+  void measure(BenchReport report) throws IOException, InterruptedException {
+    Path work = Files.createTempDirectory("cairn-bench-");
+    try (Side before = start(Contender.older(older, Main.class, work), work.resolve("older"));
+        Side now = start(Contender.cairn(Main.class, work), work.resolve("present"))) {
+      List<Double> ratios = new ArrayList<>();
+      for (int round = 0; round < settings.rounds(); round++) {
+        ratios.add(now.perSecond(settings.seconds()) / before.perSecond(settings.seconds()));
+      }
+      report.figure("countOverOlder", Contender.median(ratios), Target.atLeast(0.97));
+      report.detail("countOverOlder", ratios);
+    } finally {
+      WorkOptions.delete(work);
+    }
+  }
+
+  private Side start(List<String> java, Path progress) throws IOException, InterruptedException {
+    List<ProgressFile> tasks =
+        List.of(ProgressFile.open(progress, 0), ProgressFile.open(progress, 1));
+    List<String> command = new ArrayList<>(java);
+    command.addAll(List.of("" + settings.keys(), progress.toString()));
+    Side side =
+        new Side(
+            new ProcessBuilder(command)
+                .inheritIO()
+                .redirectInput(ProcessBuilder.Redirect.PIPE)
+                .start(),
+            tasks);
+    System.err.printf("  %,.0f records/s at first%n", side.perSecond(settings.warmupSeconds()));
+    return side;
+  }
+
+  private record Side(Process process, List<ProgressFile> tasks) implements AutoCloseable {
+    double perSecond(int seconds) throws IOException, InterruptedException {
+      signal("-CONT");
+      long before = records();
+      long begun = System.nanoTime();
+      TimeUnit.SECONDS.sleep(seconds);
+      double rate = (records() - before) * 1e9 / (System.nanoTime() - begun);
+      signal("-STOP");
+      return rate;
+    }
+
+    private long records() {
+      return tasks.stream().mapToLong(ProgressFile::records).sum();
+    }
+
+    private void signal(String name) throws IOException, InterruptedException {
+      if (!process.isAlive()
+          || new ProcessBuilder("kill", name, "" + process.pid()).start().waitFor() != 0) {
+        throw new IOException("the job has ended; see above");
+      }
+    }
+
+    @Override
+    public void close() {
+      process.destroyForcibly().onExit().join();
+    }
+  }
+}
