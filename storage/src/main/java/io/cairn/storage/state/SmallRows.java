@@ -1,5 +1,6 @@
 package io.cairn.storage.state;
 
+import io.cairn.api.KeyGroupRange;
 import io.cairn.storage.library.RocksLibrary;
 import io.cairn.storage.snapshot.Bytes;
 import io.cairn.storage.snapshot.LocalSnapshot;
@@ -7,12 +8,15 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
@@ -131,6 +135,40 @@ record SmallRows(List<Family> families) {
     } catch (RocksDBException e) {
       throw new IOException("cannot write the state into " + database + ": " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * What several tasks have of some key groups, as the rows of one. Empty if they do not say the
+   * same of their states: which schema holds then is decided in a database.
+   *
+   * @param parts in the order of their key groups
+   */
+  static Optional<SmallRows> join(List<SmallRows> parts, KeyGroupRange wanted) {
+    List<Family> schemas =
+        parts.stream()
+            .flatMap(part -> part.families.stream())
+            .filter(SmallRows::isDefault)
+            .distinct()
+            .toList();
+    if (schemas.size() != 1) {
+      return Optional.empty();
+    }
+    Map<String, List<Row>> states = new TreeMap<>();
+    for (SmallRows part : parts) {
+      for (Family family : part.families) {
+        if (!isDefault(family)) {
+          List<Row> rows = states.computeIfAbsent(family.name(), name -> new ArrayList<>());
+          family.rows().stream().filter(row -> wanted.contains(keyGroup(row))).forEach(rows::add);
+        }
+      }
+    }
+    List<Family> joined = new ArrayList<>(schemas);
+    states.forEach((name, rows) -> joined.add(new Family(name, rows)));
+    return Optional.of(new SmallRows(joined));
+  }
+
+  private static int keyGroup(Row row) {
+    return Short.toUnsignedInt(ByteBuffer.wrap(row.key().toByteArray()).getShort());
   }
 
   /** The names of the families but for the default one. */

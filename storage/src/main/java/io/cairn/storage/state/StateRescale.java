@@ -1,6 +1,7 @@
 package io.cairn.storage.state;
 
 import io.cairn.api.KeyGroupRange;
+import io.cairn.storage.snapshot.DurableFiles;
 import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.snapshot.SnapshotFile;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -20,11 +22,15 @@ import org.slf4j.LoggerFactory;
  * <p>Keyed state is not replayed. From one older task, its database is moved over as it is, and
  * what is not wanted is deleted by ranges. From several, their files are linked into a new
  * database: key groups lead all rows, so the files of different tasks do not overlap. Should
- * RocksDB refuse that, the rows are copied.
+ * RocksDB refuse that, the rows are copied. Small states, whose snapshots hold rows instead of
+ * files, are put together without any database.
  */
 public final class StateRescale {
 
   private static final Logger LOG = LoggerFactory.getLogger(StateRescale.class);
+
+  /** So many small states are joined in memory, 4 MiB of rows at most. */
+  private static final int MOST_SMALL_PARTS = 256;
 
   private StateRescale() {}
 
@@ -37,10 +43,45 @@ public final class StateRescale {
    * @throws IOException if something cannot be read or written; the target is worthless then
    */
   public static void assemble(RescaleRequest request) throws IOException {
-    assemble(request, FamilyMove::byImport);
+    Optional<SmallRows> rows = smallRows(request);
+    if (rows.isEmpty()) {
+      assemble(request, FamilyMove::byImport);
+      return;
+    }
+    createEmpty(request.target());
+    DurableFiles.writeUnnamed(
+        request.target().resolve(LocalSnapshot.TASK_STATE_FILE),
+        TaskStateRedistribution.of(request).seal(rows.get()));
   }
 
-  /** As {@link #assemble(RescaleRequest)}, with a way to bring rows over. */
+  /** The wanted rows, if each part that has some of them is small. */
+  private static Optional<SmallRows> smallRows(RescaleRequest request) throws IOException {
+    List<StatePart> parts = overlapping(request);
+    if (parts.isEmpty() || parts.size() > MOST_SMALL_PARTS) {
+      return Optional.empty();
+    }
+    List<SmallRows> all = new ArrayList<>();
+    for (StatePart part : parts) {
+      Optional<SmallRows> rows =
+          InMemoryTaskState.read(part.directory().resolve(LocalSnapshot.TASK_STATE_FILE)).rows();
+      if (rows.isEmpty()) {
+        return rows;
+      }
+      all.add(rows.get());
+    }
+    checkCoverage(parts, request.settings().range());
+    return SmallRows.join(all, request.settings().range());
+  }
+
+  /** The parts with wanted key groups, in their order. */
+  private static List<StatePart> overlapping(RescaleRequest request) {
+    return request.parts().stream()
+        .filter(part -> KeyGroups.overlap(part.range(), request.settings().range()))
+        .sorted(Comparator.comparingInt(part -> part.range().first()))
+        .toList();
+  }
+
+  /** As {@link #assemble(RescaleRequest)}, always by files, with a way to bring rows over. */
   static void assemble(RescaleRequest request, FamilyMove move) throws IOException {
     createEmpty(request.target());
     request.settings().resources().acquire();
@@ -61,11 +102,7 @@ public final class StateRescale {
   /** The parts with wanted keyed state, in the order of their key groups. */
   private static List<StatePart> keyedParts(RescaleRequest request) throws IOException {
     KeyGroupRange wanted = request.settings().range();
-    List<StatePart> overlapping =
-        request.parts().stream()
-            .filter(part -> KeyGroups.overlap(part.range(), wanted))
-            .sorted(Comparator.comparingInt(part -> part.range().first()))
-            .toList();
+    List<StatePart> overlapping = overlapping(request);
     for (StatePart part : overlapping) {
       SmallRows.toFiles(part.directory());
     }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,45 @@ class StateRescaleTest {
         },
         6);
     assertTrue(imports.get() > 0, "no files were ever imported");
+  }
+
+  @Test
+  void smallStatesAreSharedOutWithoutADatabase() throws IOException {
+    List<byte[]> keys = IntStream.range(0, 200).mapToObj(i -> ("key" + i).getBytes(UTF_8)).toList();
+    List<StatePart> parts = new ArrayList<>();
+    for (int i = 0; i < 3; i++) {
+      StateSettings settings = StateSettings.of(resources, 1_000, i, 3);
+      try (KeyedStateStore store = KeyedStateStore.open(directory.resolve("a" + i), settings)) {
+        ValueState<String> value = store.value("v", Serializers.string());
+        for (byte[] key : owned(keys, settings)) {
+          store.setCurrentKey(key);
+          value.put(new String(key, UTF_8));
+        }
+        parts.add(
+            new StatePart(
+                store.snapshotLocal(directory.resolve("s" + i)).directory(), settings.range()));
+      }
+    }
+    for (int i = 0; i < 2; i++) {
+      StateSettings half = StateSettings.of(resources, 1_000, i, 2);
+      Path target = directory.resolve("b" + i);
+      StateRescale.assemble(new RescaleRequest(target, half, i, 2, parts));
+      assertFalse(Files.exists(StateRescale.database(target)));
+      try (KeyedStateStore store = KeyedStateStore.open(target, half)) {
+        ValueState<String> value = store.value("v", Serializers.string());
+        assertEquals(owned(keys, half).size(), store.countKeys("v"));
+        for (byte[] key : owned(keys, half)) {
+          store.setCurrentKey(key);
+          assertEquals(new String(key, UTF_8), value.get());
+        }
+      }
+    }
+  }
+
+  private static List<byte[]> owned(List<byte[]> keys, StateSettings by) {
+    return keys.stream()
+        .filter(key -> by.range().contains(KeyGroups.ofKey(key, by.keyGroups())))
+        .toList();
   }
 
   @Test
