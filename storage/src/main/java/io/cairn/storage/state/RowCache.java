@@ -60,6 +60,11 @@ final class RowCache {
     this.budget = budget;
   }
 
+  /** Whether such a row is small enough to be kept here. */
+  static boolean fits(byte[] row, byte[] value) {
+    return HEADER_BYTES + row.length + value.length <= MAX_SLOT_BYTES;
+  }
+
   /** The value of a row; null if it is not known here. */
   byte @Nullable [] get(byte[] row, int hash) {
     int slot = find(row, hash);
@@ -78,7 +83,7 @@ final class RowCache {
    */
   boolean put(byte[] row, int hash, byte[] value) {
     int bytes = HEADER_BYTES + row.length + value.length;
-    if (bytes > MAX_SLOT_BYTES) {
+    if (!fits(row, value)) {
       remove(row, hash);
       return true;
     }

@@ -21,10 +21,10 @@ import org.rocksdb.WriteOptions;
  * The rows of one state, read through a cache and written in batches. Of the store's owner thread.
  *
  * <p>Each record of a keyed operator reads and writes a row, and a call of RocksDB costs more than
- * the rest. A row in the {@link RowCache} is the newest value there is, or it is not there. The
- * {@link WriteBuffer} holds the last few hundred writes and is emptied before a snapshot or a scan.
- * It does not hold them back for longer: then each barrier would have to wait for all writes since
- * the one before.
+ * the rest. What the {@link RowCache} or {@link RecentRows} know of a row is the newest there is.
+ * The {@link WriteBuffer} holds the last few hundred writes and is emptied before a snapshot or a
+ * scan. It does not hold them back for longer: then each barrier would have to wait for all writes
+ * since the one before.
  */
 final class StateFamily {
 
@@ -36,6 +36,10 @@ final class StateFamily {
   private final WritePressure pressure;
   private final WriteBuffer pending;
   private final RowCache known;
+  private final RecentRows recent;
+
+  /** Newer than all that the others know of a row. */
+  private final Appends appends = new Appends();
 
   /**
    * Borrows the first four from the database, which closes them.
@@ -54,6 +58,7 @@ final class StateFamily {
     this.writeOptions = writeOptions;
     this.pending = new WriteBuffer(handle.getID());
     this.known = new RowCache(cacheBudget);
+    this.recent = new RecentRows(cacheBudget);
   }
 
   /** Visits a row. */
@@ -61,11 +66,20 @@ final class StateFamily {
     void visit(byte[] key, byte[] value) throws RocksDBException;
   }
 
+  /** The value of a row, which the caller does not change. */
   byte @Nullable [] get(byte[] key) {
+    return appends.behind(key, written(key));
+  }
+
+  private byte @Nullable [] written(byte[] key) {
     int hash = RowHash.of(key);
     byte[] cached = known.get(key, hash);
     if (cached != null) {
       return cached;
+    }
+    RecentRows.Known lately = recent.get(key, hash);
+    if (lately != null) {
+      return lately.value();
     }
     switch (pending.kindOf(key, hash)) {
       case VALUE -> {
@@ -74,13 +88,15 @@ final class StateFamily {
       case DELETION -> {
         return null;
       }
-      case MERGE -> flush();
+      case MERGE -> writeBatch();
       case NONE -> {}
     }
     try {
       byte[] stored = db.get(handle, key);
-      if (stored != null) {
+      if (stored != null && RowCache.fits(key, stored)) {
         var unused = known.put(key, hash, stored);
+      } else {
+        recent.put(key, hash, stored);
       }
       return stored;
     } catch (RocksDBException e) {
@@ -90,6 +106,11 @@ final class StateFamily {
 
   void put(byte[] key, byte[] value) {
     int hash = RowHash.of(key);
+    if (RowCache.fits(key, value)) {
+      recent.remove(key, hash);
+    } else {
+      recent.put(key, hash, value);
+    }
     if (known.put(key, hash, value)) {
       write(WriteBuffer.Kind.VALUE, key, hash, value);
     }
@@ -98,26 +119,42 @@ final class StateFamily {
   /** The same for a row that is not read by itself: it takes no place in the cache. */
   void putUnseen(byte[] key, byte[] value) {
     int hash = RowHash.of(key);
-    known.remove(key, hash);
+    forget(key, hash);
     write(WriteBuffer.Kind.VALUE, key, hash, value);
   }
 
-  /** Appends to the row, without reading it. */
+  /** Appends to the row, without reading it. Such a row is never {@link #put}. */
   void append(byte[] key, byte[] value) {
+    if (!appends.add(key, value)) {
+      appends.drain(this::merge);
+    }
+  }
+
+  private void merge(byte[] key, byte[] value) {
     int hash = RowHash.of(key);
-    known.remove(key, hash);
+    forget(key, hash);
     write(WriteBuffer.Kind.MERGE, key, hash, value);
   }
 
-  void delete(byte[] key) {
-    int hash = RowHash.of(key);
+  private void forget(byte[] key, int hash) {
     known.remove(key, hash);
+    recent.remove(key, hash);
+  }
+
+  void delete(byte[] key) {
+    appends.remove(key);
+    int hash = RowHash.of(key);
+    RecentRows.Known lately = recent.get(key, hash);
+    if (lately != null && lately.value() == null) {
+      return; // it is not there, and needs no tombstone
+    }
+    forget(key, hash);
     write(WriteBuffer.Kind.DELETION, key, hash, NOTHING);
   }
 
   /** Deletes all rows from one on and before another, at the cost of one. */
   void deleteRange(byte[] from, byte[] until) {
-    known.close(); // it would go on answering with them, and begins anew
+    close(); // the caches would go on answering with them, and begin anew
     deleteUnread(from, until);
   }
 
@@ -156,6 +193,11 @@ final class StateFamily {
 
   /** Gives RocksDB what waits for it. */
   void flush() {
+    appends.drain(this::merge);
+    writeBatch();
+  }
+
+  private void writeBatch() {
     if (pending.isEmpty()) {
       return;
     }
@@ -172,11 +214,12 @@ final class StateFamily {
   /** Gives the cache's memory back; what waits is lost, as all is that no snapshot holds. */
   void close() {
     known.close();
+    recent.close();
   }
 
   private void write(WriteBuffer.Kind kind, byte[] key, int hash, byte[] value) {
     if (!pending.hasRoom(key.length, value.length)) {
-      flush();
+      writeBatch();
     }
     if (WriteBuffer.fits(key.length, value.length)) {
       pending.add(kind, key, hash, value);

@@ -15,7 +15,6 @@ import org.rocksdb.Env;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Priority;
-import org.rocksdb.StringAppendOperator;
 import org.rocksdb.WriteBufferManager;
 
 /**
@@ -79,6 +78,13 @@ public final class StateResources implements AutoCloseable {
    */
   private static final String ONE_HINT_FOR_ALL = "fixed:1";
 
+  /**
+   * Joins what was added to a list in one pass. Despite its name it is the one to use: the plain
+   * {@code StringAppendOperator} copies the whole list for each element, so reading takes the
+   * square of its length.
+   */
+  private static final String APPENDING = "{id=StringAppendTESTOperator;delimiter=}";
+
   /** Flushes at the same time, of all stores: those of small states wait for the disk only. */
   private static final int FLUSHERS = 8;
 
@@ -120,7 +126,7 @@ public final class StateResources implements AutoCloseable {
   private final long writeBufferBytes;
   private final WriteBufferManager writeBuffers;
   private final BloomFilter bloomFilter;
-  private final StringAppendOperator appendOperator;
+
   private final CompactionOptionsUniversal merging =
       new CompactionOptionsUniversal().setMaxSizeAmplificationPercent(MERGE_ALL_AT_PERCENT);
   private final AtomicLong rowCacheBudget =
@@ -146,7 +152,6 @@ public final class StateResources implements AutoCloseable {
     blockCache = new LRUCache(budgetBytes, partBits(budgetBytes), false, HIGH_PRIORITY_SHARE);
     writeBuffers = new WriteBufferManager(NO_BOUND_OF_ROCKSDB, blockCache, false);
     bloomFilter = new BloomFilter(BLOOM_BITS_PER_KEY);
-    appendOperator = new StringAppendOperator("");
   }
 
   /** The logarithm of the number of parts, which is a power of two. */
@@ -210,6 +215,8 @@ public final class StateResources implements AutoCloseable {
         .setWriteBufferManager(writeBuffers)
         .setAvoidFlushDuringShutdown(true)
         .setMaxOpenFiles(MAX_OPEN_FILES)
+        // RocksDB would start fifteen threads for each state, also for one without files.
+        .setMaxFileOpeningThreads(1)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setKeepLogFileNum(2)
         .setManifestPreallocationSize(MANIFEST_BYTES)
@@ -218,9 +225,10 @@ public final class StateResources implements AutoCloseable {
   }
 
   ColumnFamilyOptions newFamilyOptions() {
-    // RocksDB's Java API has no setter for this one.
+    // RocksDB's Java API has no setter for these.
     Properties hints = new Properties();
     hints.setProperty("memtable_insert_with_hint_prefix_extractor", ONE_HINT_FOR_ALL);
+    hints.setProperty("merge_operator", APPENDING);
     return ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hints)
         .setWriteBufferSize(WritePressure.BYTES_OF_ROCKSDB)
         .setArenaBlockSize(ARENA_BLOCK_BYTES)
@@ -232,7 +240,6 @@ public final class StateResources implements AutoCloseable {
         .setLevel0StopWritesTrigger(STOP_AT_FILES)
         .setTargetFileSizeBase(TARGET_FILE_BYTES)
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
-        .setMergeOperator(appendOperator)
         .setTableFormatConfig(
             new BlockBasedTableConfig()
                 .setBlockCache(blockCache)
@@ -264,7 +271,7 @@ public final class StateResources implements AutoCloseable {
       throw new IllegalStateException(users.get() + " state stores are still open");
     }
     merging.close();
-    appendOperator.close();
+
     bloomFilter.close();
     writeBuffers.close();
     blockCache.close();

@@ -79,7 +79,7 @@ final class StateFamilyTest {
     }
 
     void step(int step) {
-      long key = random.nextInt(3_000);
+      long key = random.nextInt(step % 2 == 0 ? 3_000 : 10); // some come again at once
       setKey(store, key);
       int action = random.nextInt(9);
       if (action < 6) {
@@ -93,7 +93,10 @@ final class StateFamilyTest {
       switch (action) {
         case 0, 1 -> {
           // Most rows are small, some fit no place of the cache, a few no buffer.
-          int size = step % 500 == 0 ? 70_000 : random.nextInt(random.nextInt(300) + 1);
+          int size =
+              step % 500 == 0
+                  ? 70_000
+                  : random.nextInt(random.nextInt(step % 3 == 0 ? 3_000 : 300) + 1);
           String text = "x".repeat(size) + step;
           value.put(text);
           values.put(key, text);
@@ -101,6 +104,10 @@ final class StateFamilyTest {
         case 2 -> {
           value.clear();
           values.remove(key);
+          if (step % 5 == 0) {
+            list.clear();
+            lists.remove(key);
+          }
         }
         case 3 -> {
           list.add(step + ",");
