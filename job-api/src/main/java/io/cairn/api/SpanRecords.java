@@ -71,6 +71,10 @@ final class SpanRecords<T> {
     return false;
   }
 
+  boolean isEmpty(long span) {
+    return rows.get(span, 0) == null;
+  }
+
   /** Visits those of a span. */
   void forEach(long span, Consumer<? super T> action) {
     @Nullable Row<T> newest = rows.get(span, 0);

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Joins the records of each window when it has ended. They are kept by panes, the greatest spans of
- * which every window is made, and a key has a timer for the end of its next window.
+ * which every window is made, and a key has a timer for the end of its next window with records of
+ * the first stream: the others have no result.
  */
 final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   private final JoinedStreams.Plan<L, R, O> plan;
@@ -44,7 +45,10 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     Opened<L, R> of = opened();
     long pane = windows.paneStart(plan.firstAt().applyAsLong(record));
     if (!of.clock().isFirstOver(lastEnd(pane) - 1, record, out)) {
-      kept(of, pane, of.firsts().add(spanOf(pane), record));
+      if (of.firsts().add(spanOf(pane), record)) {
+        of.ends().set(nextEnd(pane, of.clock().time().lateBefore()));
+      }
+      forgetOld(of);
     }
   }
 
@@ -53,14 +57,15 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     Opened<L, R> of = opened();
     long pane = windows.paneStart(plan.secondAt().applyAsLong(record));
     if (!of.clock().isSecondOver(lastEnd(pane) - 1, record, out)) {
-      kept(of, pane, of.seconds().add(spanOf(pane), record));
+      if (!plan.once()
+          || of.seconds().isEmpty(spanOf(pane))) { // else it is known that there is one
+        boolean unused = of.seconds().add(spanOf(pane), record);
+      }
+      forgetOld(of);
     }
   }
 
-  private void kept(Opened<L, R> of, long pane, boolean isFirst) {
-    if (isFirst) {
-      of.ends().set(nextEnd(pane, of.clock().time().lateBefore()));
-    }
+  private void forgetOld(Opened<L, R> of) {
     long passed = of.clock().time().passed();
     if (EventClock.isKnown(passed)) {
       long over = spanOf(windows.paneStart(passed - windows.sizeMillis()));
@@ -94,10 +99,10 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     long next = Long.MAX_VALUE;
     long begin = end - windows.sizeMillis();
     for (long pane = begin; pane < end; pane += windows.paneMillis()) {
-      int before = firsts.size() + seconds.size();
+      int before = firsts.size();
       of.firsts().forEach(spanOf(pane), firsts::add);
       of.seconds().forEach(spanOf(pane), seconds::add);
-      if (firsts.size() + seconds.size() > before) {
+      if (firsts.size() > before) {
         next = Math.min(next, nextEnd(pane, end));
       }
       if (clears && lastEnd(pane) == end) {
