@@ -369,6 +369,7 @@ class DashboardIT {
     browser.awaitRow(String.valueOf(newer), "COMPLETED");
     browser.go("#/");
     browser.awaitText(leader + ": does not answer");
+    browser.awaitText("start it again");
     browser.screenshot("leader-killed");
     run.cluster().restart(leader);
     browser.await(() -> run.cluster().ready(leader), leader + " serves again");

@@ -47,6 +47,8 @@ import java.util.concurrent.TimeUnit;
  * coordinators: nothing between the log and the browser is replaced.
  */
 public final class PlayedCluster implements AutoCloseable {
+  private static final int RESTARTS = 10;
+
   /** Between two moments at which something may happen. */
   static final long STEP_MILLIS = 200;
 
@@ -158,7 +160,7 @@ public final class PlayedCluster implements AutoCloseable {
             "0123456789abcdef".repeat(4),
             "com.example.Job",
             new TreeMap<>(Map.of("output", "hdfs://store/" + part.name())),
-            new CheckpointPolicy(part.everyMillis(), 600_000, 0, 3, 10, 1_000));
+            new CheckpointPolicy(part.everyMillis(), 600_000, 0, 3, RESTARTS, 1_000));
     log.append(playedUntil, List.of(new Event.SubmitJob("submit " + part.name(), spec)));
     JobState state = log.state().jobNamed(part.name());
     if (state == null) {
@@ -184,11 +186,11 @@ public final class PlayedCluster implements AutoCloseable {
         List.of(
             new Event.StartAttempt(
                 job.id(), state.attemptNumber(), state.newestCompleted(), places)));
-    say(job, TaskPhase.RUNNING, "", false, places.size());
+    say(job, TaskPhase.RUNNING, "", places.size());
   }
 
   /** The first tasks of a job report this phase of their attempt. */
-  private void say(PlayedJob job, TaskPhase phase, String why, boolean incurable, int tasks) {
+  private void say(PlayedJob job, TaskPhase phase, String why, int tasks) {
     JobState state = log.state().job(job.id());
     if (state == null) {
       return;
@@ -204,20 +206,26 @@ public final class PlayedCluster implements AutoCloseable {
               CheckpointId.NONE,
               why,
               SalvageWait.NONE,
-              incurable));
+              false));
     }
     log.append(playedUntil, events);
   }
 
-  /** A task fails; if the reason is incurable, the job is FAILED. */
-  void fail(PlayedJob job, String why, boolean incurable) {
-    say(job, TaskPhase.FAILED, why, incurable, 1);
+  /** A task fails in each attempt, until the job is FAILED. */
+  void failForGood(PlayedJob job, String why) {
+    for (int attempt = 0; state().job(job.id()).status() != JobStatus.FAILED; attempt++) {
+      if (attempt > RESTARTS + 1) {
+        throw new IllegalStateException("it is still " + state().job(job.id()).status());
+      }
+      deploy(job);
+      say(job, TaskPhase.FAILED, why, 1);
+    }
   }
 
   /** The job that was submitted as number {@code index}, from 0, loses a task now; its name. */
   public String fail(int index) throws Exception {
     PlayedJob job = jobs.get(index);
-    player.submit(() -> fail(job, "read/0 failed: IOException: no such file", false)).get();
+    player.submit(() -> say(job, TaskPhase.FAILED, "IOException: no such file", 1)).get();
     return state().job(job.id()).spec().name();
   }
 

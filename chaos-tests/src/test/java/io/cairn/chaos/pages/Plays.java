@@ -47,11 +47,9 @@ public enum Plays {
     void cast(PlayedCluster cluster) {
       usual(cluster);
       PlayedJob job = cluster.job(new PlayedJob.Part("payments", PAYMENTS, 8_400));
-      cluster.fail(
+      cluster.failForGood(
           job,
-          "read-orders/0 failed: IllegalArgumentException: line 17 of orders.csv has 4 columns,"
-              + " and should have 5",
-          true);
+          "IllegalArgumentException: line 17 of orders.csv has 4 columns," + " and should have 5");
     }
   },
   /** Two of three coordinators are gone. */

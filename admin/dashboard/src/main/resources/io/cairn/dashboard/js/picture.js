@@ -72,7 +72,7 @@ const verdict = () => {
 export const picture = (members, told) => {
   const now = leadership();
   const leader = now.known ? now.leader : told;
-  const width = Math.min(WIDEST, innerWidth - MARGIN);
+  const width = Math.min(WIDEST, document.documentElement.clientWidth - MARGIN);
   const places = placesOf(members, leader, width);
   const top = places.get(leader);
   const height = Math.max(...[...places.values()].map(({ y }) => y)) + 56;

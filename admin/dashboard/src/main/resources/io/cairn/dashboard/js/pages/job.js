@@ -133,7 +133,7 @@ const hear = (job, movement) => {
 export const view = ({ job, list, movement }, { operator }) => {
   hear(job, movement);
   const chosen = job.operators.find(({ id }) => id === operator);
-  const available = Math.min(innerWidth, WIDEST) - (innerWidth <= PHONE ? PHONE_MARGIN : MARGIN);
+  const available = Math.min(document.documentElement.clientWidth, WIDEST) - (innerWidth <= PHONE ? PHONE_MARGIN : MARGIN);
   return html`
     ${crumbs(html`<a href="#/">Jobs</a> / ${job.name}`)}
     <h1>${job.name} ${badge(job.state)} <span class="since quiet">${job.since ? html`for ${duration(Math.max(1000, Math.floor((Date.now() - job.since) / 1000) * 1000))}` : ''}</span><span class="spacer"></span> ${actions(job)}</h1>

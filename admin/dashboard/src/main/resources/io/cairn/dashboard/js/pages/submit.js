@@ -139,5 +139,5 @@ export const view = () => html`
     ${form.failure ? html`<p role="alert" class="refusal">${form.failure}</p>` : ''}
     ${form.classes.length ? html`${lineView(line())}<div class="actions"><button class="primary" ?disabled=${!form.plan || form.busy !== ''}>Submit it</button></div>` : ''}
   </form>
-  ${form.plan ? html`<section class="card flow"><h2>What it will do</h2>${graph({ name: form.values.name, ...wanted() }, null, '', Math.min(innerWidth, WIDEST) - MARGIN)}</section>` : ''}`
+  ${form.plan ? html`<section class="card flow"><h2>What it will do</h2>${graph({ name: form.values.name, ...wanted() }, null, '', Math.min(document.documentElement.clientWidth, WIDEST) - MARGIN)}</section>` : ''}`
     : html`<p>Your role does not allow it; an operator may.</p>`}`;
