@@ -93,8 +93,10 @@ final class NightFaults {
   private Struck killLeader() {
     String leader = run.leader();
     run.cluster().kill(leader);
+    // The proxy before it takes each connection, so nobody can know whether it has ended or hangs.
     return new Struck(
-        "coordinator " + leader + ": does not answer.*; start it again.*", () -> restart(leader));
+        "coordinator " + leader + ": does not answer.*; kill it if it hangs, start it.*",
+        () -> restart(leader));
   }
 
   private Struck freezeLeader() throws Exception {

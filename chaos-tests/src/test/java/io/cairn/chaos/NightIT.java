@@ -20,6 +20,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,11 +57,6 @@ class NightIT {
     Random random = new Random(Long.getLong("cairn.seed", 4));
     night(
         all -> {
-          // To repeat some alone: a regular expression for their names.
-          String only = System.getProperty("cairn.faults");
-          if (only != null) {
-            return all.stream().filter(each -> each.name().matches(only)).map(List::of).toList();
-          }
           List<List<Fault>> faults = new ArrayList<>(all.stream().map(List::of).toList());
           while (faults.size() < all.size() + PAIRS) {
             Fault first = all.get(random.nextInt(all.size()));
@@ -71,7 +67,9 @@ class NightIT {
               faults.add(List.of(first, second));
             }
           }
-          return faults;
+          // To repeat some: a regular expression for names as they are printed, "[one, another]".
+          Pattern only = Pattern.compile(System.getProperty("cairn.faults", ""));
+          return faults.stream().filter(each -> only.matcher(each.toString()).find()).toList();
         });
   }
 

@@ -6,6 +6,7 @@ import io.cairn.chaos.NightFaults.Takes;
 import io.cairn.chaos.faults.Shell;
 import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.chaos.scene.FaultySurroundings;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,8 +74,20 @@ final class StorageFaults {
   private Struck protectStore() throws Exception {
     String store = store().toString();
     Shell.run("mount", "--bind", store, store);
-    Shell.run("mount", "-o", "remount,bind,ro", store);
+    Await.until(
+        FlightDelaysRun.BOUND,
+        () -> isProtected(store),
+        () -> "a moment at which no file is written");
     return new Struck(".*[Rr]ead-only file system.*", () -> Shell.run("umount", "--lazy", store));
+  }
+
+  private static boolean isProtected(String store) throws InterruptedException {
+    try {
+      Shell.run("mount", "-o", "remount,bind,ro", store);
+      return true;
+    } catch (IOException busy) {
+      return false;
+    }
   }
 
   private Struck fillDisk() throws Exception {

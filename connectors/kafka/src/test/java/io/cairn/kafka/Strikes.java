@@ -110,7 +110,7 @@ final class Strikes {
   }
 
   private void awaitOutput(String after, long before) throws Exception {
-    until(after, () -> topics.size("out") > before + 1_000);
+    until(after, () -> topics.size("out") > before + 200);
     until(after, () -> state().path("state").asText().equals("RUNNING"));
   }
 

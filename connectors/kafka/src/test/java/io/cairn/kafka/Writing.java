@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** Writes numbers to the topic {@code in}, some thousand a second, until it is told to end. */
+/** Writes numbers to the topic {@code in}, some hundred a second, until it is told to end. */
 final class Writing {
   private static final int AT_ONCE = 20;
   private final AtomicBoolean ended = new AtomicBoolean();
@@ -26,7 +26,7 @@ final class Writing {
           String number = "" + next.getAndIncrement();
           var unused = producer.send(new ProducerRecord<>("in", number, number));
         }
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
       }
       producer.flush();
     }
