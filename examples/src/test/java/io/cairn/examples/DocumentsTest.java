@@ -60,7 +60,7 @@ class DocumentsTest {
       }
     }
     int blocks = 0;
-    for (String page : List.of("README.md", "docs/writing-jobs.md")) {
+    for (String page : List.of("README.md", "docs/writing-jobs.md", "docs/testing-jobs.md")) {
       for (MatchResult block :
           JAVA_BLOCK.matcher(Files.readString(ROOT.resolve(page))).results().toList()) {
         blocks++;
