@@ -1,6 +1,5 @@
 package io.cairn.storage.state;
 
-import io.cairn.api.KeyGroupRange;
 import io.cairn.storage.library.RocksLibrary;
 import io.cairn.storage.snapshot.Bytes;
 import io.cairn.storage.snapshot.LocalSnapshot;
@@ -139,18 +138,20 @@ record SmallRows(List<Family> families) {
 
   /**
    * What several tasks have of some key groups, as the rows of one. Empty if they do not say the
-   * same of their states: which schema holds then is decided in a database.
+   * same of their states, or have another number of key groups: what holds then is decided in a
+   * database.
    *
    * @param parts in the order of their key groups
    */
-  static Optional<SmallRows> join(List<SmallRows> parts, KeyGroupRange wanted) {
+  static Optional<SmallRows> join(List<SmallRows> parts, StateSettings wanted) {
     List<Family> schemas =
         parts.stream()
             .flatMap(part -> part.families.stream())
             .filter(SmallRows::isDefault)
             .distinct()
             .toList();
-    if (schemas.size() != 1) {
+    if (schemas.size() != 1
+        || !schemas.get(0).rows().contains(StoredSchemas.keyGroupsRow(wanted.keyGroups()))) {
       return Optional.empty();
     }
     Map<String, List<Row>> states = new TreeMap<>();
@@ -158,7 +159,9 @@ record SmallRows(List<Family> families) {
       for (Family family : part.families) {
         if (!isDefault(family)) {
           List<Row> rows = states.computeIfAbsent(family.name(), name -> new ArrayList<>());
-          family.rows().stream().filter(row -> wanted.contains(keyGroup(row))).forEach(rows::add);
+          family.rows().stream()
+              .filter(row -> wanted.range().contains(keyGroup(row)))
+              .forEach(rows::add);
         }
       }
     }

@@ -70,7 +70,7 @@ public final class StateRescale {
       all.add(rows.get());
     }
     checkCoverage(parts, request.settings().range());
-    return SmallRows.join(all, request.settings().range());
+    return SmallRows.join(all, request.settings());
   }
 
   /** The parts with wanted key groups, in their order. */

@@ -3,6 +3,7 @@ package io.cairn.storage.state;
 import io.cairn.encoding.schema.KeySchemas;
 import io.cairn.encoding.schema.Schema;
 import io.cairn.encoding.schema.SchemaEvolution;
+import io.cairn.storage.snapshot.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -39,7 +40,7 @@ final class StoredSchemas {
   void keyGroups(String shown, int keyGroups) throws RocksDBException {
     byte[] stored = db.get(rows, KEY_GROUPS_ROW);
     if (stored == null) {
-      byte[] row = ByteBuffer.allocate(Integer.BYTES).putInt(keyGroups).array();
+      byte[] row = keyGroupsRow(keyGroups).value().toByteArray();
       db.put(rows, writeOptions, KEY_GROUPS_ROW, row);
     } else if (ByteBuffer.wrap(stored).getInt() != keyGroups) {
       throw new IncompatibleStateException(
@@ -147,5 +148,12 @@ final class StoredSchemas {
 
   private static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** The row by which a state says that it has so many key groups. */
+  static SmallRows.Row keyGroupsRow(int keyGroups) {
+    return new SmallRows.Row(
+        Bytes.copyOf(KEY_GROUPS_ROW),
+        Bytes.copyOf(ByteBuffer.allocate(Integer.BYTES).putInt(keyGroups).array()));
   }
 }
