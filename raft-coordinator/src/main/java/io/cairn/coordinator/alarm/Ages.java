@@ -9,6 +9,7 @@ import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 
 /**
  * How long ago things became as they are, by no clock on a wall: people set those, and no alarm
@@ -17,8 +18,11 @@ import java.util.Map;
  *
  * @param elapsedMillis the cluster's elapsed time now
  * @param noted the elapsed time at which each thing was first seen
+ * @param sameCheckpointMillis for how long this coordinator has seen a job with the checkpoint that
+ *     is its newest. The cluster's time stands still between two leaders; this does not
  */
-public record Ages(long elapsedMillis, Map<Object, Long> noted) {
+public record Ages(
+    long elapsedMillis, Map<Object, Long> noted, ToLongFunction<JobState> sameCheckpointMillis) {
   /** Before any coordinator's memory. */
   private static final long LONG_AGO = 0;
 
@@ -38,14 +42,14 @@ public record Ages(long elapsedMillis, Map<Object, Long> noted) {
   public static Ages first(ClusterState state) {
     Map<Object, Long> noted = new HashMap<>();
     all(state).forEach((what, seen) -> noted.put(what, what instanceof Status ? seen : LONG_AGO));
-    return new Ages(state.elapsedMillis(), noted);
+    return new Ages(state.elapsedMillis(), noted, job -> 0);
   }
 
   /** So long after this state, a later one, was applied. */
   public Ages at(ClusterState state, long sinceMillis) {
     Map<Object, Long> now = all(state);
     now.replaceAll(noted::getOrDefault);
-    return new Ages(state.elapsedMillis() + sinceMillis, now);
+    return new Ages(state.elapsedMillis() + sinceMillis, now, sameCheckpointMillis);
   }
 
   /** All that has a beginning, as if that were this state. */

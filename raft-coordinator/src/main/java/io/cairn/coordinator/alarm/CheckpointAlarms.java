@@ -122,7 +122,9 @@ final class CheckpointAlarms {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     if (newest != null) {
       return new Good(
-          ages.since(newest.requestedElapsedMillis() + newest.durationMillis()),
+          Math.max(
+              ages.since(newest.requestedElapsedMillis() + newest.durationMillis()),
+              ages.sameCheckpointMillis().applyAsLong(job)),
           newest.requestedWallMillis() + newest.durationMillis());
     }
     Good began = new Good(ages.ofStatus(job), job.counters().statusSinceWallMillis());

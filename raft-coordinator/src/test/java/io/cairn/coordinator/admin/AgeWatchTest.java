@@ -58,4 +58,18 @@ class AgeWatchTest {
     AgeWatch later = new AgeWatch(state, () -> nanos);
     assertEquals(0, later.of(state).leadersWithin(60_000, state), "it saw none of them begin");
   }
+
+  @Test
+  void aCheckpointIsMissedAlsoWhileLeadersComeAndGo() {
+    Scenario saved = Scenario.running(Samples.pipeline("orders", 1)).completed(1, 1);
+    state = saved.state();
+    for (int term = 1; term <= 5; term++) {
+      assertEquals("", told());
+      nanos += 3_000_000_000L; // an election, which the cluster's time leaves out
+      pass(1, new Event.LeaderStarted(term, "c1"));
+    }
+    assertEquals("CRITICAL no checkpoint completes", told());
+    state = saved.completed(1, 2).state();
+    assertEquals("", told());
+  }
 }
