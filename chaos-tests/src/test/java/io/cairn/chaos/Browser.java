@@ -151,10 +151,11 @@ final class Browser implements AutoCloseable {
         "the page " + hash);
   }
 
-  /** Waits until the browser has painted what it was told. */
+  /** Waits until the browser has painted what it was told; what glides has arrived. */
   void awaitPainted() {
     driver.executeAsyncScript(
-        "const done = arguments[0]; requestAnimationFrame(() => requestAnimationFrame(done))");
+        "document.getAnimations().forEach((one) => one instanceof CSSTransition && one.finish());"
+            + "const done = arguments[0]; requestAnimationFrame(() => requestAnimationFrame(done))");
   }
 
   /** From the next page on, nothing is asked for again but when the stream tells something. */

@@ -8,6 +8,7 @@ import io.cairn.chaos.pages.Plays;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -111,7 +112,7 @@ class DashboardPicturesIT {
           writeManual(state + "-" + page.name());
         }
       }
-      List<String> complaints = browser.complaints();
+      List<String> complaints = new ArrayList<>(browser.complaints());
       complaints.removeIf(line -> line.contains("status of 503")); // nobody leads for a while
       assertEquals(List.of(), complaints);
     }

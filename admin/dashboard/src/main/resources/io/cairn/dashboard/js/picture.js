@@ -41,7 +41,7 @@ const placesOf = (members, leader, width) => {
   others.forEach(({ id }, i) => {
     const row = Math.floor(i / perRow);
     const inRow = Math.min(perRow, others.length - row * perRow);
-    places.set(id, { x: (width * ((i % perRow) + 1)) / (inRow + 1), y: 44 + ROW * (row + 1) + 26 });
+    places.set(id, { x: (width * ((i % perRow) + 0.5)) / inRow, y: 44 + ROW * (row + 1) + 26 });
   });
   return places;
 };
@@ -61,9 +61,9 @@ const memberView = (member, leader, place) => {
 };
 
 /** How the change went, for whoever watched it. */
-const verdict = () => {
+const verdict = (majority) => {
   const now = leadership();
-  if (!now.leader) return now.electingMillis === null ? '' : html`<p class="news electing">Nobody has led for ${seconds(now.electingMillis)}. The others elect; tasks go on processing.</p>`;
+  if (!now.leader) return now.electingMillis === null ? '' : html`<p class="news electing">Nobody has led for ${seconds(now.electingMillis)}. ${majority ? 'The others elect' : 'Too few are left to elect'}; tasks go on processing.</p>`;
   if (now.sinceMillis === null) return '';
   return html`<p class="news">${now.leader} took over${now.lost ? ` from ${now.lost}` : ''}${now.gapMillis ? `, after ${seconds(now.gapMillis)} without a leader` : ''}. ${now.goOn ? 'No job has restarted since.' : ''}</p>`;
 };
@@ -88,5 +88,5 @@ export const picture = (members, told) => {
       </svg>
       ${[...members].sort((a, b) => a.id.localeCompare(b.id)).map((member) => memberView(member, leader, places.get(member.id)))}
     </div>
-    ${verdict()}`;
+    ${verdict(2 * well.length > members.length)}`;
 };
