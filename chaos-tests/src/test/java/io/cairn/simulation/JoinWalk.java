@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
 /**
@@ -42,7 +43,8 @@ public final class JoinWalk {
   }
 
   private JoinWalk(long seed) {
-    this.random = new Random(seed);
+    // The first draw of Random is nearly the same for neighbouring seeds, and it chooses the join.
+    this.random = new Random(new SplittableRandom(seed).nextLong());
     this.plain = new PlainJoins(random);
   }
 

@@ -8,9 +8,11 @@ import io.cairn.simulation.JoinWalk.Thing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Two random streams, and what plain loops say of how they join. A record that is older than it may
@@ -34,6 +36,9 @@ final class PlainJoins {
   private final long to;
   private final boolean all;
   private final List<List<List<Thing>>> streams = new ArrayList<>();
+
+  /** Of two versions of a row from one moment either may count, so there are none such. */
+  private final Set<Long> moments = new HashSet<>();
 
   enum Kind {
     WITHIN,
@@ -61,7 +66,7 @@ final class PlainJoins {
     }
   }
 
-  private static List<Thing> part(Random random, boolean someLate, long[] next) {
+  private List<Thing> part(Random random, boolean someLate, long[] next) {
     List<Thing> things = new ArrayList<>();
     long newest = 1_000L * random.nextInt(200);
     for (int i = 0; i < THINGS; i++) {
@@ -70,6 +75,10 @@ final class PlainJoins {
       if (random.nextBoolean()) {
         newest += random.nextInt(20_000);
         at = newest;
+      }
+      while (kind == Kind.AS_OF && next[0] >= PARTS * THINGS && !moments.add(at)) {
+        at++;
+        newest = Math.max(newest, at);
       }
       things.add(new Thing(next[0]++, random.nextInt(KEYS), at, at >= newest - LATENESS));
     }

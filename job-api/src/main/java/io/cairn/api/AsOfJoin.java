@@ -19,8 +19,8 @@ final class AsOfJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   /**
    * What there is once it is open.
    *
-   * @param versions of the key's row, the oldest first: the one that was valid at the time that has
-   *     passed, and all after it
+   * @param versions of the key's row, the oldest first: the one that was valid at the time that had
+   *     passed a span ago, and all after it
    */
   private record Opened<L, R>(
       SpanRecords<Kept<L>> waiting,
@@ -109,7 +109,8 @@ final class AsOfJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     }
     versions.add(place, new Kept<>(at, false, record));
     long passed = of.clock().time().passed();
-    while (versions.size() > 1 && versions.get(1).at() <= passed) {
+    // Records wait for the end of their span, so they may be that much older than the time.
+    while (versions.size() > 1 && versions.get(1).at() + SPAN_MILLIS <= passed) {
       versions.remove(0); // whatever is asked from now on, a later one was valid then
     }
     of.versions().put(versions);

@@ -137,7 +137,8 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   private void forget(Opened<L, R> of) {
     long passed = of.clock().time().passed();
     if (EventClock.isKnown(passed)) {
-      of.firsts().forgetBefore(spanOf(passed - to));
+      // One that only looks back is kept, too, until its timer has said that it is alone.
+      of.firsts().forgetBefore(spanOf(passed - Math.max(0, to)));
       of.seconds().forgetBefore(spanOf(passed + from));
     }
   }

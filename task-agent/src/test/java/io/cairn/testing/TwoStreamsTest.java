@@ -87,6 +87,55 @@ class TwoStreamsTest {
   }
 
   @Test
+  void aTableKeepsWhatARecordThatStillWaitsWillAskFor() throws Exception {
+    try (var run = StreamRun.of(Serializers.longs(), TwoStreamsTest::oddWithEven)) {
+      run.process(1_000L, 1_001L, 1_002L);
+      run.timeReaches(Instant.ofEpochMilli(1_010));
+      run.process(1_020L);
+      run.endOfInput();
+      assertEquals(List.of("1001 1000"), run.emitted());
+    }
+  }
+
+  @Test
+  void aRecordThatOnlyLooksBackIsSaidToBeAlone() throws Exception {
+    try (var run = StreamRun.of(Serializers.longs(), TwoStreamsTest::withThoseBefore)) {
+      run.timeReaches(Instant.ofEpochMilli(100_000));
+      run.process(100_001L);
+      run.endOfInput();
+      assertEquals(List.of("100001 false"), run.emitted());
+    }
+  }
+
+  private static Stream<String> withThoseBefore(Stream<Long> numbers) {
+    var all = numbers.timedMillis(number -> number, MINUTE).keyBy(number -> "", string());
+    return all.join(all, Duration.ofSeconds(-11), Duration.ofSeconds(-10))
+        .mapAll("both", 1, (one, other) -> one + " " + other.isPresent(), string());
+  }
+
+  /** Each number happened at that millisecond. */
+  private static Stream<String> oddWithEven(Stream<Long> numbers) {
+    Stream<Long> all = numbers.timedMillis(number -> number, MINUTE);
+    return withRest(all, 1)
+        .asOf(withRest(all, 0))
+        .map("both", 1, (odd, even) -> odd + " " + even, string());
+  }
+
+  private static Stream<Long> withRest(Stream<Long> all, int rest) {
+    return all.process(
+            "rest-" + rest,
+            1,
+            () ->
+                (number, out) -> {
+                  if (number % 2 == rest) {
+                    out.emit(number);
+                  }
+                },
+            Serializers.longs())
+        .timedMillis(number -> number);
+  }
+
+  @Test
   void aTableAnswersAsItWasThen() throws Exception {
     try (var run =
         StreamRun.of(records(Said.class), TwoStreamsTest::priced, LATE_ORDERS, LATE_RATES)) {
