@@ -84,6 +84,10 @@
         <include>task-agent/src/main/java/io/cairn/trial/**</include>
         <include>libraries/process/src/main/java/io/cairn/process/failpoint/Failpoint.java</include>
         <include>examples/src/test/java/io/cairn/examples/flights/verdict/OutputVerdictTest.java</include>
+        <include>chaos-tests/src/main/java/io/cairn/chaos/nemesis/Nemesis.java</include>
+        <include>chaos-tests/src/test/java/io/cairn/chaos/nemesis/PauseFollower.java</include>
+        <include>connectors/connect/src/test/java/io/cairn/connect/ChangesJob.java</include>
+        <include>admin/kafka-demo/src/main/java/io/cairn/demo/kafka/Totals.java</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
