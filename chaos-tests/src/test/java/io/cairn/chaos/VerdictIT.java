@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,9 @@ class VerdictIT {
 
   /** The exit code that was right last: at first the job starts. */
   private int before = 1;
+
+  /** Filled again at each look: an agent that deletes an old snapshot has room for the next. */
+  private Optional<SmallDisk> filled = Optional.empty();
 
   @TempDir Path disks;
 
@@ -143,7 +147,7 @@ class VerdictIT {
     }
     expect(run, "the next leader's disk", 1, 1, "WARNING: " + leader + ": does not answer");
     if (around.disk("a1").isPresent()) {
-      around.disk("a1").get().fill();
+      filled = around.disk("a1");
       expect(run, "and an agent's", 2, 1, "CRITICAL: flight-delays: .*No space left on device.*");
     }
     List<String> all = new ArrayList<>(run.cluster().coordinators());
@@ -187,6 +191,9 @@ class VerdictIT {
     Await.until(
         BOUND,
         () -> {
+          if (filled.isPresent()) {
+            filled.get().fill();
+          }
           Typed said = Typed.at(run.cluster(), List.of("status", "--check"));
           Typed compared = Typed.at(run.cluster(), List.of("health"));
           heard.add(said.exit() + " " + compared.exit() + " " + said.said().strip());
