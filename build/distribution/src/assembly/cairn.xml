@@ -73,7 +73,7 @@
         <include>README.md</include>
         <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
-        <!-- What the documents lead to: the job API and the test kit for reading, and two classes. -->
+        <!-- What the documents lead to: the job API and the test kit for reading, and some classes. -->
         <include>job-api/src/main/java/io/cairn/api/**</include>
         <include>connectors/formats/src/main/java/io/cairn/formats/**</include>
         <include>connectors/kafka/src/main/java/io/cairn/kafka/**</include>

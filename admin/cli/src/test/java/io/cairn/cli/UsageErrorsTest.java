@@ -26,7 +26,7 @@ final class UsageErrorsTest {
     assertEquals(
         "cairn: unknown option '--foo'. Try 'cairn demo --help'.\n", errorOf("demo", "--foo"));
     assertEquals(
-        "cairn: unknown argument 'extra'. Try 'cairn demo --help'.\n", errorOf("demo", "extra"));
+        "cairn: unknown argument 'extra'. Try 'cairn dev --help'.\n", errorOf("dev", "extra"));
   }
 
   @Test

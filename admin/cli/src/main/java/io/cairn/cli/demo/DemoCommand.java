@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code cairn demo}. */
@@ -50,6 +51,13 @@ import picocli.CommandLine.Spec;
     sortOptions = false)
 public final class DemoCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
+
+  /** In a checkout {@code bin/cairn} starts that one itself, as it has libraries of its own. */
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "kafka",
+      description = "Another demo: from topic to topic. It needs a checkout.")
+  private @Nullable String other;
 
   @Option(
       names = "--seconds",
@@ -106,6 +114,13 @@ public final class DemoCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (other != null) {
+      throw new CliException(
+          ExitCode.USAGE,
+          other.equals("kafka")
+              ? "the archive has no broker: in a checkout, run 'bin/cairn demo kafka'"
+              : "there is no demo '" + other + "'; say 'kafka', or nothing");
+    }
     DemoSettings settings = settings();
     DemoReport report = new DemoReport(settings);
     long start = System.nanoTime();
