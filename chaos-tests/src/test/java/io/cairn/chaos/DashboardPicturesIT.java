@@ -112,6 +112,7 @@ class DashboardPicturesIT {
           writeManual(state + "-" + page.name());
         }
       }
+      browser.open("about:blank"); // or it would complain, in the next play, that this one is over
       List<String> complaints = new ArrayList<>(browser.complaints());
       complaints.removeIf(line -> line.contains("status of 503")); // nobody leads for a while
       assertEquals(List.of(), complaints);

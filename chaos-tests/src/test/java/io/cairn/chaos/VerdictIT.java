@@ -91,18 +91,40 @@ class VerdictIT {
     network.heal();
     expect(run, "nothing any more", 0, 0, "OK: ");
 
-    network.set(Partition.between(run.cluster().agents()), LinkState.CUT);
     if (around.disk(follower).isPresent()) {
-      SmallDisk full = around.disk(follower).get();
-      full.fill();
-      expect(run, "a disk", 1, 0, "WARNING: " + follower + ": cannot write to its disk: No space");
-      full.free();
-      before = 0; // that the agents are apart harms nobody yet
+      fillDisk(run, follower, around.disk(follower).get());
     }
+    network.set(Partition.between(run.cluster().agents()), LinkState.CUT);
     expect(run, "the network between agents", 2, 1, "CRITICAL: flight-delays: no checkpoint .*");
     network.heal();
     expect(run, "nothing, the agents talk", 0, 0, "OK: ");
     network.set(Partition.between(coordinators), SLOW);
+  }
+
+  /** A coordinator goes on in the room that its log has taken, but halts if a snapshot is due. */
+  private void fillDisk(FlightDelaysRun run, String follower, SmallDisk disk) throws Exception {
+    Typed[] said = {null};
+    Await.until(
+        BOUND,
+        () -> {
+          disk.fill();
+          said[0] = Typed.at(run.cluster(), List.of("status", "--check"));
+          return said[0]
+              .out()
+              .matches("(?s)WARNING: " + follower + ": .*write to its disk: No space.*");
+        },
+        () -> "a full disk is told; told is " + said[0]);
+    assertEquals(1, said[0].exit());
+    disk.free();
+    Await.until(
+        FlightDelaysRun.BOUND,
+        () -> {
+          if (run.cluster().dead().contains(follower)) {
+            NightFaults.restart(run, follower);
+          }
+          return Typed.at(run.cluster(), List.of("status", "--check")).exit() == 0;
+        },
+        () -> "all is well once there is room");
   }
 
   private void breakStoreAndCode(FlightDelaysRun run) throws Exception {
