@@ -155,7 +155,8 @@ final class Browser implements AutoCloseable {
   void awaitPainted() {
     driver.executeAsyncScript(
         "document.getAnimations().forEach((one) => one instanceof CSSTransition && one.finish());"
-            + "const done = arguments[0]; requestAnimationFrame(() => requestAnimationFrame(done))");
+            + "const done = arguments[0];"
+            + "requestAnimationFrame(() => requestAnimationFrame(done))");
   }
 
   /** From the next page on, nothing is asked for again but when the stream tells something. */

@@ -1,8 +1,8 @@
 package io.cairn.connect;
 
-import org.apache.kafka.connect.errors.ConnectException;
 import java.util.Collection;
 import java.util.Map;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
