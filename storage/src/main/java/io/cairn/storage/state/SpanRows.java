@@ -28,6 +28,7 @@ final class SpanRows<M, V> implements SpanState<M, V> {
   private final Serializer<V> values;
   private final SerializedForm form = new SerializedForm();
   private final int firstGroup;
+  private final WrittenSpans written;
 
   /** By key group: spans before this one are not there, whatever the rows say. */
   private final long[] forgotten;
@@ -45,6 +46,24 @@ final class SpanRows<M, V> implements SpanState<M, V> {
     this.forgotten = new long[range.last() - firstGroup + 1];
     Arrays.fill(forgotten, Long.MIN_VALUE);
     this.swept = forgotten.clone();
+    this.written = family.writtenSpans(newestSpan(family, range));
+  }
+
+  /** Of all rows; it takes one look for each key group that has some. */
+  private static long newestSpan(StateFamily family, KeyGroupRange range) {
+    long newest = Long.MIN_VALUE;
+    int end = range.last() + 1;
+    while (end > range.first()) {
+      byte[] last =
+          family.lastRow(StateFamily.groupPrefix(range.first()), StateFamily.groupPrefix(end));
+      if (last == null) {
+        break;
+      }
+      ByteBuffer row = ByteBuffer.wrap(last);
+      end = row.getShort();
+      newest = Math.max(newest, row.getLong() ^ Long.MIN_VALUE);
+    }
+    return newest;
   }
 
   static String schema(Serializer<?> keys, Serializer<?> values) {
@@ -56,20 +75,26 @@ final class SpanRows<M, V> implements SpanState<M, V> {
     if (span < forgotten[group()]) {
       return null;
     }
-    byte[] stored = family.get(row(span, mapKey));
+    byte[] row = row(span, mapKey);
+    byte[] stored = written.mayHave(span, RowHash.of(row)) ? family.get(row) : null;
     return stored == null ? null : SerializedForm.read(stored, 0, values);
   }
 
   @Override
   public void put(long span, M mapKey, V value) {
     if (span >= forgotten[group()]) {
-      family.put(row(span, mapKey), form.of(NOTHING, value, values));
+      byte[] row = row(span, mapKey);
+      written.add(span, RowHash.of(row));
+      family.put(row, form.of(NOTHING, value, values));
     }
   }
 
   @Override
   public void remove(long span, M mapKey) {
-    family.delete(row(span, mapKey));
+    byte[] row = row(span, mapKey);
+    if (written.mayHave(span, RowHash.of(row))) { // else it needs no tombstone
+      family.delete(row);
+    }
   }
 
   @Override
@@ -89,7 +114,10 @@ final class SpanRows<M, V> implements SpanState<M, V> {
   @Override
   public void forgetBefore(long span) {
     int group = group();
-    forgotten[group] = Math.max(forgotten[group], span);
+    if (span > forgotten[group]) {
+      forgotten[group] = span;
+      written.giveUp(span - 1);
+    }
   }
 
   /** Visits each key once that has something in any span, as {@link StateFamily#forEachKey}. */

@@ -37,6 +37,8 @@ final class StateFamily {
   private final WriteBuffer pending;
   private final RowCache known;
   private final RecentRows recent;
+  private final AtomicLong cacheBudget;
+  private @Nullable WrittenSpans spans;
 
   /** Newer than all that the others know of a row. */
   private final Appends appends = new Appends();
@@ -59,6 +61,19 @@ final class StateFamily {
     this.pending = new WriteBuffer(handle.getID());
     this.known = new RowCache(cacheBudget);
     this.recent = new RecentRows(cacheBudget);
+    this.cacheBudget = cacheBudget;
+  }
+
+  /**
+   * For a state by spans of time: which rows the new spans have. It is closed with the caches.
+   *
+   * @param newestStored no later span has a row
+   */
+  WrittenSpans writtenSpans(long newestStored) {
+    if (spans == null) {
+      spans = new WrittenSpans(cacheBudget, newestStored);
+    }
+    return spans;
   }
 
   /** Visits a row. */
@@ -215,6 +230,9 @@ final class StateFamily {
   void close() {
     known.close();
     recent.close();
+    if (spans != null) {
+      spans.giveUp(Long.MAX_VALUE);
+    }
   }
 
   private void write(WriteBuffer.Kind kind, byte[] key, int hash, byte[] value) {
@@ -317,6 +335,22 @@ final class StateFamily {
       }
       rows.status();
       return first;
+    } catch (RocksDBException e) {
+      throw failed("scan", e);
+    }
+  }
+
+  /** The key of the last row from one on and before another; null: there is none. */
+  byte @Nullable [] lastRow(byte[] from, byte[] until) {
+    flush();
+    try (Slice least = new Slice(from);
+        Slice bound = new Slice(until);
+        ReadOptions options =
+            new ReadOptions().setIterateLowerBound(least).setIterateUpperBound(bound);
+        RocksIterator rows = db.newIterator(handle, options)) {
+      rows.seekToLast();
+      rows.status();
+      return rows.isValid() ? rows.key() : null;
     } catch (RocksDBException e) {
       throw failed("scan", e);
     }

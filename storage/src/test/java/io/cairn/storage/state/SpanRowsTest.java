@@ -92,6 +92,28 @@ final class SpanRowsTest {
     }
   }
 
+  @Test
+  void whicheverKeyGroupHasTheNewestSpanItIsFoundAfterARestore() throws Exception {
+    try (StateResources resources = StateResources.ofDefaultSizes()) {
+      for (int ahead = 0; ahead < KEYS; ahead++) {
+        Path snapshot = directory.resolve("snapshot-" + ahead);
+        try (KeyedStateStore store = open(resources, directory.resolve("store-" + ahead))) {
+          SpanState<Integer, String> spans = spans(store);
+          for (int key = 0; key < KEYS; key++) {
+            store.setCurrentKey(key(key));
+            spans.put(key == ahead ? 9 : 1, 0, "kept");
+          }
+          var unused = store.snapshotLocal(snapshot);
+        }
+        try (KeyedStateStore store = open(resources, snapshot)) {
+          SpanState<Integer, String> spans = spans(store);
+          store.setCurrentKey(key(ahead));
+          assertEquals("kept", spans.get(9, 0), "key " + ahead);
+        }
+      }
+    }
+  }
+
   private static int compare(List<Long> one, List<Long> other) {
     return one.toString().compareTo(other.toString());
   }
