@@ -38,6 +38,15 @@ public interface SpoolingSink<T> extends Sink<T> {
   void persist(byte[] transaction) throws Exception;
 
   /**
+   * The checkpoint of a transaction is complete, and {@code commit} will be called in its turn. Is
+   * told at once, by the task's thread, and must not wait: so a sink that has fallen behind knows
+   * by how much, and can commit several transactions as one.
+   *
+   * @param transaction as {@code prepare} described it
+   */
+  default void willCommit(byte[] transaction) {}
+
+  /**
    * Whether a checkpoint waits until the calls before it have returned. Not so for a sink that
    * keeps all that they need in the checkpoint itself: then its place may be away for as long as it
    * likes.

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +64,7 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
   private long prepared;
 
   /** The newest block whose checkpoint is complete. */
-  private volatile long complete;
+  private final AtomicLong complete = new AtomicLong();
 
   /**
    * Makes what is kept of a record.
@@ -192,7 +193,7 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
 
   /** For a store that is slow or away. */
   private void awaitRoom() throws InterruptedException {
-    opened().delivery().await(opened().name(), complete - MOST_WAITING);
+    opened().delivery().await(opened().name(), complete.get() - MOST_WAITING);
   }
 
   @Override
@@ -230,9 +231,18 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
   }
 
   @Override
+  public void willCommit(byte[] transaction) {
+    complete.accumulateAndGet(ByteBuffer.wrap(transaction).getLong(), Math::max);
+  }
+
+  /**
+   * Delivers what later checkpoints hold too, if they are complete: a store that takes longer for a
+   * transaction than the job for a checkpoint would else fall behind for good.
+   */
+  @Override
   public void commit(byte[] transaction) throws Exception {
-    complete = Math.max(complete, ByteBuffer.wrap(transaction).getLong());
-    opened().delivery().upTo(opened().name(), complete);
+    willCommit(transaction); // nobody has said it to a sink within another
+    opened().delivery().upTo(opened().name(), complete.get());
   }
 
   @Override

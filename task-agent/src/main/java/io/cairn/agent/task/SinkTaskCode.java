@@ -153,6 +153,9 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
     byte[] transaction = prepared.oldestUpTo(checkpointId);
     while (transaction != null) {
       byte[] oldest = transaction;
+      if (sink instanceof SpoolingSink<T> spooling) {
+        spooling.willCommit(oldest);
+      }
       outside(() -> commit(oldest));
       prepared.removeOldest();
       transaction = prepared.oldestUpTo(checkpointId);
