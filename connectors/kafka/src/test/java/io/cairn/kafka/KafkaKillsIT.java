@@ -92,9 +92,9 @@ class KafkaKillsIT {
       int written = writing.written();
       assertTrue(written > 100 * kills, "" + written);
       List<String> expected = counted(topics.committed("in"));
-      Strikes.until("all of " + written, () -> topics.committed("out").size() >= expected.size());
+      strikes.await("all of " + written, () -> topics.committed("out").size() >= expected.size());
       assertEquals(expected, topics.committed("out").stream().sorted().toList());
-      Strikes.until("all rows", () -> rows(database).size() >= expected.size());
+      strikes.await("all rows", () -> rows(database).size() >= expected.size());
       assertEquals(expected, rows(database).stream().sorted().toList());
     }
   }

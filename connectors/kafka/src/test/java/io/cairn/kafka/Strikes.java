@@ -30,6 +30,8 @@ final class Strikes {
   /** A checkpoint, and the commit behind it, takes about as long: a strike may hit either. */
   private static final int MOMENTS_MILLIS = 700;
 
+  private static final int LOG_LINES = 60;
+
   private static final List<String> ALL =
       List.of("a1", "a2", "c1", "c2", "c3", "leader", "kafka", "database", "rescale");
 
@@ -110,8 +112,8 @@ final class Strikes {
   }
 
   private void awaitOutput(String after, long before) throws Exception {
-    until(after, () -> topics.size("out") > before + 200);
-    until(after, () -> state().path("state").asText().equals("RUNNING"));
+    await(after, () -> topics.size("out") > before + 200);
+    await(after, () -> state().path("state").asText().equals("RUNNING"));
   }
 
   private JsonNode state() throws InterruptedException {
@@ -150,7 +152,16 @@ final class Strikes {
     if (random.nextBoolean()) {
       restart("a" + (1 + random.nextInt(2)));
     }
-    until("a rescale", () -> !state().has("rescale"));
+    await("a rescale", () -> !state().has("rescale"));
+  }
+
+  /** Waits for something of the job. */
+  void await(String after, Condition condition) throws Exception {
+    try {
+      until(after, condition);
+    } catch (AssertionError late) {
+      throw new AssertionError(late.getMessage() + "\n" + evidence(), late);
+    }
   }
 
   static void until(String after, Condition condition) throws Exception {
@@ -159,6 +170,22 @@ final class Strikes {
       assertTrue(System.nanoTime() < deadline, "not in time: after " + after);
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
     }
+  }
+
+  /** Tells output that is held up from output that is lost; the cluster's files go with it. */
+  private String evidence() throws Exception {
+    StringBuilder said = new StringBuilder();
+    for (String path : List.of("health", job)) {
+      var unused = holds(() -> !said.append(cluster.admin().get(path)).append('\n').isEmpty());
+    }
+    for (String agent : cluster.agents()) {
+      Path file = cluster.directory().resolve("logs").resolve(agent + ".log");
+      List<String> lines = Files.readAllLines(file);
+      lines
+          .subList(Math.max(0, lines.size() - LOG_LINES), lines.size())
+          .forEach(line -> said.append(agent).append(": ").append(line).append('\n'));
+    }
+    return said.toString();
   }
 
   /** Whoever is asked may be the one that was killed. */

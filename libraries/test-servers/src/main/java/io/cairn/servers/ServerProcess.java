@@ -7,6 +7,7 @@ import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 final class ServerProcess implements Closeable {
   private static final long END_SECONDS = 10;
   private static final String READY = "ready";
+  private static final Path SESSION = Path.of("/usr/bin/setsid");
 
   private final Process process;
   private final String said;
@@ -41,7 +43,7 @@ final class ServerProcess implements Closeable {
     command.addAll(jvm);
     command.addAll(List.of("-cp", classPath(), main));
     command.addAll(arguments);
-    Process process = new ProcessBuilder(command).redirectError(log.toFile()).start();
+    Process process = new ProcessBuilder(inOwnSession(command)).redirectError(log.toFile()).start();
     BufferedReader out = process.inputReader(UTF_8);
     String line = out.readLine();
     while (line != null && !line.startsWith(READY)) {
@@ -54,6 +56,19 @@ final class ServerProcess implements Closeable {
     drain.setDaemon(true);
     drain.start();
     return new ServerProcess(process, line.substring(READY.length()).strip());
+  }
+
+  /**
+   * The same command in a session of its own, where the machine has the tool. Linux shares the
+   * processors out by session, and each process of a local cluster has one: a server in that of the
+   * tests would get a small part of what one of its clients gets.
+   */
+  private static List<String> inOwnSession(List<String> command) {
+    List<String> all = new ArrayList<>(command);
+    if (Files.isExecutable(SESSION)) {
+      all.add(0, SESSION.toString());
+    }
+    return all;
   }
 
   /** That of the servers, which is not ours, and these classes. */
