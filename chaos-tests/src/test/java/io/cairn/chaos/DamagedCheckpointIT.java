@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.cluster.LocalCluster;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -86,7 +89,10 @@ class DamagedCheckpointIT {
         FlightDelaysRun.BOUND,
         () -> run.job().path("counts").path("completed").asLong() >= 3,
         () -> "three checkpoints");
-    typed(run, "checkpoint pause " + JOB);
+    // Not typed: on a busy machine the first command may take longer than the job's input lasts.
+    ObjectNode pause =
+        JsonNodeFactory.instance.objectNode().put("requestId", "pause").put("who", "test");
+    var unused = run.cluster().admin().post("jobs/" + run.jobId() + "/checkpointing/pause", pause);
     Await.until(
         FlightDelaysRun.BOUND, () -> run.job().path("running").isEmpty(), () -> "none in progress");
     long newest = run.job().path("lastCompleted").asLong();
@@ -104,10 +110,14 @@ class DamagedCheckpointIT {
       TestFiles.delete(cluster.directory().resolve(agent));
       cluster.restart(agent);
     }
+    AtomicReference<JsonNode> seen = new AtomicReference<>();
     Await.until(
         FlightDelaysRun.BOUND,
-        () -> run.job().path("state").asText().equals("HELD"),
-        () -> "the job is HELD");
+        () -> {
+          seen.set(run.job());
+          return seen.get().path("state").asText().equals("HELD");
+        },
+        () -> "the job is HELD: " + seen);
     return newest;
   }
 
