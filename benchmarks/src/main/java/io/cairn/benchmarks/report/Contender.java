@@ -38,7 +38,8 @@ public final class Contender {
   private static List<String> of(List<String> options, String path, String main, Path work) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xms2g", "-Xmx2g", "-Djava.io.tmpdir=" + work));
+    command.addAll(List.of("-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch"));
+    command.add("-Djava.io.tmpdir=" + work);
     command.addAll(options);
     command.addAll(List.of("-cp", path, main));
     return command;
