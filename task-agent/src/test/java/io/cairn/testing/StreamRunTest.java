@@ -7,6 +7,7 @@ import static io.cairn.api.Windows.every;
 import static io.cairn.api.Windows.session;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -44,6 +45,27 @@ class StreamRunTest {
         .window(every(ofHours(1)))
         .lateTo(LATE)
         .aggregate("hourly", 2, count(), Views::of, records(Views.class));
+  }
+
+  private static Stream<Views> visits(Stream<Click> clicks) {
+    return clicks
+        .timed(Click::at, ofSeconds(30))
+        .keyBy(Click::page, string())
+        .window(session(ofMinutes(30)))
+        .aggregate("visits", 2, count(), Views::of, records(Views.class));
+  }
+
+  @Test
+  void aSessionWaitsForClicksThatComeHalfAMinuteLate() throws Exception {
+    try (var run = StreamRun.of(records(Click.class), StreamRunTest::visits)) {
+      run.process(click("a", "12:00"), new Click("b", at("12:30").plusSeconds(29)));
+      assertEquals(List.of(), run.emitted());
+      run.process(new Click("a", at("12:30").minusSeconds(1)));
+      run.process(click("b", "13:01"));
+      assertEquals(
+          List.of(new Views("a", at("12:00"), 2)),
+          run.emitted().stream().filter(views -> views.page().equals("a")).toList());
+    }
   }
 
   @Test
