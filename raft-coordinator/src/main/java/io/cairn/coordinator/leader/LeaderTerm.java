@@ -174,6 +174,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
         .addKeyValue(LogFields.TERM, term.value())
         .log("term {}: fewer than half of the agents are heard; leadership is handed over", term);
     if (transfers.handOver()) {
+      views.handsOver();
       return CompletableFuture.completedFuture(List.of());
     }
     return CompletableFuture.failedFuture(

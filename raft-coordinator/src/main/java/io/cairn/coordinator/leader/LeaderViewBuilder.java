@@ -33,6 +33,7 @@ final class LeaderViewBuilder {
   private final Map<AgentId, Registered> registered = new HashMap<>();
 
   private boolean hasLooked;
+  private boolean hasHandedOver;
   private long lastLookNanos;
   private long attentiveNanos;
 
@@ -55,6 +56,17 @@ final class LeaderViewBuilder {
   /** Milliseconds since readiness. */
   long nowMillis() {
     return millisSince(readyNanos);
+  }
+
+  /**
+   * Another coordinator was asked to take over, which takes a moment: nobody is lost meanwhile. If
+   * this one still leads a lease later, the silent ones are. Once, or it could go on for ever.
+   */
+  void handsOver() {
+    if (!hasHandedOver) {
+      hasHandedOver = true;
+      attentiveNanos = nanoClock.getAsLong();
+    }
   }
 
   LeaderView look(LeaderLoop.Latest latest, boolean mayHandOver) {

@@ -1,0 +1,117 @@
+package io.cairn.coordinator.leader;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.cairn.coordinator.checkpoint.StateMachine;
+import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.state.SalvageWait;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.replication.AppliedListener;
+import io.cairn.coordinator.replication.Leadership;
+import io.cairn.coordinator.replication.LeadershipListener;
+import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.replication.Term;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** A leader hears none of three agents, and still leads after it has asked another to. */
+final class LeaderTermTest {
+  private static final long LEASE_MILLIS = 3_000;
+  private static final long STEP_MILLIS = 100;
+
+  private final ClusterState state = withThreeAgents();
+  private final List<Event> proposed = new ArrayList<>();
+  private final ReplicatedState log = new Noting();
+  private long millis;
+  private int handovers;
+  private final LeaderTerm term =
+      new LeaderTerm(
+          new Term(1),
+          log,
+          null, // there is no job, and so nothing to do in the store
+          new LeaderViewBuilder(
+              new AgentLiveness(this::nanos),
+              AgentTroubles.NONE,
+              this::nanos,
+              new LeaderSettings(LEASE_MILLIS)),
+          new LeadershipTransfers(log, LEASE_MILLIS, this::nanos),
+          new Mailbox());
+
+  /** Notes what it is asked for, and does none of it. */
+  private final class Noting implements ReplicatedState {
+    @Override
+    public CompletableFuture<List<Outcome>> propose(Term of, List<Event> events) {
+      proposed.addAll(events);
+      return new CompletableFuture<>();
+    }
+
+    @Override
+    public boolean transferLeadership() {
+      handovers++;
+      return true;
+    }
+
+    @Override
+    public ClusterState state() {
+      return state;
+    }
+
+    @Override
+    public long appliedIndex() {
+      return 1;
+    }
+
+    @Override
+    public Leadership leadership() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletableFuture<ClusterState> readLinearizable() {
+      return CompletableFuture.completedFuture(state);
+    }
+
+    @Override
+    public void subscribe(AppliedListener listener) {}
+
+    @Override
+    public void subscribe(LeadershipListener listener) {}
+
+    @Override
+    public void close() {}
+  }
+
+  private static ClusterState withThreeAgents() {
+    List<Event> events = new ArrayList<>(List.of(new Event.Bootstrap("cluster")));
+    for (int agent = 1; agent <= 3; agent++) {
+      AgentId id = new AgentId("a" + agent);
+      events.add(new Event.RegisterAgent(id, "nonce", "host", agent, 4, SalvageWait.NONE));
+    }
+    return StateMachine.apply(ClusterState.empty(), new Batch(0, 1, events)).next();
+  }
+
+  private long nanos() {
+    return TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+
+  private long lostUntil(long untilMillis) {
+    for (; millis <= untilMillis; millis += STEP_MILLIS) {
+      long unused = term.step(new LeaderLoop.Latest(state, nanos()));
+    }
+    return proposed.stream().filter(Event.AgentLost.class::isInstance).count();
+  }
+
+  @Test
+  void nobodyIsLostWhileLeadershipIsHandedOverButALeaseLater() {
+    assertEquals(0, lostUntil(2 * LEASE_MILLIS - STEP_MILLIS));
+    assertEquals(1, handovers);
+    assertEquals(3, lostUntil(2 * LEASE_MILLIS + 2 * STEP_MILLIS));
+    assertEquals(1, handovers);
+  }
+}
