@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.Producer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,9 @@ class KafkaKillsIT {
    * Three times as long as a transaction of ours may last, and the broker looks each ten seconds.
    */
   private static final Duration LONGER_THAN_TRANSACTIONS = Duration.ofSeconds(55);
+
+  /** Some 50 KiB for each of two instances. */
+  private static final int WAITING = 5_000;
 
   @TempDir Path directory;
 
@@ -78,6 +82,7 @@ class KafkaKillsIT {
               Database.class,
               Driver.class);
       Strikes strikes = new Strikes(cluster, server, database, topics, jar);
+      rescaleWhileOutputWaits(strikes, topics, database);
       Writing writing = new Writing(topics);
       try {
         for (int kill = 1; kill <= kills; kill++) {
@@ -97,6 +102,21 @@ class KafkaKillsIT {
       strikes.await("all rows", () -> rows(database).size() >= expected.size());
       assertEquals(expected, rows(database).stream().sorted().toList());
     }
+  }
+
+  /** The table takes nothing meanwhile, and more waits for it than a small state holds. */
+  private static void rescaleWhileOutputWaits(
+      Strikes strikes, Topics topics, PostgresServer database) throws Exception {
+    try (Connection holder = DriverManager.getConnection(database.url());
+        Statement statement = holder.createStatement()) {
+      holder.setAutoCommit(false);
+      statement.execute("lock table copies");
+      topics.write("in", IntStream.range(0, WAITING).mapToObj(i -> "waiting " + i).toList());
+      strikes.await("the first records", () -> topics.committed("out").size() == WAITING);
+      strikes.rescale(3);
+      holder.rollback();
+    }
+    strikes.await("the rows that have waited", () -> rows(database).size() == WAITING);
   }
 
   /** Each with how often it has come: the writer repeats some when the broker dies. */

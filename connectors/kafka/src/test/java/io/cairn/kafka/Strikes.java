@@ -139,19 +139,36 @@ final class Strikes {
 
   /** Every other time an agent dies meanwhile. */
   private void rescale() throws Exception {
+    askFor(1 + random.nextInt(3));
+    if (random.nextBoolean()) {
+      restart("a" + (1 + random.nextInt(2)));
+    }
+    awaitRescaled();
+  }
+
+  /** Returns when each operator has so many instances. */
+  void rescale(int parallelism) throws Exception {
+    askFor(parallelism);
+    await(
+        "a rescale to " + parallelism,
+        () -> state().path("operators").path(0).path("parallelism").asInt() == parallelism);
+    awaitRescaled();
+  }
+
+  private void askFor(int parallelism) throws Exception {
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     body.put("requestId", UUID.randomUUID().toString())
         .put("who", "test")
-        .put("parallelism", 1 + random.nextInt(3));
+        .put("parallelism", parallelism);
     until(
         "a rescale was asked for",
         () -> {
           var unused = cluster.admin().post(job + "/rescale", body);
           return true;
         });
-    if (random.nextBoolean()) {
-      restart("a" + (1 + random.nextInt(2)));
-    }
+  }
+
+  private void awaitRescaled() throws Exception {
     await("a rescale", () -> !state().has("rescale"));
   }
 

@@ -6,7 +6,6 @@ import io.cairn.agent.snapshot.TaskRestorer;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.JobPlan;
 import io.cairn.api.KeyGroupRange;
-import io.cairn.api.OperatorCode;
 import io.cairn.protocol.v1.OperatorRestore;
 import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.StateSettings;
@@ -52,7 +51,6 @@ final class OperatorRestores {
                 new RescaledTask(
                     cut,
                     task.name(),
-                    node.code() instanceof OperatorCode.OfKeyed<?, ?, ?>,
                     new StateSettings(
                         services.runtime().stateResources(),
                         plan.keyGroups(),

@@ -11,7 +11,6 @@ import java.util.List;
  *
  * @param cut which checkpoint it was
  * @param name for people: {@code operator/instance}
- * @param keyed whether the operator keeps state by key; else only its task state is fetched
  * @param settings with the key groups that the task owns now
  * @param instance its place among its operator's tasks now
  * @param parallelism how many they are now
@@ -22,7 +21,6 @@ import java.util.List;
 public record RescaledTask(
     TaskRestorer.Cut cut,
     String name,
-    boolean keyed,
     StateSettings settings,
     int instance,
     int parallelism,

@@ -113,7 +113,8 @@ public final class TaskRestorer {
   private long restorePart(RescaledTask request, RescaledTask.OldTask old, Path part)
       throws IOException {
     Cut cut = request.cut();
-    if (!request.keyed() || !KeyGroups.overlap(old.keyGroups(), request.settings().range())) {
+    // Whether the operator has keys does not matter: blocks of output lie in key groups, too.
+    if (!KeyGroups.overlap(old.keyGroups(), request.settings().range())) {
       taskStates.restore(new RestoreRequest(cut.root(), old.name(), old.snapshot(), part, null));
       return 0;
     }

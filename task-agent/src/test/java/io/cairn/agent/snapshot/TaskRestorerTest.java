@@ -61,8 +61,7 @@ class TaskRestorerTest {
         Path target = root.resolve("new-" + i);
         var cut = new TaskRestorer.Cut(7, 31, JobPaths.root(7), false);
         long bytes =
-            restorer.rescale(
-                new RescaledTask(cut, "count/" + i, true, settings, i, 3, old, target));
+            restorer.rescale(new RescaledTask(cut, "count/" + i, settings, i, 3, old, target));
         assertTrue(bytes > 0);
         assertFalse(Files.exists(root.resolve("new-" + i + ".parts")));
         try (KeyedStateStore store = KeyedStateStore.open(target, settings)) {
