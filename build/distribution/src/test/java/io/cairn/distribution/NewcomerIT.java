@@ -126,7 +126,9 @@ class NewcomerIT {
   }
 
   private static boolean isFinished(DevCluster cluster, String name) throws Exception {
-    return cluster.run("job", "show", name).contains("FINISHED");
+    StringBuilder shown = new StringBuilder();
+    cluster.until(() -> !shown.append(cluster.run("job", "show", name)).isEmpty());
+    return shown.toString().contains("FINISHED");
   }
 
   private static Map<String, Long> count(String text, long times) {
