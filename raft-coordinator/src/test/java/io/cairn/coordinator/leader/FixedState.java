@@ -13,7 +13,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A leader whose state is as it is: for what only reads. */
-record FixedState(ClusterState state) implements ReplicatedState {
+class FixedState implements ReplicatedState {
+  private final ClusterState state;
+
+  FixedState(ClusterState state) {
+    this.state = state;
+  }
+
+  @Override
+  public ClusterState state() {
+    return state;
+  }
+
   @Override
   public long appliedIndex() {
     return 1;

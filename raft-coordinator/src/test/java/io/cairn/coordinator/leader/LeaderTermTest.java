@@ -9,9 +9,6 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.replication.AppliedListener;
-import io.cairn.coordinator.replication.Leadership;
-import io.cairn.coordinator.replication.LeadershipListener;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
 import java.util.ArrayList;
@@ -27,7 +24,7 @@ final class LeaderTermTest {
 
   private final ClusterState state = withThreeAgents();
   private final List<Event> proposed = new ArrayList<>();
-  private final ReplicatedState log = new Noting();
+  private final ReplicatedState log = new Noting(state);
   private long millis;
   private int handovers;
   private final LeaderTerm term =
@@ -44,7 +41,11 @@ final class LeaderTermTest {
           new Mailbox());
 
   /** Notes what it is asked for, and does none of it. */
-  private final class Noting implements ReplicatedState {
+  private final class Noting extends FixedState {
+    Noting(ClusterState fixed) {
+      super(fixed);
+    }
+
     @Override
     public CompletableFuture<List<Outcome>> propose(Term of, List<Event> events) {
       proposed.addAll(events);
@@ -56,35 +57,6 @@ final class LeaderTermTest {
       handovers++;
       return true;
     }
-
-    @Override
-    public ClusterState state() {
-      return state;
-    }
-
-    @Override
-    public long appliedIndex() {
-      return 1;
-    }
-
-    @Override
-    public Leadership leadership() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletableFuture<ClusterState> readLinearizable() {
-      return CompletableFuture.completedFuture(state);
-    }
-
-    @Override
-    public void subscribe(AppliedListener listener) {}
-
-    @Override
-    public void subscribe(LeadershipListener listener) {}
-
-    @Override
-    public void close() {}
   }
 
   private static ClusterState withThreeAgents() {
