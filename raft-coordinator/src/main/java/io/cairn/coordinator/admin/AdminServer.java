@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -53,7 +54,8 @@ public final class AdminServer implements AutoCloseable {
   private final TextPages texts;
   private final Routes routes;
   private final JobPaces paces;
-  private final Runnable rehearsal;
+  private final PeerClient peers;
+  private final Cluster cluster;
   private final Probe store;
   private final Optional<Probe> disk;
   private final AlarmWatch alarms;
@@ -116,7 +118,8 @@ public final class AdminServer implements AutoCloseable {
     this.readThreads = pool(READ_THREADS, READ_QUEUE, "admin-read");
     this.jarThreads = pool(Limits.JAR_THREADS, Limits.JARS_COMING, "admin-jar");
     this.restoreThreads = pool(Limits.JAR_THREADS, Limits.JAR_THREADS, "admin-restore");
-    PeerClient peers = new PeerClient(routeThreads, entrance.tls(), entrance.access());
+    this.cluster = cluster;
+    this.peers = new PeerClient(routeThreads, entrance.tls(), entrance.access());
     this.store = Probe.ofStore(stores.own(), System::nanoTime);
     this.disk = stores.directory().map(directory -> Probe.ofDisk(directory, System::nanoTime));
     Forwarding forwarding = new Forwarding(cluster.members().selfId(), peers);
@@ -132,16 +135,14 @@ public final class AdminServer implements AutoCloseable {
             toLeader,
             new JobPaces.Leading(cluster.members(), peers),
             System::nanoTime);
-    ReplicaRoute self =
-        new ReplicaRoute(cluster, sights(entrance, cluster, live, movements), routeThreads);
+    ReplicaRoute self = new ReplicaRoute(cluster, sights(entrance, live, movements), routeThreads);
     HealthCheck health = new HealthCheck(cluster, self, peers, readThreads);
     this.alarms = new AlarmWatch(health, cluster.replica()::leadership);
     this.routes =
-        routes(peers, cluster, stores, new Leading(orphans, live, toLeader))
+        routes(stores, new Leading(orphans, live, toLeader))
             .withHealth(self, health)
             .withMovement(movements, paces)
             .withPlans(new PlanCommands(live.plans(), toLeader));
-    this.rehearsal = () -> rehearse(peers, cluster.members().self().admin());
     QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS);
     threads.setName("admin");
     threads.setDaemon(true);
@@ -153,7 +154,7 @@ public final class AdminServer implements AutoCloseable {
     server.setErrorHandler(new BadHttp());
     this.events = new EventStream(cluster.replica());
     this.texts = new TextPages(observation.metrics());
-    AdminHandler.Pages pages = pages(cluster, observation);
+    AdminHandler.Pages pages = pages(observation);
     server.setHandler(
         new AdminHandler(
             routes,
@@ -166,7 +167,7 @@ public final class AdminServer implements AutoCloseable {
   /** What the leader does and knows, and the way to it. */
   private record Leading(OrphanSweep orphans, LiveProgress live, LeaderRoute route) {}
 
-  private Routes routes(PeerClient peers, Cluster cluster, Stores stores, Leading leading) {
+  private Routes routes(Stores stores, Leading leading) {
     ReplicatedState replica = cluster.replica();
     LeaderRoute route = leading.route();
     GivenSecrets secrets = new GivenSecrets(stores.own(), restoreThreads);
@@ -186,7 +187,7 @@ public final class AdminServer implements AutoCloseable {
                 replica, stores.own(), stores.others(), restoreThreads, commands, route));
   }
 
-  private AdminHandler.Pages pages(Cluster cluster, Observation observation) {
+  private AdminHandler.Pages pages(Observation observation) {
     MeterRegistry meters = observation.metrics().registry();
     Gauge.builder("cairn.http.streams", events, EventStream::size)
         .description("Open streams of events")
@@ -213,7 +214,7 @@ public final class AdminServer implements AutoCloseable {
       disk.ifPresent(Probe::start);
       alarms.start();
       paces.start();
-      rehearsal.run();
+      rehearse();
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
@@ -227,8 +228,22 @@ public final class AdminServer implements AutoCloseable {
    * Asks itself something as it asks the others: the first request of a young process takes a
    * quarter of a second, and the next one may be a command that waits for a new leader.
    */
-  private static void rehearse(PeerClient peers, HostPort self) {
+  private void rehearse() {
+    HostPort self = cluster.members().self().admin();
     var unused = peers.get(self, "replica", Limits.CONSENSUS).exceptionally(failure -> null);
+  }
+
+  /**
+   * Has every other coordinator judge the cluster now: each asks this one, and remembers what it
+   * says of its disk. Blocks as long as that disk does.
+   */
+  public CompletableFuture<Void> tellOfFailedDisk() {
+    disk.ifPresent(probe -> probe.failedForGood("it failed or was full"));
+    return CompletableFuture.allOf(
+        cluster.members().members().stream()
+            .filter(member -> !member.id().equals(cluster.members().selfId()))
+            .map(member -> peers.get(member.admin(), "members?consistency=stale", Limits.CONSENSUS))
+            .toArray(CompletableFuture<?>[]::new));
   }
 
   /** The port it listens on. */
@@ -280,7 +295,7 @@ public final class AdminServer implements AutoCloseable {
 
   /** What only this coordinator can see, by its name in the answer to the others. */
   private Map<String, Supplier<@Nullable Object>> sights(
-      Entrance entrance, Cluster cluster, LiveProgress live, Movements movements) {
+      Entrance entrance, LiveProgress live, Movements movements) {
     Links links = new Links(cluster.replica(), live.links());
     Map<String, Supplier<@Nullable Object>> sights = new LinkedHashMap<>();
     sights.put("storeTrouble", store::trouble);

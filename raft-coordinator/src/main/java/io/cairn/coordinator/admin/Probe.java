@@ -45,6 +45,7 @@ final class Probe implements AutoCloseable {
   private long wellAtNanos;
   private long askedAtNanos;
   private boolean waits;
+  private String lasting = "";
 
   /** What is tried; by the probe's thread. */
   private interface Question {
@@ -141,6 +142,14 @@ final class Probe implements AutoCloseable {
     }
   }
 
+  /** From now on there is trouble: what a question finds, or else this. */
+  void failedForGood(String why) {
+    synchronized (this) {
+      lasting = failure.isEmpty() ? why : failure;
+    }
+    ask();
+  }
+
   /** The reason without the file, as far as there is one. */
   private static String words(Exception e) {
     String why = e instanceof FileSystemException failed ? failed.getReason() : e.getMessage();
@@ -154,8 +163,8 @@ final class Probe implements AutoCloseable {
 
   private synchronized void ended(String why) {
     waits = false;
-    failure = why;
-    if (why.isEmpty()) {
+    failure = why.isEmpty() ? lasting : why;
+    if (failure.isEmpty()) {
       failures = 0;
       wellAtNanos = nanoClock.getAsLong();
     } else {

@@ -68,7 +68,7 @@ final class Coordinator implements AutoCloseable {
     Coordinator coordinator = new Coordinator();
     boolean started = false;
     try {
-      coordinator.startParts(config, faults, removed);
+      coordinator.startParts(config, new LastWord(faults, LastWord.LONGEST), removed);
       started = true;
       return coordinator;
     } finally {
@@ -78,7 +78,7 @@ final class Coordinator implements AutoCloseable {
     }
   }
 
-  private void startParts(CoordinatorConfig config, FaultHandler faults, Consumer<String> removed)
+  private void startParts(CoordinatorConfig config, LastWord faults, Consumer<String> removed)
       throws ReplicaStartException, IOException {
     DirectoryLock unused = opened(lock(config));
     Optional<Tls> tls = openTls(config);
@@ -98,8 +98,9 @@ final class Coordinator implements AutoCloseable {
     LiveProgress progress = new LiveProgress();
     AgentLiveness liveness = new AgentLiveness(System::nanoTime);
     liveness.startedSlower(StartPace.timesSlower());
-    startLeading(config, new Leading(timed, blobs, progress, metrics, tls), liveness, faults);
-    startAdmin(config, cluster, new Leading(timed, blobs, progress, metrics, tls));
+    Leading leading = new Leading(timed, blobs, progress, metrics, tls);
+    startLeading(config, leading, liveness, faults);
+    faults.saidBy(startAdmin(config, cluster, leading)::tellOfFailedDisk);
     boolean bootstrap = config.replication().bootstrap();
     Membership membership = config.replication().membership();
     opened(
@@ -166,7 +167,7 @@ final class Coordinator implements AutoCloseable {
     startSessions(config, sessions, engines(parts.tls(), Peers.AGENTS));
   }
 
-  private void startAdmin(CoordinatorConfig config, Cluster cluster, Leading parts) {
+  private AdminServer startAdmin(CoordinatorConfig config, Cluster cluster, Leading parts) {
     OrphanSweep orphans = opened(new OrphanSweep(cluster.replica(), parts.blobs()));
     orphans.startEvery(config.orphanSweep().toMillis());
     LogFile audit =
@@ -190,6 +191,7 @@ final class Coordinator implements AutoCloseable {
     } catch (IOException e) {
       throw config.faults().address("admin", String.valueOf(e.getMessage()));
     }
+    return admin;
   }
 
   /** It waits: whether it may found a cluster, the others are asked first. */

@@ -1,0 +1,51 @@
+package io.cairn.coordinator.app;
+
+import io.cairn.process.FaultHandler;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a coordinator whose disk has failed tell the others before it halts. Otherwise their alarm
+ * would only say that it does not answer. Thread-safe.
+ */
+final class LastWord implements FaultHandler {
+  /** One round of the others' health check. The replica has stepped down meanwhile. */
+  static final Duration LONGEST = Duration.ofSeconds(2);
+
+  private final FaultHandler ending;
+  private final Duration longest;
+  private volatile @Nullable Supplier<CompletableFuture<Void>> telling;
+
+  LastWord(FaultHandler ending, Duration longest) {
+    this.ending = ending;
+    this.longest = longest;
+  }
+
+  /** Until there is a way to tell them, it halts at once. */
+  void saidBy(Supplier<CompletableFuture<Void>> way) {
+    telling = way;
+  }
+
+  @Override
+  public void halt(String what, @Nullable Throwable cause) {
+    ending.halt(what, cause);
+  }
+
+  /** Returns at once: jraft takes its node out of the group only after this call. */
+  @Override
+  public void diskFailed(String what, @Nullable Throwable cause) {
+    Supplier<CompletableFuture<Void>> way = telling;
+    if (way == null) {
+      ending.diskFailed(what, cause);
+      return;
+    }
+    var unused =
+        CompletableFuture.supplyAsync(way, task -> new Thread(task, "last-word").start())
+            .thenCompose(told -> told)
+            .orTimeout(longest.toMillis(), TimeUnit.MILLISECONDS)
+            .whenComplete((told, failure) -> ending.diskFailed(what, cause));
+  }
+}
