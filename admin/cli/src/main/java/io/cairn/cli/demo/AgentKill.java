@@ -120,8 +120,7 @@ final class AgentKill implements Fault {
   public Optional<String> failure() {
     return switch (phase) {
       case WAITING ->
-          Optional.of(
-              "the agent was not killed: no checkpoint was seen with some acks and not others");
+          Optional.of("the job ended before the agent was killed; give it longer with --seconds");
       case KILLED, RESTARTED ->
           runningAgainMillis >= 0
               ? Optional.empty()

@@ -70,7 +70,8 @@ final class DemoRun {
             + " tasks, "
             + ratePerSecond
             + " flights/s, a checkpoint every 2 s");
-    long deadline = System.nanoTime() + (settings.seconds() * 2L + 60) * 1_000_000_000L;
+    long deadline =
+        System.nanoTime() + ((settings.seconds() + spentSeconds) * 2 + 60) * 1_000_000_000L;
     long settled = 0;
     while (!facts.jobEnded() || (!down().isEmpty() && System.nanoTime() - settled < 0)) {
       step();

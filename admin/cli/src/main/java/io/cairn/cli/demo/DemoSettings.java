@@ -54,12 +54,14 @@ record DemoSettings(
   private static final int LEAST_INPUT_SECONDS = 34;
 
   /**
-   * Flights per second, so that the input lasts for what is left of the run.
+   * Flights per second, so that the input lasts for what is left of the run. Where processes start
+   * slowly it lasts longer, since those that are killed must be back before it ends.
    *
    * @param spentSeconds what starting the cluster took
    */
   long ratePerSecond(long spentSeconds) {
-    long left = Math.max(LEAST_INPUT_SECONDS, seconds - ENDING_SECONDS - spentSeconds);
+    long least = Math.max(LEAST_INPUT_SECONDS, spentSeconds);
+    long left = Math.max(least, seconds - ENDING_SECONDS - spentSeconds);
     return Math.max(1, flights * repeat / left);
   }
 }
