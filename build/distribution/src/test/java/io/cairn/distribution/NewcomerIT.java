@@ -25,8 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class NewcomerIT {
-  /** Some seconds of work for two agents; more if they are done before one can be killed. */
-  private static final int COPIES = 10_000;
+  /**
+   * Five seconds of one core, which is a minute beside other clusters. It is doubled where the
+   * agents are done before one can be killed.
+   */
+  private static final int COPIES = 1_000;
 
   @TempDir private static Path scratch;
 
@@ -84,7 +87,12 @@ class NewcomerIT {
       copies *= 2;
     }
     String name = name(copies);
-    cluster.until(() -> isFinished(cluster, name));
+    cluster.until(
+        () -> {
+          String shown = cluster.run("job", "show", name);
+          assertTrue(shown.contains("FINISHED"), shown); // told if it never ends
+          return true;
+        });
     assertEquals(count(text, copies), results(scratch.resolve(name)));
     cluster.until(() -> cluster.run("job", "logs", name).contains("the input has ended"));
   }
