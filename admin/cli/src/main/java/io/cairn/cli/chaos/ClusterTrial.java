@@ -27,7 +27,7 @@ final class ClusterTrial {
   /** Beyond what the job takes in peace. */
   private static final long PATIENCE_MILLIS = 180_000;
 
-  /** Between two blows, at most; or as long as the job takes in peace, if that is less. */
+  /** Between two blows, at most; or as long as the shortest run, if that is less. */
   private static final long LONGEST_REST_MILLIS = 5_000;
 
   private final LocalCluster cluster;
@@ -36,6 +36,9 @@ final class ClusterTrial {
   private final Random random;
   private int rounds;
   private long usualMillis;
+
+  /** The first run may take ten times as long: its code is not compiled yet. */
+  private long shortestMillis = Long.MAX_VALUE;
 
   /** The job. */
   record Work(Path jar, String entryClass) {}
@@ -82,6 +85,7 @@ final class ClusterTrial {
     }
     long millis = now() - begun;
     usualMillis = peace ? millis : usualMillis;
+    shortestMillis = Math.min(shortestMillis, millis);
     blows.end();
     Optional<String> wrong = failure.isPresent() ? failure : proof.differs(arguments);
     return new Round(millis, commits.longestMillis(), blows.dealt, wrong);
@@ -130,7 +134,7 @@ final class ClusterTrial {
     }
 
     private long rest() {
-      return random.nextLong(Math.max(1, Math.min(LONGEST_REST_MILLIS, usualMillis)));
+      return random.nextLong(Math.max(1, Math.min(LONGEST_REST_MILLIS, shortestMillis)));
     }
 
     /** Deals a blow, mends it, or waits until the process is back. */
