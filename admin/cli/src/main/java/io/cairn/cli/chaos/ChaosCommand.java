@@ -102,7 +102,7 @@ public final class ChaosCommand implements Callable<Integer> {
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Chooses the failures (default ${DEFAULT-VALUE}).")
+      description = "Chooses what strikes the cluster (default ${DEFAULT-VALUE}).")
   private long seed;
 
   @Option(names = "--report", paramLabel = "FILE", description = "Write a page about it there.")

@@ -1,6 +1,5 @@
 package io.cairn.cli.chaos;
 
-import io.cairn.cli.terminal.Words;
 import io.cairn.trial.Proof;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,10 +16,14 @@ final class TrialPage {
       .good{background:#1d7f4e}.bad{background:#b3261e}
       table{border-collapse:collapse;width:100%;background:#fff}
       td,th{border-bottom:1px solid #e1e5ea;padding:6px 10px;text-align:left;vertical-align:top}
-      .bar{position:relative;height:14px;background:#dcebe2;border-radius:3px;min-width:240px}
+      .bar{position:relative;height:14px;background:#dcebe2;border-radius:3px;margin:4px 0}
       .bar i{position:absolute;top:0;bottom:0;background:#c2185b;border-radius:2px;min-width:3px}
+      .figures{display:flex;flex-wrap:wrap;gap:12px}.figures b{display:block;font-size:26px}
+      .figures div{flex:1 1 140px;background:#fff;border-radius:8px;padding:12px 16px}
+      td:last-child{width:55%}td:not(:last-child){white-space:nowrap}
       @media(prefers-color-scheme:dark){body{background:#14181e;color:#dde3ea}
-      pre,table{background:#1d232b}td,th{border-color:#333c47}.bar{background:#26443a}}
+      pre,table,.figures div{background:#1d232b}
+      td,th{border-color:#333c47}.bar{background:#26443a}}
       """;
 
   private final String job;
@@ -47,7 +50,11 @@ final class TrialPage {
 
   /** A blow in a line, with its time. */
   static String told(Round.Struck one) {
-    return String.format(Locale.ROOT, "%5.1f s  %s", one.atMillis() / 1e3, one.blow());
+    return "at " + seconds(one.atMillis()) + ": " + one.blow();
+  }
+
+  private static String seconds(long millis) {
+    return String.format(Locale.ROOT, "%.1f s", millis / 1e3);
   }
 
   String html(boolean exact) {
@@ -71,8 +78,9 @@ final class TrialPage {
       page.append("<h2>Tasks that fail</h2><p>There were ").append(text(inProcess)).append(".</p>");
     }
     if (!rounds.isEmpty()) {
-      page.append("<h2>Processes that are killed or stand still</h2><table><tr><th>run<th>took")
-          .append("<th>longest time without output<th>what was done");
+      page.append("<h2>Processes that are killed or stand still</h2>");
+      figures(page);
+      page.append("<table><tr><th>run<th>took<th>longest without output<th>what was done");
       for (int i = 0; i < rounds.size(); i++) {
         row(page, i + 1, rounds.get(i));
       }
@@ -81,13 +89,27 @@ final class TrialPage {
     return page.append("</main></html>\n").toString();
   }
 
-  private String proves(boolean exact) {
-    int blows = rounds.stream().mapToInt(round -> round.blows().size()).sum();
+  private void figures(StringBuilder page) {
+    List<Blow> blows =
+        rounds.stream().flatMap(round -> round.blows().stream()).map(Round.Struck::blow).toList();
+    long kills = blows.stream().filter(Blow::kill).count();
+    long still = rounds.stream().mapToLong(Round::stillMillis).max().orElse(0);
+    page.append("<div class=\"figures\">")
+        .append(figure(rounds.size(), "runs on a cluster"))
+        .append(figure(kills, "processes killed"))
+        .append(figure(blows.size() - kills, "processes stopped"))
+        .append(figure(seconds(still), "longest without output"))
+        .append("</div><p>A bar is one run; in its red parts a process was away.</p>");
+  }
+
+  private static String figure(Object value, String what) {
+    return "<div><b>" + value + "</b>" + what + "</div>";
+  }
+
+  private static String proves(boolean exact) {
     return exact
         ? "Whatever was done to it, the job committed the same records as without failures: none is"
-            + " missing, none is there twice. "
-            + Words.count(blows, "time")
-            + " a process of the cluster was killed, or stood still."
+            + " missing, none is there twice."
         : "What the job has committed depends on failures.";
   }
 
@@ -95,9 +117,9 @@ final class TrialPage {
     page.append("<tr><td>")
         .append(number)
         .append("<td>")
-        .append(Words.millis(round.millis()))
+        .append(seconds(round.millis()))
         .append("<td>")
-        .append(Words.millis(round.stillMillis()))
+        .append(seconds(round.stillMillis()))
         .append("<td><div class=\"bar\">");
     for (Round.Struck one : round.blows()) {
       double all = Math.max(1, round.millis());
@@ -110,7 +132,7 @@ final class TrialPage {
                   100 - Math.min(99, 100 * one.atMillis() / all),
                   100 * one.blow().millis() / all)));
     }
-    page.append("</div>");
+    page.append("</div>").append(round.blows().isEmpty() ? "nothing" : "");
     round.blows().forEach(one -> page.append(text(told(one))).append("<br>"));
   }
 
