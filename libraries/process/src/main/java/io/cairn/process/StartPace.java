@@ -1,7 +1,6 @@
 package io.cairn.process;
 
-import java.time.Duration;
-import java.time.Instant;
+import java.lang.management.ManagementFactory;
 
 /**
  * How busy the machine is, as the start of this process shows it: the first measure there is, when
@@ -16,10 +15,10 @@ public final class StartPace {
   /** How many times slower than it could have this process has started; for {@link Patience}. */
   public static double timesSlower() {
     ProcessHandle.Info self = ProcessHandle.current().info();
-    if (self.startInstant().isEmpty() || self.totalCpuDuration().isEmpty()) {
+    if (self.totalCpuDuration().isEmpty()) {
       return 1;
     }
-    long ran = Duration.between(self.startInstant().get(), Instant.now()).toMillis();
+    long ran = ManagementFactory.getRuntimeMXBean().getUptime(); // wall clocks jump
     return (double) ran / Math.max(1, self.totalCpuDuration().get().toMillis()) / IDLE;
   }
 }
