@@ -1036,7 +1036,7 @@ components:
             properties: {job: {type: string}, why: {type: string}}
         expiredPeers:
           type: array
-          description: Who came in the last minute with a certificate that had ended
+          description: Who came in the last seconds with a certificate that had ended
           items:
             type: object
             required: [kind, id, end]

@@ -54,9 +54,10 @@ final class HealthAnswers {
               alarms.removeIf(alarm -> lost.contains(alarm.kind()));
               alarms.add(founding);
             });
-    List<Alarm> explained = Refusals.explained(answers, alarms, now);
-    explained = UploadTroubles.explained(answers, disks.explained(answers, explained));
-    this.verdict = RankedAlarms.of(Certificates.explained(answers, explained));
+    // A refusal has the last word: who is refused has shown a certificate that counts.
+    List<Alarm> explained = Certificates.explained(answers, disks.explained(answers, alarms));
+    explained = Refusals.explained(answers, explained, now);
+    this.verdict = RankedAlarms.of(UploadTroubles.explained(answers, explained));
   }
 
   /** What needs attention. */

@@ -14,7 +14,12 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ExpiredPeers {
   private static final int MOST = 100;
-  private static final long KEPT_SECONDS = 60;
+
+  /**
+   * Who is turned away comes again within 4 s. Kept for longer, an old certificate would be blamed
+   * for the next silence of a process that has a new one.
+   */
+  private static final long KEPT_SECONDS = 12;
 
   private final Map<PeerName, Seen> rows = new ConcurrentHashMap<>();
 
@@ -28,7 +33,7 @@ public final class ExpiredPeers {
    */
   public record Expired(PeerName name, Instant end) {}
 
-  /** Those of the last minute. */
+  /** Those of the last seconds. */
   public List<Expired> lately() {
     forget();
     List<Expired> all = new ArrayList<>();
