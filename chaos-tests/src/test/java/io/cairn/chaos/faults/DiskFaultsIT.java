@@ -53,6 +53,7 @@ class DiskFaultsIT {
       full.fill();
       assertHaltsForItsDisk(cluster, leader);
       flights.awaitCompleted(cluster.leader(others(cluster, leader)), inFlight);
+      assertOthersKnowWhy(cluster, leader);
       full.free();
       restart(cluster, leader);
 
@@ -62,6 +63,7 @@ class DiskFaultsIT {
       broken.fail();
       assertHaltsForItsDisk(cluster, leader);
       flights.awaitCompleted(cluster.leader(others(cluster, leader)), inFlight);
+      assertOthersKnowWhy(cluster, leader);
       broken.recover();
       restart(cluster, leader);
       flights.assertUnharmed();
@@ -95,6 +97,14 @@ class DiskFaultsIT {
         }
       }
       flights.assertUnharmed();
+    }
+  }
+
+  /** Nobody has asked it between the fault and its end. */
+  private static void assertOthersKnowWhy(FaultyCluster cluster, String halted) throws Exception {
+    for (String other : others(cluster, halted)) {
+      String alarms = cluster.admin(List.of(other)).get("health").path("alarms").toString();
+      assertTrue(alarms.contains("it could not write to its disk"), other + ": " + alarms);
     }
   }
 

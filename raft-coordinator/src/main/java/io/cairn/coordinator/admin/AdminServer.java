@@ -56,6 +56,7 @@ public final class AdminServer implements AutoCloseable {
   private final JobPaces paces;
   private final PeerClient peers;
   private final Cluster cluster;
+  private final ReplicaRoute self;
   private final Probe store;
   private final Optional<Probe> disk;
   private final AlarmWatch alarms;
@@ -135,7 +136,7 @@ public final class AdminServer implements AutoCloseable {
             toLeader,
             new JobPaces.Leading(cluster.members(), peers),
             System::nanoTime);
-    ReplicaRoute self = new ReplicaRoute(cluster, sights(entrance, live, movements), routeThreads);
+    this.self = new ReplicaRoute(cluster, sights(entrance, live, movements), routeThreads);
     HealthCheck health = new HealthCheck(cluster, self, peers, readThreads);
     this.alarms = new AlarmWatch(health, cluster.replica()::leadership);
     this.routes =
@@ -229,8 +230,8 @@ public final class AdminServer implements AutoCloseable {
    * quarter of a second, and the next one may be a command that waits for a new leader.
    */
   private void rehearse() {
-    HostPort self = cluster.members().self().admin();
-    var unused = peers.get(self, "replica", Limits.CONSENSUS).exceptionally(failure -> null);
+    HostPort own = cluster.members().self().admin();
+    var unused = peers.get(own, "replica", Limits.CONSENSUS).exceptionally(failure -> null);
   }
 
   /**
@@ -238,6 +239,7 @@ public final class AdminServer implements AutoCloseable {
    * says of its disk. Blocks as long as that disk does.
    */
   public CompletableFuture<Void> tellOfFailedDisk() {
+    self.getsNoFurther();
     disk.ifPresent(probe -> probe.failedForGood("it failed or was full"));
     return CompletableFuture.allOf(
         cluster.members().members().stream()

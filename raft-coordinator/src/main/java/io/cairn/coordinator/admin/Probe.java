@@ -3,6 +3,7 @@ package io.cairn.coordinator.admin;
 import io.cairn.coordinator.leader.BlobOwnership;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -34,6 +35,9 @@ final class Probe implements AutoCloseable {
 
   /** More than a file system keeps beside the name of a file, without a block of its own. */
   private static final int DISK_BYTES = 16 * 1024;
+
+  /** With less, the probe's own file may fit and the next snapshot not. */
+  private static final long LEAST_FREE_BYTES = 1 << 20;
 
   private final Question question;
   private final int tolerated;
@@ -101,7 +105,10 @@ final class Probe implements AutoCloseable {
     } finally {
       Files.deleteIfExists(file);
     }
-    return "";
+    File directory = file.toAbsolutePath().resolveSibling("").toFile();
+    long free = directory.getUsableSpace();
+    boolean isKnown = directory.getTotalSpace() > 0; // some file systems do not say
+    return isKnown && free < LEAST_FREE_BYTES ? "No space left but " + free / 1024 + " KiB" : "";
   }
 
   void start() {

@@ -27,6 +27,7 @@ final class ReplicaRoute {
   private final Cluster cluster;
   private final Map<String, Supplier<@Nullable Object>> sights;
   private final Executor executor;
+  private volatile boolean stuck;
 
   /** {@code sights}: what this coordinator alone sees, for alarms; by the name in the answer. */
   ReplicaRoute(Cluster cluster, Map<String, Supplier<@Nullable Object>> sights, Executor executor) {
@@ -43,6 +44,11 @@ final class ReplicaRoute {
     return answer;
   }
 
+  /** It applies nothing any more, so nobody who asks is kept waiting for that. */
+  void getsNoFurther() {
+    stuck = true;
+  }
+
   private static long number(Call call, String name, long otherwise) {
     String text = call.query().get(name);
     return text == null ? otherwise : JobLookup.positive(name, text);
@@ -50,7 +56,7 @@ final class ReplicaRoute {
 
   private void attempt(long index, long deadline, CompletableFuture<Reply> answer) {
     ReplicaStatus status = cluster.group().status();
-    if (status.appliedIndex() >= index || System.nanoTime() >= deadline) {
+    if (stuck || status.appliedIndex() >= index || System.nanoTime() >= deadline) {
       answer.complete(Reply.ok(view(status, index)));
     } else {
       CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, executor)

@@ -32,6 +32,7 @@ final class JraftGroup implements ReplicaGroup {
   private final StateHashes hashes;
   private final Rebuilding rebuilding;
   private final Executor answers;
+  private volatile @Nullable ReplicaStatus lastStatus;
 
   /**
    * A change, until when a new replica may be silent, and whether it was looked twice who lives.
@@ -67,10 +68,23 @@ final class JraftGroup implements ReplicaGroup {
     if (current == null) {
       return new ReplicaStatus(term, 0, 0, 0, List.of());
     }
-    // In this order: what is applied by then is in the hashes.
-    long applied = current.getLastAppliedLogIndex();
-    long hash = hashes.at(applied).orElse(0);
-    return new ReplicaStatus(term, current.getLastLogIndex(), applied, hash, voters(current));
+    try {
+      // In this order: what is applied by then is in the hashes.
+      long applied = current.getLastAppliedLogIndex();
+      long hash = hashes.at(applied).orElse(0);
+      ReplicaStatus status =
+          new ReplicaStatus(term, current.getLastLogIndex(), applied, hash, voters(current));
+      lastStatus = status;
+      return status;
+    } catch (IllegalStateException failed) {
+      // A node that has failed says nothing; the others still ask, to hear its last word. That it
+      // was empty a while ago they must not hear: they would found a cluster on that.
+      ReplicaStatus last = lastStatus;
+      if (last == null || last.isEmpty()) {
+        throw failed;
+      }
+      return last;
+    }
   }
 
   private List<HostPort> voters(Node current) {
@@ -91,10 +105,7 @@ final class JraftGroup implements ReplicaGroup {
 
   @Override
   public OptionalLong stateHashAt(long index) {
-    Node current = node.get();
-    return current == null || current.getLastAppliedLogIndex() < index
-        ? OptionalLong.empty()
-        : hashes.at(index);
+    return status().appliedIndex() < index ? OptionalLong.empty() : hashes.at(index);
   }
 
   @Override
