@@ -173,13 +173,14 @@ const pulse = (movement, cluster, jobs, health) => {
   const known = (movement?.jobs ?? []).filter(({ recordsPerSecond }) => recordsPerSecond !== undefined);
   const rate = known.reduce((sum, { recordsPerSecond }) => sum + recordsPerSecond, 0);
   const agents = cluster.agents.filter(({ state }) => state === 'REGISTERED');
+  const running = jobs.filter(({ state }) => state === 'RUNNING').length;
   const members = health?.members ?? [];
   const well = members.filter(({ verdict }) => verdict === 'OK').length;
   const figure = (value, name, href) => html`<div><dd>${href ? html`<a href=${href}>${value}</a>` : value}</dd><dt>${name}</dt></div>`;
   return html`<section class="pulse">
     <div class="total"><span class="figure">${known.length ? count(Math.round(rate)) : '…'}</span> <span class="quiet">records per second</span>${curves.spark(curves.sum(POINT_MILLIS), 'rate', 600, 60)}</div>
     <dl>
-      ${figure(jobs.filter(({ state }) => state === 'RUNNING').length, 'jobs run')}
+      ${figure(running, running === 1 ? 'job runs' : 'jobs run')}
       ${figure(`${agents.reduce((n, a) => n + a.usedSlots, 0)} of ${agents.reduce((n, a) => n + a.slots, 0)}`, 'slots used')}
       ${figure(`${agents.length} of ${cluster.agents.length}`, 'agents')}
       ${figure(members.length ? `${well} of ${members.length}` : '…', 'coordinators', '#/members')}
