@@ -43,8 +43,8 @@ final class LastWord implements FaultHandler {
       return;
     }
     var unused =
-        CompletableFuture.supplyAsync(way, task -> new Thread(task, "last-word").start())
-            .thenCompose(told -> told)
+        CompletableFuture.completedFuture(way)
+            .thenComposeAsync(Supplier::get, task -> new Thread(task, "last-word").start())
             .orTimeout(longest.toMillis(), TimeUnit.MILLISECONDS)
             .whenComplete((told, failure) -> ending.diskFailed(what, cause));
   }
