@@ -27,9 +27,11 @@ final class LateErrands implements Errands {
     return done;
   }
 
+  /** One that fails stays the next. */
   void makeAll() throws Exception {
-    for (Errand next = waiting.poll(); next != null; next = waiting.poll()) {
+    for (Errand next = waiting.peek(); next != null; next = waiting.peek()) {
       next.run();
+      waiting.remove();
       if (random.nextInt(4) == 0) {
         next.run();
       }

@@ -135,12 +135,31 @@ final class TableStore implements OutboxStore<Row> {
     }
   }
 
-  @Override
-  public void write(String outbox, long part, Iterable<Row> rows) throws Exception {
+  private Opened opened() throws IOException {
     Opened open = opened;
     if (open == null) {
       throw new IOException("the connection to " + database + " is closed");
     }
+    return open;
+  }
+
+  @Override
+  public boolean has(Map<String, Long> parts) throws Exception {
+    try {
+      for (Map.Entry<String, Long> part : parts.entrySet()) {
+        if (select(opened().connection(), part.getKey()).orElse(0) < part.getValue()) {
+          return false;
+        }
+      }
+      return true;
+    } catch (SQLException e) {
+      throw Failures.told(database, "reading marks", e);
+    }
+  }
+
+  @Override
+  public void write(String outbox, long part, Iterable<Row> rows) throws Exception {
+    Opened open = opened();
     try {
       mark(open.connection(), outbox, part);
       open.rows().write(rows);

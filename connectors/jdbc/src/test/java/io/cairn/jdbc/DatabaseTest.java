@@ -1,6 +1,7 @@
 package io.cairn.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -86,6 +87,24 @@ class DatabaseTest {
                 () -> new GeneratorSource<>(n -> new Count("word " + n % 10, n), records, 0),
                 Serializers.records(Count.class))
             .sink("out", 1, sink);
+  }
+
+  @Test
+  void seesHowFarOtherInstancesHaveComeWithoutStoppingThem() throws Exception {
+    Database database = Database.at(database("others"));
+    Writing unused = Writing.insert("counts", List.of("word"));
+    TableStore one = new TableStore(database, unused);
+    TableStore another = new TableStore(database, unused);
+    one.takeOver("one");
+    one.write("one", 0, List.of());
+    another.takeOver("another");
+
+    assertFalse(another.has(Map.of("one", 2L)));
+    one.write("one", 2, List.of());
+    assertTrue(another.has(Map.of("one", 2L)));
+    assertFalse(another.has(Map.of("one", 2L, "unknown", 1L)));
+    one.close();
+    another.close();
   }
 
   @Test

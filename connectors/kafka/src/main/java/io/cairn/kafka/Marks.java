@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -98,11 +98,11 @@ final class Marks {
   }
 
   /**
-   * The newest mark of an outbox whose transactions are all ended. A reader of committed messages
+   * The newest committed marks of these outboxes, if they have any. A reader of committed messages
    * gets no further than to the first transaction that anybody has open, so where the marks end is
    * asked for without regard to them, and then waited for.
    */
-  OptionalLong read(String outbox) throws IOException, InterruptedException {
+  Map<String, Long> read(Set<String> outboxes) throws IOException, InterruptedException {
     long end;
     try (Admin admin = Admin.create(kafka.settings(Map.of()))) {
       ListOffsetsOptions all = new ListOffsetsOptions(IsolationLevel.READ_UNCOMMITTED);
@@ -110,16 +110,16 @@ final class Marks {
           answer(admin.listOffsets(Map.of(PLACE, OffsetSpec.latest()), all).partitionResult(PLACE))
               .offset();
     }
-    byte[] name = outbox.getBytes(UTF_8);
-    OptionalLong newest = OptionalLong.empty();
+    Map<String, Long> newest = new HashMap<>();
     try (Consumer<byte[], byte[]> consumer = committedReader(kafka)) {
       consumer.assign(List.of(PLACE));
       consumer.seekToBeginning(List.of(PLACE));
       long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
       while (consumer.position(PLACE) < end) {
         for (ConsumerRecord<byte[], byte[]> mark : consumer.poll(Duration.ofMillis(100))) {
-          if (Arrays.equals(mark.key(), name)) {
-            newest = OptionalLong.of(ByteBuffer.wrap(mark.value()).getLong());
+          String outbox = new String(mark.key(), UTF_8);
+          if (outboxes.contains(outbox)) {
+            newest.put(outbox, ByteBuffer.wrap(mark.value()).getLong());
           }
         }
         if (System.nanoTime() > deadline) {

@@ -3,7 +3,9 @@ package io.cairn.kafka;
 import io.cairn.api.outbox.OutboxStore;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,19 @@ final class TopicStore implements OutboxStore<Message> {
       Producer<byte[], byte[]> next = Producers.transactional(kafka, outbox);
       producer = next;
       next.initTransactions();
-      return marks.read(outbox);
+      Long mark = marks.read(Set.of(outbox)).get(outbox);
+      return mark == null ? OptionalLong.empty() : OptionalLong.of(mark);
+    } catch (KafkaException e) {
+      throw Producers.told(kafka, e);
+    }
+  }
+
+  @Override
+  public boolean has(Map<String, Long> parts) throws Exception {
+    try {
+      Map<String, Long> found = marks.read(parts.keySet());
+      return parts.entrySet().stream()
+          .allMatch(part -> found.getOrDefault(part.getKey(), 0L) >= part.getValue());
     } catch (KafkaException e) {
       throw Producers.told(kafka, e);
     }

@@ -2,6 +2,7 @@ package io.cairn.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,7 +22,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
@@ -277,6 +278,10 @@ class KafkaIT {
     topics.write(Marks.mark("outbox", 1), true);
     topics.write(Marks.mark("outbox", 2), false);
 
-    assertEquals(OptionalLong.of(1), marks.read("outbox"));
+    assertEquals(Map.of("outbox", 1L), marks.read(Set.of("outbox", "unknown")));
+    TopicStore another = new TopicStore(kafka);
+    assertTrue(another.has(Map.of("outbox", 1L)));
+    assertFalse(another.has(Map.of("outbox", 2L)));
+    assertFalse(another.has(Map.of("outbox", 1L, "unknown", 1L)));
   }
 }

@@ -70,9 +70,15 @@ final class Delivery<R> {
     }
   }
 
-  /** Delivers all blocks that there are of an outbox. */
-  void all(String outbox) throws Exception {
-    upTo(outbox, Long.MAX_VALUE);
+  /** Whether the store has these blocks of others, asked as the writer of an outbox. */
+  boolean storeHas(String outbox, Map<String, Long> blocksOfOthers) throws Exception {
+    try {
+      own(outbox);
+      return store.has(blocksOfOthers);
+    } catch (Throwable e) {
+      owned = null;
+      throw e;
+    }
   }
 
   /** Delivers the blocks of an outbox up to this one, if the store lacks them. */

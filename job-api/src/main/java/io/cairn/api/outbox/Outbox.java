@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * and the mark says which of them it has.
  *
  * <p>An outbox is one attempt of one instance, and its name is never used again. Whoever goes on
- * from its checkpoint first delivers what is left of it, under that name.
+ * from its checkpoint first delivers what is left of it, under that name: the output of an older
+ * attempt comes before that of a newer one.
  *
  * @param <T> the type of the records
  * @param <R> what is staged of a record
@@ -38,6 +39,12 @@ import org.jspecify.annotations.Nullable;
 public final class Outbox<T, R> implements SpoolingSink<T> {
   /** Of the blocks, and of the marks that the store is known to have. */
   private static final String STATE = "outbox";
+
+  /** Of the order in which outboxes are delivered. */
+  private static final String ORDER = "outbox-order";
+
+  /** Stands for a mark that is not known yet: the list of marks is empty only if it was dropped. */
+  private static final long NO_MARK = -1;
 
   /** A larger record has a block of its own. */
   private static final int BLOCK_BYTES = 256 << 10;
@@ -89,6 +96,8 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
       TaskBlocks blocks,
       Map<String, Long> removed,
       TaskList<Map.Entry<String, Long>> kept,
+      TaskList<Succession.Entry> order,
+      Succession succession,
       Delivery<?> delivery) {}
 
   /**
@@ -137,12 +146,18 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
               }
             });
     for (Map.Entry<String, Long> mark : kept.get()) {
-      if (removed.containsKey(mark.getKey())) {
+      if (removed.containsKey(mark.getKey()) && mark.getValue() != NO_MARK) {
         delivery.expect(mark.getKey(), mark.getValue());
       }
     }
     store.open(context);
-    opened = new Opened(nameOf(context), blocks, removed, kept, delivery);
+    TaskList<Succession.Entry> order =
+        context.taskList(ORDER, Succession.SERIALIZER, TaskList.Sharing.TO_ALL);
+    String name = nameOf(context);
+    // Nobody waits for blocks that were dropped.
+    List<Succession.Entry> before = kept.get().isEmpty() ? List.of() : order.get();
+    Succession succession = new Succession(name, before, removed.keySet());
+    opened = new Opened(name, blocks, removed, kept, order, succession, delivery);
   }
 
   private static String nameOf(TaskContext context) {
@@ -167,13 +182,26 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
   @Override
   public void restore(List<byte[]> ignored) throws Exception {
     Opened open = opened();
-    for (String outbox : open.removed().keySet()) {
-      if (!outbox.equals(open.name()) && !finished.contains(outbox)) {
-        open.delivery().all(outbox);
-        finished.add(outbox);
-      }
+    for (String outbox : open.succession().leftHere()) {
+      inTurn(outbox, Long.MAX_VALUE);
+      open.succession().delivered(Set.of(outbox));
+      finished.add(outbox);
     }
     open.delivery().upTo(open.name(), 0);
+  }
+
+  /** Delivers an outbox up to a block, behind what other instances have of older attempts. */
+  private void inTurn(String outbox, long last) throws Exception {
+    Opened open = opened();
+    Map<String, Long> older = open.succession().before(outbox);
+    if (!older.isEmpty()) {
+      if (!open.delivery().storeHas(outbox, older)) {
+        throw new IOException(
+            "other instances are still delivering what was staged before the parallelism changed");
+      }
+      open.succession().delivered(older.keySet());
+    }
+    open.delivery().upTo(outbox, last);
   }
 
   @Override
@@ -202,6 +230,9 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
       put();
     }
     removeDelivered();
+    Opened open = opened();
+    long waiting = newest > open.removed().getOrDefault(open.name(), 0L) ? newest : 0;
+    open.order().set(open.succession().entries(waiting));
     if (newest == prepared) {
       return Optional.empty();
     }
@@ -227,6 +258,7 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
       marks.remove(outbox);
     }
     finished.removeAll(done);
+    marks.putIfAbsent(open.name(), NO_MARK);
     open.kept().set(List.copyOf(marks.entrySet()));
   }
 
@@ -242,7 +274,7 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
   @Override
   public void commit(byte[] transaction) throws Exception {
     willCommit(transaction); // nobody has said it to a sink within another
-    opened().delivery().upTo(opened().name(), complete.get());
+    inTurn(opened().name(), complete.get());
   }
 
   @Override

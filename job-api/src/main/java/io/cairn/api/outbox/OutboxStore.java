@@ -2,6 +2,7 @@ package io.cairn.api.outbox;
 
 import io.cairn.api.TaskContext;
 import java.io.IOException;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /**
@@ -40,6 +41,18 @@ public interface OutboxStore<R> {
    *     and there are no records
    */
   void write(String outbox, long part, Iterable<R> records) throws Exception;
+
+  /**
+   * Whether the marks of outboxes that other instances deliver have come so far. They are only
+   * looked at, not taken over. Asked after a change of the parallelism, and after {@link
+   * #takeOver}: newer records wait until the answer is yes. A store that leaves this out may get
+   * newer records of a key before older ones at such a time.
+   *
+   * @param parts by outbox, the least that its mark is to be
+   */
+  default boolean has(Map<String, Long> parts) throws Exception {
+    return true;
+  }
 
   /**
    * Whether the store keeps marks. One that cannot is given parts again that it may have, after a
