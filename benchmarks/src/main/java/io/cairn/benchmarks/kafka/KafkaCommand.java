@@ -30,8 +30,14 @@ public final class KafkaCommand implements Callable<Integer> {
   @Mixin private WorkOptions work = new WorkOptions();
   @Mixin private ReportOptions options = new ReportOptions();
 
-  @Option(names = "--messages", defaultValue = "4000000", description = "In each turn.")
+  @Option(names = "--messages", defaultValue = "4000000", description = "Read in each turn.")
   private int messages;
+
+  @Option(
+      names = "--written",
+      defaultValue = "12000000",
+      description = "Written in each turn; it should take ten checkpoints or more.")
+  private int toWrite;
 
   @Option(names = "--rounds", defaultValue = "3", description = "Of each.")
   private int rounds;
@@ -40,6 +46,7 @@ public final class KafkaCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     BenchReport report = new BenchReport("kafka");
     report.setting("messages", messages);
+    report.setting("written", toWrite);
     report.setting("rounds", rounds);
     work.run(
         directory -> {
@@ -62,17 +69,22 @@ public final class KafkaCommand implements Callable<Integer> {
     List<Turn> read = new ArrayList<>();
     List<Turn> written = new ArrayList<>();
     for (int round = 0; round <= rounds; round++) {
-      for (String by : List.of("plain", "job", "flink")) {
-        plain.make(by + round, 4);
-      }
       read.add(
           new Turn(
               plain.consume("input", messages), jobs.read("input"), flink.read("input", messages)));
+    }
+    for (int round = 0; round <= rounds; round++) {
+      List<String> topics = List.of("plain" + round, "job" + round, "flink" + round);
+      for (String topic : topics) {
+        plain.make(topic, 4);
+      }
+      int count = round == 0 ? messages : toWrite;
       written.add(
           new Turn(
-              plain.produce("plain" + round, messages),
-              jobs.write("job" + round, messages),
-              flink.write("flink" + round, messages, 0)));
+              plain.produce(topics.get(0), count),
+              jobs.write(topics.get(1), count),
+              flink.write(topics.get(2), count, 0)));
+      plain.remove(topics);
       System.err.printf("read %s%nwritten %s%n", read.get(round), written.get(round));
     }
     report.figure("sourceOverConsumer", over(read, Turn::plain), Target.atLeast(LEAST_SOURCE));

@@ -33,6 +33,12 @@ final class Plain {
     }
   }
 
+  void remove(List<String> topics) throws Exception {
+    try (Admin admin = Admin.create(brokers)) {
+      admin.deleteTopics(topics).all().get();
+    }
+  }
+
   Map<String, Object> with(Map<String, Object> more) {
     Map<String, Object> settings = new HashMap<>(brokers);
     settings.putAll(more);

@@ -2,7 +2,6 @@ package io.cairn.kafka;
 
 import io.cairn.api.Sink;
 import io.cairn.api.TaskContext;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,7 +77,7 @@ final class DirectSink<T> implements Sink<T> {
   @Override
   public void close() {
     if (producer != null) {
-      producer.close(Duration.ZERO);
+      Producers.close(producer);
     }
   }
 }

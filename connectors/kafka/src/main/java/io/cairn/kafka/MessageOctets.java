@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 final class MessageOctets implements Serializer<Message> {
   private static final int MOST_OCTETS = 1 << 30;
 
+  /** The producer looks the topic up several times for a message: one string is hashed once. */
+  private String lastTopic = "";
+
   @Override
   public String schema() {
     return "kafka-message/1";
@@ -44,7 +47,10 @@ final class MessageOctets implements Serializer<Message> {
 
   @Override
   public Message read(DataInput in) throws IOException {
-    String topic = in.readUTF();
+    String named = in.readUTF();
+    String last = lastTopic;
+    String topic = named.equals(last) ? last : named;
+    lastTopic = topic;
     int partition = in.readInt();
     long millis = in.readLong();
     byte[] key = octets(in);

@@ -2,6 +2,7 @@ package io.cairn.kafka;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +31,9 @@ final class Producers {
   /** Trying again is up to who calls. */
   private static final int BLOCKED_MILLIS = 10_000;
 
+  /** A batch waits so long until it is full; a commit sends it at once. */
+  private static final int FULL_BATCHES_MILLIS = 20;
+
   private static final int ANSWER_MILLIS = 15_000;
   private static final int DELIVERY_MILLIS = 30_000;
   private static final int BATCH_BYTES = 128 << 10;
@@ -50,7 +54,7 @@ final class Producers {
   static Producer<byte[], byte[]> open(Kafka kafka, Map<String, Object> more) throws IOException {
     Map<String, Object> own = new HashMap<>(more);
     own.put(ProducerConfig.ACKS_CONFIG, "all");
-    own.put(ProducerConfig.LINGER_MS_CONFIG, 0);
+    own.putIfAbsent(ProducerConfig.LINGER_MS_CONFIG, 0);
     own.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);
     own.put(ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES);
     own.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, BLOCKED_MILLIS);
@@ -67,7 +71,18 @@ final class Producers {
             ProducerConfig.TRANSACTIONAL_ID_CONFIG,
             id,
             ProducerConfig.TRANSACTION_TIMEOUT_CONFIG,
-            TRANSACTION_MILLIS));
+            TRANSACTION_MILLIS,
+            ProducerConfig.LINGER_MS_CONFIG,
+            FULL_BATCHES_MILLIS));
+  }
+
+  /** Gives up what it has not sent. */
+  static void close(Producer<byte[], byte[]> producer) {
+    try {
+      producer.close(Duration.ZERO);
+    } catch (InterruptException e) {
+      // A task that is told to stop is interrupted. It stays so, and the producer is closed.
+    }
   }
 
   static ProducerRecord<byte[], byte[]> record(Message message) {
@@ -81,7 +96,7 @@ final class Producers {
         message.millis() == Message.NOW ? null : message.millis(),
         message.key(),
         message.value(),
-        headers);
+        headers.isEmpty() ? null : headers);
   }
 
   /** A failure as a sink tells it: an {@link IOException} if it may pass. */

@@ -2,7 +2,6 @@ package io.cairn.kafka;
 
 import io.cairn.api.outbox.OutboxStore;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -73,7 +72,7 @@ final class TopicStore implements OutboxStore<Message> {
     Producer<byte[], byte[]> open = producer;
     producer = null;
     if (open != null) {
-      open.close(Duration.ZERO);
+      Producers.close(open);
     }
   }
 }

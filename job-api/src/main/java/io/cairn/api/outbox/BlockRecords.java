@@ -16,6 +16,7 @@ record BlockRecords<R>(List<byte[]> blocks, Serializer<R> form) implements Itera
     return new Iterator<>() {
       private final Iterator<byte[]> rest = blocks.iterator();
       private byte[] block = new byte[0];
+      private final OctetReader in = new OctetReader(block, 0, 0);
       private int at;
 
       @Override
@@ -34,8 +35,10 @@ record BlockRecords<R>(List<byte[]> blocks, Serializer<R> form) implements Itera
         }
         try {
           int begin = at + Integer.BYTES;
-          int end = begin + new OctetReader(block, at, block.length).readInt();
-          R record = form.read(new OctetReader(block, begin, end));
+          in.reset(block, at, block.length);
+          int end = begin + in.readInt();
+          in.reset(block, begin, end);
+          R record = form.read(in);
           at = end;
           return record;
         } catch (IOException e) {

@@ -15,11 +15,15 @@ import org.jspecify.annotations.Nullable;
  * One thread delivers, beside the task's; any may ask for the marks.
  */
 final class Delivery<R> {
-  /** What a transaction is to take: others may wait for its end. */
-  private static final long GOAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  /**
+   * What a transaction is to take while more is waiting. Others may wait for its end, and shorter
+   * ones leave the store idle more often.
+   */
+  private static final long GOAL_NANOS = TimeUnit.MILLISECONDS.toNanos(140);
 
   private static final int LEAST_BYTES = 16 << 10;
-  private static final int MOST_BYTES = 4 << 20;
+  private static final int FIRST_BYTES = 1 << 20;
+  private static final int MOST_BYTES = 24 << 20;
 
   private final OutboxStore<R> store;
   private final Serializer<R> form;
@@ -32,7 +36,7 @@ final class Delivery<R> {
   private @Nullable String owned;
 
   /** How much goes into a transaction. */
-  private int bytes = LEAST_BYTES;
+  private int bytes = FIRST_BYTES;
 
   Delivery(OutboxStore<R> store, Serializer<R> form, TaskBlocks blocks) {
     this.store = store;
@@ -145,10 +149,11 @@ final class Delivery<R> {
   }
 
   private void adapt(List<byte[]> written, long nanos) {
-    if (nanos > GOAL_NANOS) {
-      bytes = Math.max(LEAST_BYTES, bytes / 2);
-    } else if (written.stream().mapToInt(block -> block.length).sum() >= bytes) {
-      bytes = Math.min(MOST_BYTES, bytes * 2);
+    long sum = written.stream().mapToLong(block -> block.length).sum();
+    if (nanos > GOAL_NANOS || sum >= bytes) { // a small one that was quick says nothing
+      long fitting = sum * GOAL_NANOS / Math.max(1, nanos);
+      long near = Math.max(bytes / 2, Math.min(2L * bytes, fitting));
+      bytes = (int) Math.max(LEAST_BYTES, Math.min(MOST_BYTES, near));
     }
   }
 }

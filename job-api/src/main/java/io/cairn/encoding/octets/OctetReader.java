@@ -126,7 +126,16 @@ public final class OctetReader implements DataInput {
 
   @Override
   public String readUTF() throws IOException {
-    return DataInputStream.readUTF(this);
+    int begin = at;
+    int count = readUnsignedShort();
+    int from = take(count);
+    for (int i = from; i < at; i++) {
+      if (octets[i] < 0) {
+        at = begin;
+        return DataInputStream.readUTF(this);
+      }
+    }
+    return new String(octets, from, count, StandardCharsets.ISO_8859_1);
   }
 
   private int take(int count) throws EOFException {

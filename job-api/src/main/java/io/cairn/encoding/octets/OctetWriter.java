@@ -15,6 +15,7 @@ import java.util.Objects;
  * but a number is one store. Of one thread.
  */
 public final class OctetWriter implements DataOutput {
+  private static final int MOST_UTF_OCTETS = 0xffff;
   private static final VarHandle SHORTS =
       MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.BIG_ENDIAN);
   private static final VarHandle INTS =
@@ -133,9 +134,23 @@ public final class OctetWriter implements DataOutput {
     }
   }
 
-  /** In the form of {@link DataOutputStream#writeUTF}, by that. */
+  /** In the form of {@link DataOutputStream#writeUTF}; by that, unless it is plain ASCII. */
   @Override
   public void writeUTF(String text) throws IOException {
+    int begin = length;
+    int count = text.length();
+    if (count <= MOST_UTF_OCTETS) {
+      writeShort(count);
+      int from = room(count);
+      int done = 0;
+      for (char next; done < count && (next = text.charAt(done)) > 0 && next < 0x80; done++) {
+        octets[from + done] = (byte) next;
+      }
+      if (done == count) {
+        return;
+      }
+      length = begin;
+    }
     new DataOutputStream(new ToHere()).writeUTF(text);
   }
 

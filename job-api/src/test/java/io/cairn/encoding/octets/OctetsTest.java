@@ -82,13 +82,18 @@ class OctetsTest {
         case 5 -> out.writeBoolean(random.nextBoolean());
         case 6 -> out.writeDouble(random.nextGaussian());
         case 7 -> out.writeFloat(random.nextFloat());
-        case 8 -> out.writeUTF("\u00e4\u20ac" + random.nextInt());
+        case 8 -> out.writeUTF(text(random.nextInt()));
         case 9 -> out.writeBytes("plain");
         case 10 -> out.writeChars("\u00e4\u20ac");
         default -> out.write(new byte[] {1, 2, 3, 4, 5}, 1, 3);
       }
     }
     return out;
+  }
+
+  /** Plain ASCII has a way of its own. */
+  private static String text(int any) {
+    return any + List.of("", "\u00e4\u20ac", "\0", "\u007f", "\u0080").get(Math.floorMod(any, 5));
   }
 
   private static List<Object> read(DataInput in, long seed) throws IOException {

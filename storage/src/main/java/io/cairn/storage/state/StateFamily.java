@@ -197,10 +197,13 @@ final class StateFamily {
     }
   }
 
-  /** A row as it is in RocksDB, past all that is in memory here. Any thread. */
+  /**
+   * A row as it is in RocksDB, past all that is in memory here. It is read once, so it pushes
+   * nothing out of the block cache. Any thread.
+   */
   byte @Nullable [] stored(byte[] key) {
-    try {
-      return db.get(handle, key);
+    try (ReadOptions once = new ReadOptions().setFillCache(false)) {
+      return db.get(handle, once, key);
     } catch (RocksDBException e) {
       throw failed("read", e);
     }
