@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 /**
  * Messages that a job writes, and how. Immutable: each method returns one with one thing changed.
  *
- * <p>Each is written once: when its checkpoint is complete, in a transaction that lasts some
- * milliseconds. Readers with {@code isolation.level=read_committed} see it then, and see it once.
+ * <p>Each is written once: when its checkpoint is complete, in short transactions. Readers with
+ * {@code isolation.level=read_committed} see it then, and see it once.
  *
  * @param place the topic, unless a message names another
  * @param writing makes messages of records, one of these for each instance
