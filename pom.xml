@@ -88,6 +88,8 @@
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <!-- The newest need Java 21. It does not know private fields of classes. -->
+    <closure-compiler.version>v20240317</closure-compiler.version>
     <uplot.version>1.6.30</uplot.version>
 
     <!-- Checks: the newest that run on Java 17 and Maven 3.8.7 -->
@@ -793,6 +795,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
           <version>3.7.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-antrun-plugin</artifactId>
+          <version>3.1.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

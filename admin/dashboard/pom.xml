@@ -67,6 +67,42 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- One script and one style sheet: forty files cost a browser a third of the time to open. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <dependencies>
+          <dependency>
+            <groupId>com.google.javascript</groupId>
+            <artifactId>closure-compiler</artifactId>
+            <version>${closure-compiler.version}</version>
+          </dependency>
+        </dependencies>
+        <executions>
+          <execution>
+            <id>bundle</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="pages" value="${project.build.outputDirectory}/io/cairn/dashboard"/>
+                <concat destfile="${pages}/all.css" encoding="UTF-8" outputencoding="UTF-8" overwrite="false">
+                  <filelist dir="${pages}" files="app.css css/parts.css css/pages.css css/job.css vendor/uplot.css"/>
+                </concat>
+                <java classname="com.google.javascript.jscomp.CommandLineRunner" classpathref="maven.plugin.classpath"
+                      dir="${pages}" fork="true" failonerror="true">
+                  <jvmarg line="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
+                  <arg line="--language_in UNSTABLE --language_out NO_TRANSPILE --isolation_mode IIFE"/>
+                  <arg line="--dependency_mode PRUNE --entry_point js/main.js --js_output_file all.js"/>
+                  <arg line="--js js/**.js --js vendor/**.js --js !vendor/uplot.js"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -375,9 +375,14 @@ final class Browser implements AutoCloseable {
   /** See {@link #held}. */
   record Held(long octets, long nodes) {}
 
-  /** How long it took until the first card was painted, by the browser's own clock. */
-  double millisToOpen(String url) {
+  /**
+   * How long it took until the first card was painted, by the browser's own clock.
+   *
+   * @param between done when the page before was left
+   */
+  double millisToOpen(String url, Runnable between) {
     driver.get("about:blank"); // else only what is behind the '#' would change
+    between.run();
     driver.get(url);
     Object millis = driver.executeAsyncScript("cairnOpened.then(arguments[0])");
     return ((Number) Objects.requireNonNull(millis)).doubleValue();

@@ -3,8 +3,10 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.cairn.chaos.pages.PlayedCluster;
 import io.cairn.chaos.pages.Plays;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,6 +42,8 @@ class DashboardForLongIT {
   private static final double MORE_WORK = 1.6;
 
   private static final int OPENINGS = 15;
+  private static final Duration CALM_FOR = Duration.ofMillis(300);
+  private static final double CALM_LOAD = 0.25;
 
   /** What was there after a time, and the processor time since the look before. */
   private record Look(long octets, long nodes, double cores) {}
@@ -101,6 +106,30 @@ class DashboardForLongIT {
     assertTrue(after <= times * before, "it was " + before + ", and is " + after);
   }
 
+  private static double opening(
+      Browser browser, PlayedCluster cluster, String page, Runnable between) {
+    List<Double> millis = new ArrayList<>();
+    for (int i = 0; i < OPENINGS; i++) {
+      long newest = cluster.state().job(new JobId(7)).newestCompleted().value();
+      millis.add(browser.millisToOpen(cluster.url("c1") + page.formatted(newest), between));
+    }
+    millis.sort(null);
+    return millis.get(OPENINGS / 2);
+  }
+
+  /**
+   * A browser ends the process of the page before and starts a spare one, on the cores that it
+   * shares with the cluster here. On a machine that stays busy the figure is taken all the same.
+   */
+  private static void awaitCalm() {
+    var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    var unused = system.getCpuLoad(); // each answer is about the time since the one before
+    int looks = 0;
+    do {
+      LockSupport.parkNanos(CALM_FOR.toNanos());
+    } while (system.getCpuLoad() > CALM_LOAD && ++looks < LOOKS);
+  }
+
   /** Figures for people; a test on a busy machine can say nothing of them. */
   @Test
   void pagesAreThereSoon() throws Exception {
@@ -108,13 +137,12 @@ class DashboardForLongIT {
     try (PlayedCluster cluster = Plays.MANY_JOBS.start();
         Browser browser = Browser.start()) {
       browser.noteOpenings();
-      for (String page : List.of("#/", "#/jobs/7", "#/jobs/7/checkpoints/3", "#/members")) {
-        List<Double> millis = new ArrayList<>();
-        for (int i = 0; i < OPENINGS; i++) {
-          millis.add(browser.millisToOpen(cluster.url("c1") + page));
-        }
-        millis.sort(null);
-        System.out.printf("%s is there after %.0f ms (p50)%n", page, millis.get(OPENINGS / 2));
+      for (String page : List.of("#/", "#/jobs/7", "#/jobs/7/checkpoints/%d", "#/members")) {
+        System.out.printf(
+            "%s is there after %.0f ms, and right behind another page after %.0f (p50)%n",
+            page,
+            opening(browser, cluster, page, DashboardForLongIT::awaitCalm),
+            opening(browser, cluster, page, () -> {}));
       }
       browser.open(cluster.url("c1"));
       browser.click("Show all 300");

@@ -1,11 +1,14 @@
 package io.cairn.coordinator.admin;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.eclipse.jetty.http.HttpHeader;
@@ -18,10 +21,13 @@ import org.jspecify.annotations.Nullable;
  * Serves the files of the dashboard, which lie in a jar of their own. Any thread. Kept in memory
  * once asked for: some 400 KB in all.
  *
- * <p>The pages are plain ES modules, without a build: a browser runs what lies in the repository,
- * and needs no network but the cluster's. A person's token stays in the page's tab and is sent as a
- * header. A cookie would be sent by the browser itself, whoever wrote the page, and to the other
- * ports of this host too.
+ * <p>The pages are plain ES modules, which the build joins into one script; a browser needs no
+ * network but the cluster's. A person's token stays in the page's tab and is sent as a header. A
+ * cookie would be sent by the browser itself, whoever wrote the page, and to the other ports of
+ * this host too.
+ *
+ * <p>The first page names its files below an <em>edition</em>, a checksum of them all. So a browser
+ * keeps them without asking again, and takes new ones after an upgrade.
  */
 final class Dashboard {
   private static final String ROOT = "/io/cairn/dashboard";
@@ -40,14 +46,26 @@ final class Dashboard {
           "js", "text/javascript; charset=utf-8",
           "svg", "image/svg+xml");
 
+  private static final String FIRST = "/index.html";
+
+  /** How the first page names a file in the jar, and how it is asked for. */
+  private static final Pattern NAMED = Pattern.compile("/edition(/[^\"]+)");
+
+  private static final Pattern ASKED = Pattern.compile("(/edition-[0-9a-f]{8})(/.+)");
+
   private record Served(ByteBuffer bytes, String type, String tag) {}
 
   private final Map<String, Served> files = new ConcurrentHashMap<>();
 
+  /** Known once the first page was read. */
+  private volatile String edition = "";
+
   /** Answers, or says that nothing is there. */
   void serve(Request request, Response response, Callback callback) {
     String path = Request.getPathInContext(request);
-    Served file = find(path.equals("/") ? "/index.html" : path);
+    Matcher asked = ASKED.matcher(path);
+    boolean kept = asked.matches() && find(FIRST) != null && asked.group(1).equals(edition);
+    Served file = find(asked.matches() ? asked.group(2) : path.equals("/") ? FIRST : path);
     if (file == null) {
       throw ProblemException.of(
           404, "no-such-path", "the dashboard is at /, everything else is below /api/v1/");
@@ -58,7 +76,9 @@ final class Dashboard {
     }
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, file.type());
     response.getHeaders().put(HttpHeader.ETAG, file.tag());
-    response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-cache");
+    response
+        .getHeaders()
+        .put(HttpHeader.CACHE_CONTROL, kept ? "max-age=31536000, immutable" : "no-cache");
     response.getHeaders().put("Content-Security-Policy", POLICY);
     response.getHeaders().put("X-Content-Type-Options", "nosniff");
     response.getHeaders().put("Referrer-Policy", "no-referrer");
@@ -86,7 +106,7 @@ final class Dashboard {
       if (in == null) {
         return null;
       }
-      byte[] bytes = in.readAllBytes();
+      byte[] bytes = path.equals(FIRST) ? withEdition(in.readAllBytes()) : in.readAllBytes();
       CRC32C crc = new CRC32C();
       crc.update(bytes);
       String tag = "\"%08x-%d\"".formatted(crc.getValue(), bytes.length);
@@ -96,5 +116,18 @@ final class Dashboard {
     } catch (IOException e) {
       throw new UncheckedIOException("the dashboard's jar cannot be read", e);
     }
+  }
+
+  private byte[] withEdition(byte[] first) {
+    Matcher named = NAMED.matcher(new String(first, UTF_8));
+    CRC32C all = new CRC32C();
+    while (named.find()) {
+      Served file = find(named.group(1));
+      if (file != null) {
+        all.update(file.bytes().duplicate());
+      }
+    }
+    edition = "/edition-%08x".formatted(all.getValue());
+    return named.replaceAll(edition + "$1").getBytes(UTF_8);
   }
 }

@@ -25,10 +25,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -39,8 +37,7 @@ import org.junit.jupiter.api.Timeout;
 /** The pages and the stream of events, over real HTTP. */
 @Timeout(180)
 class DashboardTest {
-  private static final Pattern IMPORT =
-      Pattern.compile("import ?[{*\\w][^;'\"]*from ?[\"']([^\"']+)[\"']");
+  private static final Pattern NAMED = Pattern.compile("(?:href|src)=\"(/[^\"]+)");
 
   private final InMemoryReplicatedState replica = new InMemoryReplicatedState();
   private final InMemoryBlobStore blobs = new InMemoryBlobStore();
@@ -81,37 +78,31 @@ class DashboardTest {
   void everyFileThatThePagesNameIsServed() throws Exception {
     HttpResponse<String> page = get("/");
     assertEquals(200, page.statusCode());
-    assertTrue(page.body().contains("/js/main.js"));
-    for (String file :
-        List.of("/app.css", "/css/job.css", "/icon.svg", "/js/main.js", "/js/pages/overview.js")) {
+    List<String> named = NAMED.matcher(page.body()).results().map(one -> one.group(1)).toList();
+    assertEquals(5, named.size(), "each costs time whenever a page is opened: " + named);
+    for (String file : named) {
       assertEquals(200, get(file).statusCode(), file);
-    }
-    for (String library : List.of("lit-html.js", "directives/ref.js", "uplot.js")) {
-      assertEquals(200, get("/vendor/" + library).statusCode(), library);
     }
   }
 
-  /** A browser that learns of them one after the other asks five times as long. */
+  private String edition() throws Exception {
+    Matcher found = Pattern.compile("/edition-[0-9a-f]+").matcher(get("/").body());
+    assertTrue(found.find());
+    return found.group();
+  }
+
+  private String keeping(String path) throws Exception {
+    HttpResponse<String> file = get(path);
+    assertEquals(200, file.statusCode(), path);
+    return file.headers().firstValue("Cache-Control").orElse("");
+  }
+
   @Test
-  void everyModuleIsAskedForAtOnce() throws Exception {
-    TreeSet<String> imported = new TreeSet<>();
-    ArrayDeque<String> open = new ArrayDeque<>(List.of("/js/main.js"));
-    while (!open.isEmpty()) {
-      String module = open.remove();
-      Matcher from = IMPORT.matcher(get(module).body());
-      while (from.find()) {
-        String path = URI.create(module).resolve(from.group(1)).toString();
-        if (imported.add(path)) {
-          open.add(path);
-        }
-      }
-    }
-    TreeSet<String> preloaded = new TreeSet<>();
-    Matcher link = Pattern.compile("modulepreload\" href=\"([^\"]+)").matcher(get("/").body());
-    while (link.find()) {
-      preloaded.add(link.group(1));
-    }
-    assertEquals(imported, preloaded, "the links in index.html");
+  void browsersKeepOnlyTheFilesOfThisEdition() throws Exception {
+    assertEquals("max-age=31536000, immutable", keeping(edition() + "/all.js"));
+    assertEquals("no-cache", keeping("/"));
+    assertEquals("no-cache", keeping("/all.js"));
+    assertEquals("no-cache", keeping("/edition-00000000/all.js"));
   }
 
   @Test

@@ -27,8 +27,11 @@ export const beginLoad = () => {
 /** What this page was told last, by path: who hears the same again gets the same object, and draws nothing. */
 const answers = new Map();
 
+/** Printable ASCII without an escape has nothing to hide either, and is parsed several times as fast. */
+const PLAIN = /^[\x20-\x5b\x5d-\x7e]*\n?$/;
+
 /** Every text that a page gets has passed here; names, which go back in commands, have nothing to hide. */
-const parse = (text) => JSON.parse(text, (key, value) => (typeof value === 'string' ? visible(value) : value));
+const parse = (text) => (PLAIN.test(text) ? JSON.parse(text) : JSON.parse(text, (key, value) => (typeof value === 'string' ? visible(value) : value)));
 
 const send = async (method, path, body, given = [], millis = REQUEST_MILLIS) => {
   let response;

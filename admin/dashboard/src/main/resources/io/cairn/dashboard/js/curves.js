@@ -1,6 +1,6 @@
 // How fast jobs were in the last ten minutes: what the leader remembers, and what this page has heard
 // since. A new leader remembers nothing, and the page goes on.
-import { svg } from '/vendor/lit-html.js';
+import { svg } from '../vendor/lit-html.js';
 
 const KEPT_MILLIS = 600_000;
 /** What is drawn: a little less, so that a curve begins at the edge. */

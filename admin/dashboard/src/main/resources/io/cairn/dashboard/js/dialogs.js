@@ -1,6 +1,6 @@
 // Questions before something is changed, with the command line that does the same, and the answers
 // of the coordinator after it.
-import { html, render } from '/vendor/lit-html.js';
+import { html, render } from '../vendor/lit-html.js';
 import { command } from './api.js';
 import { known } from './session.js';
 

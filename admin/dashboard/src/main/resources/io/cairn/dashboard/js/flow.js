@@ -1,5 +1,5 @@
 // A job as its graph: how busy each operator is, what flows between them, and where it is held up.
-import { html, svg } from '/vendor/lit-html.js';
+import { html, svg } from '../vendor/lit-html.js';
 import { layout } from './layers.js';
 import { compact, duration } from './format.js';
 

@@ -37,7 +37,9 @@ export const bytes = (value) => {
   return `${unit === 0 || size >= 100 ? Math.round(size) : size.toFixed(1)} ${units[unit]}`;
 };
 
-export const count = (value) => Number(value ?? 0).toLocaleString('en-US');
+const NUMBERS = new Intl.NumberFormat('en-US');
+
+export const count = (value) => NUMBERS.format(Number(value ?? 0));
 
 /** As short as one reads it at a glance: 950, 12.4 k, 1.24 M. */
 export const compact = (value) => {
@@ -70,7 +72,11 @@ export const ago = (wallMillis) => {
   return seconds < 60 ? `${seconds} s ago` : `${duration(seconds * 1000)} ago`;
 };
 
-export const clock = (wallMillis) => new Date(wallMillis).toLocaleTimeString('en-GB');
+/** Local time as 14:05:09; by hand, since a browser takes long to load what it knows of calendars. */
+export const clock = (wallMillis) => {
+  const time = new Date(wallMillis);
+  return [time.getHours(), time.getMinutes(), time.getSeconds()].map((part) => String(part).padStart(2, '0')).join(':');
+};
 
 export const dateTime = (wallMillis) => new Date(wallMillis).toISOString().replace('T', ' ').slice(0, 19) + ' UTC';
 

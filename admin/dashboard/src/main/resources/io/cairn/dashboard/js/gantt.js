@@ -1,5 +1,5 @@
 // The tasks of one checkpoint, each with the time that its parts took.
-import { html } from '/vendor/lit-html.js';
+import { html } from '../vendor/lit-html.js';
 import { bytes, duration } from './format.js';
 
 const PARTS = [['waiting', 'waits for the barrier'], ['align', 'alignment'], ['local', 'snapshot'], ['upload', 'upload']];

@@ -10,7 +10,7 @@ const USUAL_MILLIS = 5000;
 export const ASK = Symbol('ask');
 
 /**
- * @typedef part {path, every, when, merge, optional}
+ * A part is {path, every, when, merge, optional}.
  *   path: of the API, or a function of the value before
  *   every: milliseconds, or a function of the value
  *   when(change): whether an event of the stream concerns it
@@ -18,79 +18,79 @@ export const ASK = Symbol('ask');
  *   optional: the page is shown without it; null where the coordinator does not serve it
  */
 export class Live {
-  #parts = [];
-  #turn = 0;
-  #changed;
-  #refused;
+  _parts = [];
+  _turn = 0;
+  _changed;
+  _refused;
 
   /** `changed(isAnswer)` is called when an answer or an event brings something to draw, `refused` when somebody has to log in. */
   constructor(changed, refused) {
-    this.#changed = changed;
-    this.#refused = refused;
+    this._changed = changed;
+    this._refused = refused;
   }
 
   /** Gives up the parts of the page before, and asks for these: name -> part. */
   show(parts) {
     this.stop();
     beginLoad();
-    this.#parts = Object.entries(parts).map(([name, part]) => ({ every: USUAL_MILLIS, ...part, name, value: undefined, failure: '', startedAt: 0, timer: 0, loading: false, again: false }));
-    this.#parts.forEach((part) => this.#ask(part));
+    this._parts = Object.entries(parts).map(([name, part]) => ({ every: USUAL_MILLIS, ...part, name, value: undefined, failure: '', startedAt: 0, timer: 0, loading: false, again: false }));
+    this._parts.forEach((part) => this._ask(part));
   }
 
   stop() {
-    this.#turn += 1;
-    this.#parts.forEach((part) => clearTimeout(part.timer));
-    this.#parts = [];
+    this._turn += 1;
+    this._parts.forEach((part) => clearTimeout(part.timer));
+    this._parts = [];
   }
 
   /** By name; null while something that the page needs is missing. */
   get data() {
-    if (this.#parts.length === 0 || this.#parts.some((part) => !part.optional && part.value === undefined)) return null;
-    return Object.fromEntries(this.#parts.map((part) => [part.name, part.value ?? null]));
+    if (this._parts.length === 0 || this._parts.some((part) => !part.optional && part.value === undefined)) return null;
+    return Object.fromEntries(this._parts.map((part) => [part.name, part.value ?? null]));
   }
 
   /** Why something that the page needs is missing or old. */
   get failure() {
-    return this.#parts.find((part) => !part.optional && part.failure)?.failure ?? '';
+    return this._parts.find((part) => !part.optional && part.failure)?.failure ?? '';
   }
 
   /** Why all this may be old; empty while a majority agrees on it. */
   get stale() {
-    return this.#parts.find((part) => part.value?.stale)?.value.stale ?? '';
+    return this._parts.find((part) => part.value?.stale)?.value.stale ?? '';
   }
 
   /** An event of the stream. */
   hear(change) {
-    for (const part of this.#parts) {
+    for (const part of this._parts) {
       const merged = part.merge && part.value ? part.merge(part.value, change) : part.when?.(change) ? ASK : part.value;
-      if (merged === ASK) this.#soon(part);
+      if (merged === ASK) this._soon(part);
       else if (merged !== part.value) {
         part.value = merged;
-        this.#changed(false);
+        this._changed(false);
       }
     }
   }
 
   /** Asks for everything again: a person has changed something, or looks again. */
   refresh() {
-    this.#parts.forEach((part) => this.#soon(part));
+    this._parts.forEach((part) => this._soon(part));
   }
 
-  #soon(part) {
+  _soon(part) {
     if (part.loading) {
       part.again = true; // after this load: on a slow line one that is given up at each event would never end
       return;
     }
-    this.#schedule(part, Math.max(0, part.startedAt + LEAST_MILLIS - performance.now()));
+    this._schedule(part, Math.max(0, part.startedAt + LEAST_MILLIS - performance.now()));
   }
 
-  #schedule(part, millis) {
+  _schedule(part, millis) {
     clearTimeout(part.timer);
-    part.timer = setTimeout(() => !document.hidden && this.#ask(part), millis);
+    part.timer = setTimeout(() => !document.hidden && this._ask(part), millis);
   }
 
-  async #ask(part) {
-    const turn = this.#turn;
+  async _ask(part) {
+    const turn = this._turn;
     part.loading = true;
     part.again = false;
     part.startedAt = performance.now();
@@ -99,12 +99,12 @@ export class Live {
     let failure = '';
     try {
       const value = await (part.optional ? readIfServed(path) : read(path));
-      if (turn !== this.#turn) return;
+      if (turn !== this._turn) return;
       part.value = value;
     } catch (failed) {
-      if (turn !== this.#turn) return;
+      if (turn !== this._turn) return;
       if (failed.status === 401) {
-        this.#refused();
+        this._refused();
         return;
       }
       failure = failed.message;
@@ -113,8 +113,8 @@ export class Live {
     const news = part.value !== before || failure !== part.failure;
     part.failure = failure;
     part.loading = false;
-    if (part.again) this.#soon(part);
-    else this.#schedule(part, typeof part.every === 'function' ? part.every(part.value) : part.every);
-    if (news) this.#changed(true);
+    if (part.again) this._soon(part);
+    else this._schedule(part, typeof part.every === 'function' ? part.every(part.value) : part.every);
+    if (news) this._changed(true);
   }
 }

@@ -1,5 +1,5 @@
 // The question who somebody is, where the cluster wants to know.
-import { html } from '/vendor/lit-html.js';
+import { html } from '../vendor/lit-html.js';
 import { whoAmI } from './api.js';
 import { forget, keep } from './session.js';
 

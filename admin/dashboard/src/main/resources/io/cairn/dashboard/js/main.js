@@ -1,5 +1,5 @@
 // The shell: which page is shown, and what the top line says.
-import { html, render } from '/vendor/lit-html.js';
+import { html, render } from '../vendor/lit-html.js';
 import { events, whoAmI } from './api.js';
 import { Live } from './live.js';
 import { form } from './login.js';
@@ -54,9 +54,12 @@ const TOGETHER_MILLIS = 700;
 let drawnAt = -Infinity;
 let drawing = 0;
 
+/** Answers come one after the other: those that are there before the next frame are drawn together. */
+let frame = 0;
+
 const drawSoon = (atOnce) => {
   const wait = atOnce ? 0 : drawnAt + TOGETHER_MILLIS - performance.now();
-  if (wait <= 0) draw();
+  if (wait <= 0 && !document.hidden) frame ||= requestAnimationFrame(draw);
   else drawing ||= setTimeout(draw, wait);
 };
 
@@ -96,7 +99,9 @@ const content = (data) => {
 
 const draw = () => {
   clearTimeout(drawing);
+  cancelAnimationFrame(frame);
   drawing = 0;
+  frame = 0;
   drawnAt = performance.now();
   const data = login ? null : live.data;
   cluster = data?.cluster ?? cluster;

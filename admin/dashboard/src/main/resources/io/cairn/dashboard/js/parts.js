@@ -1,5 +1,5 @@
 // Pieces that several pages show.
-import { html } from '/vendor/lit-html.js';
+import { html } from '../vendor/lit-html.js';
 import * as story from './story.js';
 import { ago, bytes, clock, dateTime, duration, tone } from './format.js';
 

@@ -1,5 +1,5 @@
 // The coordinators as a small live picture: who leads, who follows, who is gone, and an election.
-import { html, svg } from '/vendor/lit-html.js';
+import { html, svg } from '../vendor/lit-html.js';
 import { leadership } from './story.js';
 import { announce } from './parts.js';
 import { count } from './format.js';

@@ -1,7 +1,8 @@
 // Figures over time, by uPlot; this file only says what they show. The numbers are on the page too,
 // so that nobody needs to see a picture.
-import { html } from '/vendor/lit-html.js';
-import { ref } from '/vendor/directives/ref.js';
+import { html } from '../vendor/lit-html.js';
+import { ref } from '../vendor/directives/ref.js';
+import { clock } from './format.js';
 
 const HEIGHT = 150;
 const PHONE = 500;
@@ -29,7 +30,7 @@ const options = (width, { label, format, tone, step }) => {
     padding: [10, 10, 0, 0],
     scales: { y: { range: (plot, least, most) => [0, most > 0 ? most * 1.15 : 1] } },
     axes: [
-      { ...axis, size: 26, gap: 4, grid: { show: false }, space: width < PHONE ? 90 : 110, values: (plot, splits) => splits.map((at) => new Date(at * 1000).toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit', second: step < 60 ? '2-digit' : undefined })) },
+      { ...axis, size: 26, gap: 4, grid: { show: false }, space: width < PHONE ? 90 : 110, values: (plot, splits) => splits.map((at) => clock(at * 1000).slice(0, step < 60 ? 8 : 5)) },
       { ...axis, size: 54, space: 34, values: (plot, splits) => splits.map(format) },
     ],
     series: [{}, { label, stroke: colour(tone), fill: `${colour(tone)}22`, width: 1.6, points: { show: false } }],
@@ -37,14 +38,35 @@ const options = (width, { label, format, tone, step }) => {
       setCursor: [
         (plot) => {
           const value = plot.cursor.idx === null ? null : plot.data[1][plot.cursor.idx];
-          plot.root.parentElement.dataset.value = value === null || value === undefined ? '' : `${format(value)} at ${new Date(plot.data[0][plot.cursor.idx] * 1000).toLocaleTimeString('en-GB')}`;
+          plot.root.parentElement.dataset.value = value === null || value === undefined ? '' : `${format(value)} at ${clock(plot.data[0][plot.cursor.idx] * 1000)}`;
         },
       ],
     },
   };
 };
 
+/** uPlot takes as long to load as all the rest: it comes behind the first page that has a plot. */
+const AFTER_PAINT_MILLIS = 100;
+let asked = false;
+
+const load = () => {
+  if (asked) return;
+  asked = true;
+  const script = document.createElement('script');
+  script.src = document.getElementById('plotter').href;
+  script.onload = () => document.dispatchEvent(new Event('cairn-draw'));
+  script.onerror = () => {
+    script.remove();
+    asked = false;
+  };
+  setTimeout(() => document.head.append(script), AFTER_PAINT_MILLIS);
+};
+
 const draw = (element, what) => {
+  if (!window.uPlot) {
+    load();
+    return;
+  }
   sweep();
   const theme = document.documentElement.dataset.theme;
   const width = element.clientWidth;

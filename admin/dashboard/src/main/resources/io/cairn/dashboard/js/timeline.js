@@ -1,5 +1,5 @@
 // Checkpoints on a line of time, as high as they took long, in the colour of what they waited for.
-import { html } from '/vendor/lit-html.js';
+import { html } from '../vendor/lit-html.js';
 import { clock, duration } from './format.js';
 import { inProgress } from './parts.js';
 

@@ -1,5 +1,5 @@
 // One checkpoint in depth: task by task, the one it waits for first.
-import { html } from '/vendor/lit-html.js';
+import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import { gantt } from '../gantt.js';
 import { offered } from '../session.js';

@@ -1,5 +1,5 @@
 // What the blob store holds that nothing refers to, and what retention costs.
-import { html } from '/vendor/lit-html.js';
+import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import { offered } from '../session.js';
 import { badge, facts, table } from '../parts.js';

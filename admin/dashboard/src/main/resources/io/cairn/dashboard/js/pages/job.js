@@ -1,5 +1,5 @@
 // One job: how it gets on as a graph, its checkpoints on a line of time, and what can be done about it.
-import { html } from '/vendor/lit-html.js';
+import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import * as curves from '../curves.js';
 import { graph } from '../flow.js';

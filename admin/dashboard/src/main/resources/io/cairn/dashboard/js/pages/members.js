@@ -1,5 +1,5 @@
 // The coordinators: who leads, who lags, whether they hold the same state, and a failover as it happens.
-import { html } from '/vendor/lit-html.js';
+import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import { picture } from '../picture.js';
 import { offered } from '../session.js';

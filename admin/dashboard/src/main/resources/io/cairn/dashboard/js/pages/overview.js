@@ -1,6 +1,6 @@
 // What people ask first: what needs attention, and how the jobs get on that run.
-import { html } from '/vendor/lit-html.js';
-import { repeat } from '/vendor/directives/repeat.js';
+import { html } from '../../vendor/lit-html.js';
+import { repeat } from '../../vendor/directives/repeat.js';
 import { alarmsOf } from '../alarms.js';
 import * as commands from '../commands.js';
 import * as curves from '../curves.js';
@@ -12,6 +12,9 @@ import { ago, compact, count, duration } from '../format.js';
 const POINT_MILLIS = 20_000;
 const PACE_MILLIS = 2000;
 const SHOWN = 50;
+/** The least that a row takes of the screen. */
+const ROW_PIXELS = 45;
+const AFTER_PAINT_MILLIS = 100;
 const ENDED = ['FINISHED', 'FAILED', 'CANCELLED'];
 /** From here on an operator has no time left. */
 const FULL_PERCENT = 80;
@@ -119,13 +122,23 @@ const showAll = () => {
   document.dispatchEvent(new Event('cairn-draw'));
 };
 
+let drawn = false;
+
+/** The first drawing has the rows that one can see; the others follow when that is on the screen. */
+const mostRows = () => {
+  if (drawn) return all ? Infinity : SHOWN;
+  drawn = true;
+  requestAnimationFrame(() => setTimeout(() => document.dispatchEvent(new Event('cairn-draw')), AFTER_PAINT_MILLIS));
+  return Math.min(SHOWN, Math.ceil(innerHeight / ROW_PIXELS));
+};
+
 const jobsView = (jobs, paces, subjects) => {
   const failed = (job) => subjects.has(job.name) && jobs.findLast(({ name }) => name === job.name) === job;
   const troubled = (job) => failed(job) || !['RUNNING', ...ENDED].includes(job.state);
   const rank = (job) => (troubled(job) ? 2 : paces.get(job.id)?.fallsBehind ? 1 : 0);
   const going = jobs.filter((job) => !ENDED.includes(job.state) || failed(job));
   const found = sorted(going.filter(({ name }) => name.includes(filter.trim())), rank);
-  const rows = all ? found : found.slice(0, SHOWN);
+  const rows = found.slice(0, mostRows());
   return html`<section class="card wide">
     <div class="heading"><h2>Running <span class="quiet">${going.length}</span></h2>
       ${going.length > 8 ? html`<input type="search" class="search" placeholder="Find a job" aria-label="Find a job by its name" .value=${filter} @input=${search}>` : ''}

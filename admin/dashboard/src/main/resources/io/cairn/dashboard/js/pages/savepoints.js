@@ -1,5 +1,5 @@
 // A job's savepoints: kept until a person deletes them.
-import { html } from '/vendor/lit-html.js';
+import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import { offered } from '../session.js';
 import { badge, crumbs, table, when } from '../parts.js';

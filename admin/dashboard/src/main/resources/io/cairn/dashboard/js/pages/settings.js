@@ -1,5 +1,5 @@
 // What a job's checkpoints obey, who changed it, and when.
-import { html } from '/vendor/lit-html.js';
+import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import { offered } from '../session.js';
 import { badge, crumbs, table, when } from '../parts.js';

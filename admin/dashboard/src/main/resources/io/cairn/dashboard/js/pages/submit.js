@@ -1,5 +1,5 @@
 // A new job: its jar goes to the store, an agent says what it defines, and its graph is there before it runs.
-import { html } from '/vendor/lit-html.js';
+import { html } from '../../vendor/lit-html.js';
 import { command, storeJar } from '../api.js';
 import { lineView, shellLine } from '../dialogs.js';
 import { graph } from '../flow.js';
