@@ -3,10 +3,9 @@ package io.cairn.simulation;
 import io.cairn.agent.app.HostedJobs;
 import io.cairn.agent.app.ViewRules;
 import io.cairn.agent.channel.ChannelBuffer;
-import io.cairn.agent.runtime.AttemptControl;
+import io.cairn.agent.runtime.Orders;
 import io.cairn.agent.session.Report;
 import io.cairn.agent.snapshot.JobPaths;
-import io.cairn.agent.task.Barrier;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RunningCheckpoint;
@@ -15,14 +14,11 @@ import io.cairn.protocol.v1.TaskPhase;
 import io.cairn.protocol.v1.TaskPlace;
 import io.cairn.protocol.v1.TaskStatusUpdate;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -225,7 +221,7 @@ final class SimAttempt implements HostedJobs.Host {
   }
 
   private void tell(JobView now) {
-    ViewRules.tell(new Everyone(), now);
+    tell(ViewRules.orders(now));
     chains.forEach(SimChain::told);
   }
 
@@ -382,36 +378,9 @@ final class SimAttempt implements HostedJobs.Host {
     }
   }
 
-  private final class Everyone implements AttemptControl {
-    private void each(Consumer<AttemptControl> what) {
-      chains.forEach(what);
-    }
-
-    @Override
-    public void settled(long settledUpTo, Collection<Long> running) {
-      each(chain -> chain.settled(settledUpTo, running));
-    }
-
-    @Override
-    public void trigger(Barrier barrier) {
-      quiet |= barrier.halts() || barrier.last();
-      each(chain -> chain.trigger(barrier));
-    }
-
-    @Override
-    public void overtake(long checkpointId, Duration after) {
-      each(chain -> chain.overtake(checkpointId, after));
-    }
-
-    @Override
-    public void completed(long checkpointId) {
-      each(chain -> chain.completed(checkpointId));
-    }
-
-    @Override
-    public void drain() {
-      quiet = true;
-      each(chain -> chain.drain());
-    }
+  private void tell(Orders orders) {
+    quiet |= orders.draining();
+    quiet |= orders.triggers().stream().anyMatch(barrier -> barrier.halts() || barrier.last());
+    chains.forEach(chain -> chain.tell(orders));
   }
 }

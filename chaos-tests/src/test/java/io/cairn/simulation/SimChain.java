@@ -4,9 +4,9 @@ import io.cairn.agent.channel.ChannelBuffer;
 import io.cairn.agent.channel.ChannelKey;
 import io.cairn.agent.channel.InputChannel;
 import io.cairn.agent.runtime.AttemptControl;
+import io.cairn.agent.runtime.Orders;
 import io.cairn.agent.runtime.SimulatedInbox;
 import io.cairn.agent.task.Backlog;
-import io.cairn.agent.task.Barrier;
 import io.cairn.agent.task.Barriers;
 import io.cairn.agent.task.Chain;
 import io.cairn.agent.task.ChainMachine;
@@ -27,9 +27,7 @@ import io.cairn.agent.task.TaskTimes;
 import io.cairn.api.Serializer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -183,33 +181,13 @@ final class SimChain implements AttemptControl {
   }
 
   @Override
-  public void settled(long settledUpTo, Collection<Long> running) {
-    view = view.next(settledUpTo, running);
-    inbox.settled(settledUpTo, running);
-  }
-
-  @Override
-  public void trigger(Barrier barrier) {
+  public void tell(Orders orders) {
+    orders.settled().ifPresent(settled -> view = view.next(settled.upTo(), settled.running()));
     if (!attempt.load().isBusy()) {
       // A source has something to read again, so that no two cuts are at the same place.
-      skippedNanos += HOUR_NANOS;
+      skippedNanos += HOUR_NANOS * orders.triggers().size();
     }
-    inbox.trigger(barrier);
-  }
-
-  @Override
-  public void overtake(long checkpointId, Duration after) {
-    inbox.overtake(checkpointId, after);
-  }
-
-  @Override
-  public void completed(long checkpointId) {
-    inbox.completed(checkpointId);
-  }
-
-  @Override
-  public void drain() {
-    inbox.drain();
+    inbox.tell(orders);
   }
 
   void open() {

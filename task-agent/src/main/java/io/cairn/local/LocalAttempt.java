@@ -4,6 +4,7 @@ import io.cairn.agent.channel.DataAddress;
 import io.cairn.agent.channel.DataPlane;
 import io.cairn.agent.runtime.AttemptRuntime;
 import io.cairn.agent.runtime.JobFigures;
+import io.cairn.agent.runtime.Orders;
 import io.cairn.agent.runtime.RuntimeServices;
 import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.task.AttemptSpec;
@@ -116,7 +117,7 @@ public final class LocalAttempt implements AutoCloseable {
 
   /** Sources emit no more; what they have emitted is processed and committed. */
   public void drain() {
-    tasks.drain();
+    tasks.tell(Orders.NONE.drain());
   }
 
   /** Has {@link #awaitEnd} fail at once, as if the process had died. Any thread. */

@@ -1,6 +1,7 @@
 package io.cairn.local;
 
 import io.cairn.agent.runtime.AttemptControl;
+import io.cairn.agent.runtime.Orders;
 import io.cairn.agent.runtime.TaskFailure;
 import io.cairn.agent.runtime.TaskListener;
 import io.cairn.agent.runtime.TaskSnapshot;
@@ -89,8 +90,7 @@ final class LocalCheckpoints implements TaskListener {
       taken.clear();
       declined = false;
     }
-    tasks.settled(id - 1, List.of(id));
-    tasks.trigger(new Barrier(id, ofTheEnd));
+    tasks.tell(Orders.NONE.settle(id - 1, List.of(id)).trigger(new Barrier(id, ofTheEnd)));
     await(() -> declined || taken.size() == graph.tasks(), Long.MAX_VALUE);
     long before;
     boolean whole;
@@ -99,9 +99,8 @@ final class LocalCheckpoints implements TaskListener {
       whole = !declined;
       complete = whole ? id : before;
     }
-    tasks.settled(id, List.of());
+    tasks.tell(Orders.NONE.settle(id, List.of()).complete(whole ? id : 0));
     if (whole) {
-      tasks.completed(id);
       directories.forget(before);
     }
     return whole;

@@ -1,6 +1,7 @@
 package io.cairn.testing;
 
 import io.cairn.agent.channel.DataAddress;
+import io.cairn.agent.runtime.Orders;
 import io.cairn.agent.runtime.SteppedAttempt;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.AttemptSpec;
@@ -152,7 +153,7 @@ public final class SteppedJob implements AutoCloseable {
   public void checkpoint(Random random) throws Exception {
     begin(new Barrier(checkpoints + 1, false));
     if (random.nextBoolean()) {
-      tasks.overtake(checkpoints, Duration.ZERO);
+      tasks.tell(Orders.NONE.overtake(checkpoints, Duration.ZERO));
     }
     while (!running.isWhole()) {
       work(random);
@@ -169,14 +170,12 @@ public final class SteppedJob implements AutoCloseable {
   private void begin(Barrier barrier) {
     checkpoints = barrier.checkpointId();
     running.begin(checkpoints);
-    tasks.settled(checkpoints - 1, List.of(checkpoints));
-    tasks.trigger(barrier);
+    tasks.tell(Orders.NONE.settle(checkpoints - 1, List.of(checkpoints)).trigger(barrier));
   }
 
   private void completed() throws Exception {
     complete = Optional.of(running.whole());
-    tasks.settled(checkpoints, List.of());
-    tasks.completed(checkpoints);
+    tasks.tell(Orders.NONE.settle(checkpoints, List.of()).complete(checkpoints));
   }
 
   /** All tasks fail, and go on from the last checkpoint, or begin anew without one. */

@@ -2,10 +2,7 @@ package io.cairn.agent.runtime;
 
 import io.cairn.agent.channel.ChannelKey;
 import io.cairn.agent.channel.InputChannel;
-import io.cairn.agent.task.Barrier;
 import io.cairn.agent.task.ChainMachine;
-import java.time.Duration;
-import java.util.Collection;
 import java.util.function.LongSupplier;
 
 /**
@@ -51,27 +48,7 @@ public final class SimulatedInbox implements AttemptControl {
   }
 
   @Override
-  public void settled(long settledUpTo, Collection<Long> running) {
-    inbox.settled(settledUpTo, running);
-  }
-
-  @Override
-  public void trigger(Barrier barrier) {
-    inbox.trigger(barrier);
-  }
-
-  @Override
-  public void overtake(long checkpointId, Duration after) {
-    inbox.overtake(checkpointId, after.toNanos());
-  }
-
-  @Override
-  public void completed(long checkpointId) {
-    inbox.completed(checkpointId);
-  }
-
-  @Override
-  public void drain() {
-    inbox.drain();
+  public void tell(Orders orders) {
+    inbox.tell(orders);
   }
 }

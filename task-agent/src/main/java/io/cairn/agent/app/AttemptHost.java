@@ -203,7 +203,7 @@ final class AttemptHost implements HostedJobs.Host {
       services.meters().began(started);
       state = State.RUNNING;
       if (view != null) {
-        ViewRules.tell(started, view);
+        started.tell(ViewRules.orders(view));
       }
       watch(started, new Watchdog(services.reporter()));
     }
@@ -231,7 +231,7 @@ final class AttemptHost implements HostedJobs.Host {
   public void view(JobView now) {
     view = now;
     if (runtime != null && state == State.RUNNING) {
-      ViewRules.tell(runtime, now);
+      runtime.tell(ViewRules.orders(now));
     }
   }
 

@@ -8,7 +8,6 @@ import io.cairn.agent.channel.InputChannel;
 import io.cairn.agent.channel.OutputChannel;
 import io.cairn.agent.task.AligningTask;
 import io.cairn.agent.task.AttemptSpec;
-import io.cairn.agent.task.Barrier;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskPlace;
 import java.time.Duration;
@@ -167,28 +166,8 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   }
 
   @Override
-  public void settled(long settledUpTo, Collection<Long> running) {
-    chains.forEach(chain -> chain.tasks().inbox().settled(settledUpTo, running));
-  }
-
-  @Override
-  public void trigger(Barrier barrier) {
-    chains.forEach(chain -> chain.tasks().inbox().trigger(barrier));
-  }
-
-  @Override
-  public void overtake(long checkpointId, Duration after) {
-    chains.forEach(chain -> chain.tasks().inbox().overtake(checkpointId, after.toNanos()));
-  }
-
-  @Override
-  public void completed(long checkpointId) {
-    chains.forEach(chain -> chain.tasks().inbox().completed(checkpointId));
-  }
-
-  @Override
-  public void drain() {
-    chains.forEach(chain -> chain.tasks().inbox().drain());
+  public void tell(Orders orders) {
+    chains.forEach(chain -> chain.tasks().inbox().tell(orders));
   }
 
   /**

@@ -12,7 +12,6 @@ import io.cairn.agent.task.Control;
 import io.cairn.agent.task.TaskException;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -152,39 +151,17 @@ final class ChainInbox implements InputChannel.Listener {
     }
   }
 
-  void settled(long settledUpTo, Collection<Long> running) {
+  void tell(Orders orders) {
     change(
         () -> {
-          view = view.next(settledUpTo, running);
+          orders.settled().ifPresent(over -> view = view.next(over.upTo(), over.running()));
+          orders.triggers().forEach(barrier -> triggers.put(barrier.checkpointId(), barrier));
+          orders.overtaking().forEach((id, after) -> overtaking.put(id, after.toNanos()));
           triggers.keySet().removeIf(view::isOver);
           overtaking.keySet().removeIf(view::isOver);
+          completed = Math.max(completed, orders.completed());
+          draining |= orders.draining();
         });
-  }
-
-  void overtake(long checkpointId, long afterNanos) {
-    change(
-        () -> {
-          if (!view.isOver(checkpointId)) {
-            overtaking.put(checkpointId, afterNanos);
-          }
-        });
-  }
-
-  void trigger(Barrier barrier) {
-    change(
-        () -> {
-          if (!view.isOver(barrier.checkpointId())) {
-            triggers.put(barrier.checkpointId(), barrier);
-          }
-        });
-  }
-
-  void completed(long checkpointId) {
-    change(() -> completed = Math.max(completed, checkpointId));
-  }
-
-  void drain() {
-    change(() -> draining = true);
   }
 
   /** The chain shall end; for user code that swallows interrupts. */

@@ -5,7 +5,6 @@ import io.cairn.agent.channel.ChannelKey;
 import io.cairn.agent.channel.InputChannel;
 import io.cairn.agent.channel.OutputChannel;
 import io.cairn.agent.task.AttemptSpec;
-import io.cairn.agent.task.Barrier;
 import io.cairn.agent.task.Chain;
 import io.cairn.agent.task.ChainMachine;
 import io.cairn.agent.task.ChainOutputs;
@@ -18,7 +17,6 @@ import io.cairn.storage.state.StateSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -172,28 +170,8 @@ public final class SteppedAttempt implements AttemptControl {
   }
 
   @Override
-  public void settled(long settledUpTo, Collection<Long> running) {
-    chains.forEach(chain -> chain.tasks.inbox().settled(settledUpTo, running));
-  }
-
-  @Override
-  public void trigger(Barrier barrier) {
-    chains.forEach(chain -> chain.tasks.inbox().trigger(barrier));
-  }
-
-  @Override
-  public void overtake(long checkpointId, Duration after) {
-    chains.forEach(chain -> chain.tasks.inbox().overtake(checkpointId, after.toNanos()));
-  }
-
-  @Override
-  public void completed(long checkpointId) {
-    chains.forEach(chain -> chain.tasks.inbox().completed(checkpointId));
-  }
-
-  @Override
-  public void drain() {
-    chains.forEach(chain -> chain.tasks.inbox().drain());
+  public void tell(Orders orders) {
+    chains.forEach(chain -> chain.tasks.inbox().tell(orders));
   }
 
   /** Closes the code and the state of all tasks, wherever they are. */

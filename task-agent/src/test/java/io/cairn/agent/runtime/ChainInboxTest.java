@@ -69,7 +69,7 @@ class ChainInboxTest {
   void news_wakes_it() throws Exception {
     CompletableFuture<Void> awake = sleeping(LONG_NANOS, 3);
     inbox.available(first, BARRIER);
-    inbox.drain();
+    inbox.tell(Orders.NONE.drain());
     awake.get(60, TimeUnit.SECONDS);
   }
 

@@ -182,9 +182,9 @@ class ConsistentCutTest {
     Recorder recorder = running.recorder();
     AttemptRuntime first = running.runtimes().get(random.nextInt(2));
     // Only one agent's sources hear of it, so no alignment of it can ever end.
-    first.trigger(new Barrier(id, false));
+    first.tell(Orders.NONE.trigger(new Barrier(id, false)));
     recorder.await("a first snapshot", () -> !recorder.snapshots(id).isEmpty());
-    running.runtimes().forEach(runtime -> runtime.settled(id, List.of()));
+    running.runtimes().forEach(runtime -> runtime.tell(Orders.NONE.settle(id, List.of())));
   }
 
   private static void awaitCommitted(LoopbackAgents.Running running, long id)

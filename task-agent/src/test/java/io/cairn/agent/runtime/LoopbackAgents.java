@@ -221,18 +221,18 @@ final class LoopbackAgents implements AutoCloseable {
 
     /** The same, with barriers that wait for nothing. */
     Map<Integer, TaskSnapshot> overtaking(long id) throws InterruptedException {
-      runtimes.forEach(runtime -> runtime.overtake(id, Duration.ZERO));
+      runtimes.forEach(runtime -> runtime.tell(Orders.NONE.overtake(id, Duration.ZERO)));
       return checkpoint(id, false);
     }
 
     private Map<Integer, TaskSnapshot> checkpoint(Barrier barrier) throws InterruptedException {
       long id = barrier.checkpointId();
-      runtimes.forEach(runtime -> runtime.settled(id - 1, List.of(id)));
-      runtimes.forEach(runtime -> runtime.trigger(barrier));
+      runtimes.forEach(runtime -> runtime.tell(Orders.NONE.settle(id - 1, List.of(id))));
+      runtimes.forEach(runtime -> runtime.tell(Orders.NONE.trigger(barrier)));
       recorder.await(
           "checkpoint " + id, () -> recorder.snapshots(id).size() == job.graph().tasks());
-      runtimes.forEach(runtime -> runtime.settled(id, List.of()));
-      runtimes.forEach(runtime -> runtime.completed(id));
+      runtimes.forEach(runtime -> runtime.tell(Orders.NONE.settle(id, List.of())));
+      runtimes.forEach(runtime -> runtime.tell(Orders.NONE.complete(id)));
       return recorder.snapshots(id);
     }
 
@@ -243,8 +243,8 @@ final class LoopbackAgents implements AutoCloseable {
 
     /** The same, with barriers that wait for nothing. */
     Map<Integer, TaskSnapshot> haltOvertaking(long id) throws InterruptedException {
-      runtimes.forEach(runtime -> runtime.trigger(new Barrier(id, false, true)));
-      runtimes.forEach(runtime -> runtime.overtake(id, Duration.ZERO));
+      runtimes.forEach(runtime -> runtime.tell(Orders.NONE.trigger(new Barrier(id, false, true))));
+      runtimes.forEach(runtime -> runtime.tell(Orders.NONE.overtake(id, Duration.ZERO)));
       return halt(id);
     }
 

@@ -201,7 +201,7 @@ class TaskFailureTest {
         LoopbackAgents.Running running = agents.deploy(job, 1, 0, Map.of()).start()) {
       assertTrue(entered.await(20, TimeUnit.SECONDS));
       AttemptRuntime runtime = running.runtimes().get(0);
-      runtime.settled(3, List.of());
+      runtime.tell(Orders.NONE.settle(3, List.of()));
       running.recorder().await("a task that does not react", () -> ignoring(runtime).isPresent());
       Thread deaf = ignoring(runtime).orElseThrow();
 
@@ -237,7 +237,7 @@ class TaskFailureTest {
     try (LoopbackAgents agents = new LoopbackAgents(directory, 2);
         LoopbackAgents.Running running = agents.deploy(job, 1, 0, Map.of()).start()) {
       running.checkpoint(1, false);
-      running.runtimes().forEach(AttemptRuntime::drain);
+      running.runtimes().forEach(runtime -> runtime.tell(Orders.NONE.drain()));
       running.awaitEnd(3);
       running.checkpoint(2, true);
       int sink = job.graph().firstTask(job.graph().indexOf("out"));
@@ -272,14 +272,16 @@ class TaskFailureTest {
       running.checkpoint(1, false);
       // A file where the directory of one snapshot should be.
       Files.createFile(directory.resolve("snapshots-1").resolve("task-0").resolve("chk-2"));
-      running.runtimes().forEach(runtime -> runtime.settled(1, List.of(2L)));
-      running.runtimes().forEach(runtime -> runtime.trigger(new Barrier(2, false)));
+      running.runtimes().forEach(runtime -> runtime.tell(Orders.NONE.settle(1, List.of(2L))));
+      running
+          .runtimes()
+          .forEach(runtime -> runtime.tell(Orders.NONE.trigger(new Barrier(2, false))));
       Recorder recorder = running.recorder();
       int others = job.graph().tasks() - 1;
       recorder.await(
           "one decline and the others' snapshots",
           () -> recorder.declined(2) == 1 && recorder.snapshots(2).size() == others);
-      running.runtimes().forEach(runtime -> runtime.settled(2, List.of()));
+      running.runtimes().forEach(runtime -> runtime.tell(Orders.NONE.settle(2, List.of())));
       assertEquals(job.graph().tasks(), running.checkpoint(3, false).size());
     }
   }
@@ -297,7 +299,9 @@ class TaskFailureTest {
         LoopbackAgents.Running running =
             agents.deploy(JobDefinition.of(job, JobArguments.none()), 1, 0, Map.of()).start()) {
       recorder = running.recorder();
-      running.runtimes().forEach(runtime -> runtime.trigger(new Barrier(1, false)));
+      running
+          .runtimes()
+          .forEach(runtime -> runtime.tell(Orders.NONE.trigger(new Barrier(1, false))));
       assertTrue(inSnapshot.await(20, TimeUnit.SECONDS));
     }
     assertEquals(0, recorder.declined(1), "the checkpoint may still complete without this attempt");
