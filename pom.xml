@@ -110,6 +110,8 @@
     <!-- Side by side, as most tests wait most of the time. -->
     <cairn.test.forks>2</cairn.test.forks>
     <cairn.test.heap>512m</cairn.test.heap>
+    <!-- Short tests are over before the optimising compiler pays; it took a third of their time. -->
+    <cairn.test.compiler>-XX:TieredStopAtLevel=1</cairn.test.compiler>
     <cairn.test.args/>
     <!-- Where processes of tests find an archive of classes; empty: they start without. -->
     <cairn.test.classes/>
@@ -896,7 +898,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>-Xmx${cairn.test.heap} -XX:+ExitOnOutOfMemoryError -Dcom.google.protobuf.use_unsafe_pre22_gencode=true -Dsofa.middleware.log.disable=true ${cairn.test.args}</argLine>
+            <argLine>-Xmx${cairn.test.heap} ${cairn.test.compiler} -XX:+ExitOnOutOfMemoryError -Dcom.google.protobuf.use_unsafe_pre22_gencode=true -Dsofa.middleware.log.disable=true ${cairn.test.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${cairn.excluded.tags}</excludedGroups>
             <forkCount>${cairn.test.forks}</forkCount>
@@ -919,7 +921,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <skipTests>${skipTests}</skipTests>
-            <argLine>-Xmx${cairn.test.heap} -XX:+ExitOnOutOfMemoryError -Dcom.google.protobuf.use_unsafe_pre22_gencode=true -Dsofa.middleware.log.disable=true ${cairn.test.args}</argLine>
+            <argLine>-Xmx${cairn.test.heap} ${cairn.test.compiler} -XX:+ExitOnOutOfMemoryError -Dcom.google.protobuf.use_unsafe_pre22_gencode=true -Dsofa.middleware.log.disable=true ${cairn.test.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${cairn.excluded.tags}</excludedGroups>
             <forkCount>${cairn.test.forks}</forkCount>
@@ -1166,6 +1168,7 @@
       <id>slow</id>
       <properties>
         <groups>slow</groups>
+        <cairn.test.compiler/>
         <cairn.excluded.tags>full</cairn.excluded.tags>
         <cairn.test.classes>${project.build.directory}/classes.jsa</cairn.test.classes>
       </properties>
@@ -1178,6 +1181,7 @@
       </modules>
       <properties>
         <cairn.full>true</cairn.full>
+        <cairn.test.compiler/>
         <cairn.excluded.tags>containers | containers-full | upgrade</cairn.excluded.tags>
         <cairn.test.timeout>40 m</cairn.test.timeout>
         <cairn.module.timeout.seconds>7200</cairn.module.timeout.seconds>
