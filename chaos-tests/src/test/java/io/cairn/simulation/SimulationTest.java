@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole clusters in one thread and virtual time; see docs/testing.md. */
@@ -25,14 +26,24 @@ class SimulationTest {
   }
 
   @Test
+  void every_invariant_holds_for_the_first_seeds() throws InterruptedException {
+    var unused = holding(200);
+  }
+
+  @Test
+  @Tag("slow")
   void every_invariant_holds_whatever_coordinators_and_agents_and_the_store_do()
       throws InterruptedException {
     long seeds = Boolean.getBoolean("cairn.full") ? 20_000 : 2_000;
+    assertEquals(
+        List.of(), Reached.missed(holding(seeds).counts()), "never reached in " + seeds + " seeds");
+  }
+
+  private static Simulate.Summary holding(long seeds) throws InterruptedException {
     Simulate.Summary summary = Simulate.seeds(FIRST_SEED, seeds);
     assertNull(
         summary.failed(),
         () -> summary.failed() == null ? "" : Simulate.describe(summary.failed()));
-    assertEquals(
-        List.of(), Reached.missed(summary.counts()), "never reached in " + seeds + " seeds");
+    return summary;
   }
 }

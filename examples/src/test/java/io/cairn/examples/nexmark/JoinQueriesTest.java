@@ -19,10 +19,12 @@ import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exact, whatever happens to the tasks: they fail, are rescaled and get a new version. */
+@Tag("slow")
 class JoinQueriesTest {
   private static final int EVENTS = 6_000;
   private static final int PER_SECOND = 100;

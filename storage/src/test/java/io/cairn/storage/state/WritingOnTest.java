@@ -26,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ final class WritingOnTest {
   }
 
   @Test
+  @Tag("slow")
   void alsoWhenWriteBuffersAreAlwaysFull() throws Exception {
     try (StateResources resources = new StateResources(8 << 20, 2 << 20)) {
       rounds(resources, Seeds.newRandom());
