@@ -110,7 +110,7 @@
     <!-- Side by side, as most tests wait most of the time. -->
     <cairn.test.forks>2</cairn.test.forks>
     <cairn.test.heap>512m</cairn.test.heap>
-    <!-- Short tests are over before the optimising compiler pays; it took a third of their time. -->
+    <!-- Short tests are over before the optimising compiler pays for the time that it takes. -->
     <cairn.test.compiler>-XX:TieredStopAtLevel=1</cairn.test.compiler>
     <cairn.test.args/>
     <!-- Where processes of tests find an archive of classes; empty: they start without. -->
