@@ -10,6 +10,7 @@ import io.cairn.api.generator.GeneratorSource;
 import io.cairn.local.LocalJob;
 import io.cairn.testing.SinkContract;
 import io.cairn.trial.JobTrial;
+import java.io.DataInputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,6 +104,16 @@ class OutboxTest {
     assertEquals(
         new LostMarkException("mine", 7, OptionalLong.empty()).getMessage(), lost.getMessage());
     assertTrue(lost.getMessage().contains("--drop-state"), lost.getMessage());
+  }
+
+  /** The file is read for ever, and never made again. */
+  @Test
+  void readsTheFirstVersionOfItsOrder() throws Exception {
+    try (var in = new DataInputStream(getClass().getResourceAsStream("/golden/outbox-order-v1"))) {
+      assertEquals(new Succession.Entry("west.1.out.0.2", 3, 17), Succession.SERIALIZER.read(in));
+      assertEquals(-1, in.read());
+    }
+    assertEquals("outbox-order/1", Succession.SERIALIZER.schema());
   }
 
   @Test
