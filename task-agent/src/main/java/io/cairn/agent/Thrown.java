@@ -1,5 +1,6 @@
 package io.cairn.agent;
 
+import io.cairn.process.Daemons;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -127,8 +128,7 @@ public final class Thrown {
 
   private static <T> @Nullable T ask(Callable<T> call) throws Unanswered {
     Question<T> question = new Question<>(call);
-    Thread thread = new Thread(question, "thrown-by-job");
-    thread.setDaemon(true);
+    Thread thread = Daemons.of("thrown-by-job", question);
     // What interrupts this thread, or has before, is no reason not to know why it ends.
     boolean interrupted = Thread.interrupted();
     try {

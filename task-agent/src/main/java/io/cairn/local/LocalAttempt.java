@@ -12,6 +12,7 @@ import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.TaskPlace;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
+import io.cairn.process.Daemons;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.state.StateResources;
 import java.io.IOException;
@@ -34,7 +35,8 @@ public final class LocalAttempt implements AutoCloseable {
   private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
 
   private final StateResources state = StateResources.ofDefaultSizes();
-  private final ExecutorService localStages = Executors.newCachedThreadPool(LocalAttempt::daemon);
+  private final ExecutorService localStages =
+      Executors.newCachedThreadPool(Daemons.named("local-stage"));
   private final DataPlane channels;
   private final AttemptRuntime tasks;
   private final LocalCheckpoints checkpoints;
@@ -92,12 +94,6 @@ public final class LocalAttempt implements AutoCloseable {
                 HERE, channels, state, Map.of(), new JobFigures(), localStages, CONNECT_WITHIN),
             directories,
             checkpoints);
-  }
-
-  private static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work, "local-stage");
-    thread.setDaemon(true);
-    return thread;
   }
 
   /** Starts its tasks, and returns. */

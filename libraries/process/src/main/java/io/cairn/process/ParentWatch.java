@@ -28,8 +28,7 @@ public final class ParentWatch {
   }
 
   static Thread start(InputStream in, Runnable gone) {
-    Thread thread = new Thread(() -> awaitEnd(in, gone), "parent-watch");
-    thread.setDaemon(true);
+    Thread thread = Daemons.of("parent-watch", () -> awaitEnd(in, gone));
     thread.start();
     return thread;
   }

@@ -1,5 +1,8 @@
 package io.cairn.process;
 
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +22,20 @@ public final class Repeated implements Runnable {
   public Repeated(String what, Runnable turn) {
     this.what = what;
     this.turn = turn;
+  }
+
+  /** Work that is being repeated. Closing it interrupts the turn that is under way. */
+  public interface Running extends AutoCloseable {
+    @Override
+    void close();
+  }
+
+  /** Begins on a thread of its own: after the first pause, then with the other between turns. */
+  public Running start(String thread, long firstMillis, long pauseMillis) {
+    ScheduledExecutorService own =
+        Executors.newSingleThreadScheduledExecutor(Daemons.named(thread));
+    var unused = own.scheduleWithFixedDelay(this, firstMillis, pauseMillis, TimeUnit.MILLISECONDS);
+    return own::shutdownNow;
   }
 
   @Override

@@ -3,7 +3,9 @@ package io.cairn.coordinator.admin;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.OrphanSweep;
 import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.process.Daemons;
 import io.cairn.process.HostPort;
+import io.cairn.process.Repeated;
 import io.cairn.process.security.Role;
 import io.cairn.process.tls.Tls;
 import io.cairn.storage.blob.BlobStore;
@@ -11,15 +13,14 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
@@ -47,9 +48,9 @@ public final class AdminServer implements AutoCloseable {
   private final Server server;
   private final ServerConnector connector;
   private final ExecutorService routeThreads;
-  private final ThreadPoolExecutor readThreads;
-  private final ThreadPoolExecutor jarThreads;
-  private final ThreadPoolExecutor restoreThreads;
+  private final ExecutorService readThreads;
+  private final ExecutorService jarThreads;
+  private final ExecutorService restoreThreads;
   private final EventStream events;
   private final TextPages texts;
   private final Routes routes;
@@ -60,6 +61,7 @@ public final class AdminServer implements AutoCloseable {
   private final Probe store;
   private final Optional<Probe> disk;
   private final AlarmWatch alarms;
+  private final List<Repeated.Running> repeated = new ArrayList<>();
 
   /**
    * Where things are stored.
@@ -114,11 +116,10 @@ public final class AdminServer implements AutoCloseable {
       OrphanSweep orphans,
       LiveProgress live,
       Observation observation) {
-    this.routeThreads =
-        Executors.newFixedThreadPool(ROUTE_THREADS, task -> daemon(task, "admin-route"));
-    this.readThreads = pool(READ_THREADS, READ_QUEUE, "admin-read");
-    this.jarThreads = pool(Limits.JAR_THREADS, Limits.JARS_COMING, "admin-jar");
-    this.restoreThreads = pool(Limits.JAR_THREADS, Limits.JAR_THREADS, "admin-restore");
+    this.routeThreads = Executors.newFixedThreadPool(ROUTE_THREADS, Daemons.named("admin-route"));
+    this.readThreads = Daemons.pool("admin-read", READ_THREADS, READ_QUEUE);
+    this.jarThreads = Daemons.pool("admin-jar", Limits.JAR_THREADS, Limits.JARS_COMING);
+    this.restoreThreads = Daemons.pool("admin-restore", Limits.JAR_THREADS, Limits.JAR_THREADS);
     this.cluster = cluster;
     this.peers = new PeerClient(routeThreads, entrance.tls(), entrance.access());
     this.store = Probe.ofStore(stores.own(), System::nanoTime);
@@ -210,11 +211,8 @@ public final class AdminServer implements AutoCloseable {
     try {
       connector.open(); // binds; Jetty's own start would wrap the failure
       server.start();
-      events.start();
-      store.start();
-      disk.ifPresent(Probe::start);
-      alarms.start();
-      paces.start();
+      repeated.addAll(List.of(events.start(), store.start(), alarms.start(), paces.start()));
+      disk.map(Probe::start).ifPresent(repeated::add);
       rehearse();
     } catch (IOException | RuntimeException e) {
       close();
@@ -260,10 +258,7 @@ public final class AdminServer implements AutoCloseable {
 
   @Override
   public void close() {
-    alarms.close();
-    paces.close();
-    store.close();
-    disk.ifPresent(Probe::close);
+    repeated.forEach(Repeated.Running::close);
     events.close();
     texts.close();
     try {
@@ -276,23 +271,6 @@ public final class AdminServer implements AutoCloseable {
       jarThreads.shutdownNow();
       restoreThreads.shutdownNow();
     }
-  }
-
-  /** Refuses what finds all its threads at work and its queue full. */
-  private static ThreadPoolExecutor pool(int threads, int queue, String name) {
-    return new ThreadPoolExecutor(
-        threads,
-        threads,
-        1,
-        TimeUnit.MINUTES,
-        new ArrayBlockingQueue<>(queue),
-        task -> daemon(task, name));
-  }
-
-  private static Thread daemon(Runnable task, String name) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
   }
 
   /** What only this coordinator can see, by its name in the answer to the others. */

@@ -5,13 +5,12 @@ import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.RankedAlarms;
 import io.cairn.coordinator.alarm.Severity;
 import io.cairn.coordinator.replication.Leadership;
+import io.cairn.process.Repeated;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * cairn_verdict}, and so that the leader's log tells when users began to lose something, and when
  * that was over. On a thread of its own.
  */
-final class AlarmWatch implements AutoCloseable {
+final class AlarmWatch {
   private static final Logger log = LoggerFactory.getLogger(AlarmWatch.class);
   private static final long PAUSE_MILLIS = 5_000;
 
@@ -34,19 +33,18 @@ final class AlarmWatch implements AutoCloseable {
 
   private final HealthCheck health;
   private final Supplier<Leadership> leadership;
-  private final Thread thread;
+
   private volatile RankedAlarms last = RankedAlarms.of(List.of());
   private Map<String, Alarm> told = Map.of();
 
   AlarmWatch(HealthCheck health, Supplier<Leadership> leadership) {
     this.health = health;
     this.leadership = leadership;
-    this.thread = new Thread(this::run, "alarms");
-    thread.setDaemon(true);
   }
 
-  void start() {
-    thread.start();
+  Repeated.Running start() {
+    return new Repeated("judge the cluster", this::look)
+        .start("alarms", PAUSE_MILLIS, PAUSE_MILLIS);
   }
 
   void register(MeterRegistry registry) {
@@ -60,25 +58,14 @@ final class AlarmWatch implements AutoCloseable {
     return now.alarms().isEmpty() ? 0 : now.isCritical() ? 2 : 1;
   }
 
-  private void run() {
-    try {
-      while (true) {
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-        last = judge();
-        tell(last);
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   /** Bounded by the limits of {@link HealthCheck}. */
-  private RankedAlarms judge() throws InterruptedException {
-    try {
-      return health.judged(false).get().verdict();
-    } catch (ExecutionException noMajority) {
-      return NO_MAJORITY;
-    }
+  private void look() {
+    last =
+        health
+            .judged(false)
+            .handle((found, none) -> found == null ? NO_MAJORITY : found.verdict())
+            .join();
+    tell(last);
   }
 
   private void tell(RankedAlarms verdict) {
@@ -108,10 +95,5 @@ final class AlarmWatch implements AutoCloseable {
           });
     }
     told = now;
-  }
-
-  @Override
-  public void close() {
-    thread.interrupt();
   }
 }

@@ -1,7 +1,5 @@
 package io.cairn.coordinator.admin;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -12,8 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -40,23 +36,15 @@ final class EventStream implements AutoCloseable {
 
   private final ReplicatedState replica;
   private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
-  private final ScheduledExecutorService thread;
+
   private int looks;
 
   EventStream(ReplicatedState replica) {
     this.replica = replica;
-    this.thread =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread made = new Thread(task, "admin-events");
-              made.setDaemon(true);
-              return made;
-            });
   }
 
-  void start() {
-    Repeated telling = new Repeated("tell of events", this::look);
-    var unused = thread.scheduleWithFixedDelay(telling, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+  Repeated.Running start() {
+    return new Repeated("tell of events", this::look).start("admin-events", 0, LOOK_MILLIS);
   }
 
   /**
@@ -94,7 +82,7 @@ final class EventStream implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+
     subscribers.forEach(Subscriber::end);
     subscribers.clear();
   }
@@ -106,8 +94,6 @@ final class EventStream implements AutoCloseable {
   private static final class Subscriber {
     /** Shows that the other side is gone, and keeps the connection from being idle. */
     private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Response response;
     private final Callback callback;
@@ -135,7 +121,7 @@ final class EventStream implements AutoCloseable {
       Observed.Change change = now.since(told);
       if (change != null) {
         told = now;
-        write("id: " + change.index() + "\ndata: " + json(change) + "\n\n", nanos);
+        write("id: " + change.index() + "\ndata: " + Json.of(change) + "\n\n", nanos);
       } else if (nanos - wroteAtNanos > KEEP_ALIVE_NANOS) {
         write(":\n\n", nanos);
       }
@@ -168,14 +154,6 @@ final class EventStream implements AutoCloseable {
     void end() {
       if (ended.compareAndSet(false, true)) {
         callback.succeeded();
-      }
-    }
-
-    private static String json(Object view) {
-      try {
-        return JSON.writeValueAsString(view);
-      } catch (JsonProcessingException e) {
-        throw new IllegalStateException("a view that is not JSON: " + view.getClass(), e);
       }
     }
   }

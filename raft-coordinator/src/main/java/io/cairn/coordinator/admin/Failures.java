@@ -4,9 +4,9 @@ import io.cairn.coordinator.replication.CommandRejectedException;
 import io.cairn.coordinator.replication.GroupChangeException;
 import io.cairn.coordinator.replication.NotLeaderException;
 import io.cairn.coordinator.replication.OutcomeUnknownException;
+import io.cairn.process.Futures;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.http.HttpException;
@@ -26,7 +26,7 @@ final class Failures {
   private Failures() {}
 
   static Problem problemOf(Throwable failure) {
-    Throwable cause = unwrap(failure);
+    Throwable cause = Futures.unwrap(failure);
     if (cause instanceof ProblemException known) {
       return known.problem();
     }
@@ -78,7 +78,7 @@ final class Failures {
 
   /** Why another coordinator did not answer, in a few words. */
   static String inShort(Throwable failure) {
-    Throwable cause = unwrap(failure);
+    Throwable cause = Futures.unwrap(failure);
     if (cause instanceof HttpTimeoutException || cause instanceof TimeoutException) {
       return "no answer";
     }
@@ -87,14 +87,5 @@ final class Failures {
     }
     String why = String.valueOf(cause.getMessage());
     return why.contains(NO_BYTES) ? "it hangs up" : why;
-  }
-
-  /** The exception that a chain of futures has wrapped. */
-  static Throwable unwrap(Throwable failure) {
-    Throwable cause = failure;
-    while (cause instanceof CompletionException && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    return cause;
   }
 }

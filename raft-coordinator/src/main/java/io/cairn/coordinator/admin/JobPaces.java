@@ -23,8 +23,6 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * every few seconds, so it is made once a second at most. The leader alone knows it; the others ask
  * it now and then, so that the next leader remembers the recent past. Any thread.
  */
-final class JobPaces implements AutoCloseable {
+final class JobPaces {
   private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** A curve as wide as a thumb has no more points than that: 30. */
@@ -48,7 +46,7 @@ final class JobPaces implements AutoCloseable {
   private final Leading leader;
   private final LongSupplier nanoClock;
   private final RecentPaces recent;
-  private final ScheduledExecutorService thread;
+
   private final Kept plain = new Kept(false);
   private final Kept withRecent = new Kept(true);
 
@@ -114,22 +112,11 @@ final class JobPaces implements AutoCloseable {
     this.movements = movements;
     this.route = route;
     this.nanoClock = nanoClock;
-    this.thread =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread made = new Thread(task, "admin-paces");
-              made.setDaemon(true);
-              return made;
-            });
   }
 
-  void start() {
-    var unused =
-        thread.scheduleAtFixedRate(
-            new Repeated("note how jobs get on", this::note),
-            RecentPaces.EVERY_MILLIS,
-            RecentPaces.EVERY_MILLIS,
-            TimeUnit.MILLISECONDS);
+  Repeated.Running start() {
+    return new Repeated("note how jobs get on", this::note)
+        .start("admin-paces", RecentPaces.EVERY_MILLIS, RecentPaces.EVERY_MILLIS);
   }
 
   /** {@code GET /movement}. */
@@ -235,10 +222,5 @@ final class JobPaces implements AutoCloseable {
 
   private static int busyPercent(@Nullable TaskPace pace) {
     return pace == null ? 0 : pace.lately().busyPercent();
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

@@ -8,6 +8,7 @@ import io.cairn.coordinator.replication.NotLeaderException;
 import io.cairn.coordinator.replication.OutcomeUnknownException;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.process.Futures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -123,7 +124,7 @@ final class LeaderRoute {
         .answer
         .orTimeout(within.toMillis(), TimeUnit.MILLISECONDS)
         .exceptionallyCompose(
-            failure -> CompletableFuture.failedFuture(attempts.why(Failures.unwrap(failure))));
+            failure -> CompletableFuture.failedFuture(attempts.why(Futures.unwrap(failure))));
   }
 
   /** What is done for one command, one attempt after the other. */
@@ -161,7 +162,7 @@ final class LeaderRoute {
                 if (failure == null) {
                   answer.complete(value);
                 } else {
-                  goOn(Failures.unwrap(failure));
+                  goOn(Futures.unwrap(failure));
                 }
               });
     }

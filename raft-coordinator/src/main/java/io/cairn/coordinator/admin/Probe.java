@@ -1,6 +1,7 @@
 package io.cairn.coordinator.admin;
 
 import io.cairn.coordinator.leader.BlobOwnership;
+import io.cairn.process.Repeated;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import java.io.File;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Clients of stores may hang for minutes, and so may disks. So the question has a thread of its
  * own, and how long it has been waiting is an answer too. Any thread may look.
  */
-final class Probe implements AutoCloseable {
+final class Probe {
   private static final long PAUSE_MILLIS = 2_000;
 
   /** One that is busy answers later than usual; this is no trouble yet. */
@@ -42,7 +43,7 @@ final class Probe implements AutoCloseable {
   private final Question question;
   private final int tolerated;
   private final LongSupplier nanoClock;
-  private final Thread thread;
+  private final String name;
 
   private int failures;
   private String failure = "";
@@ -70,8 +71,7 @@ final class Probe implements AutoCloseable {
     this.tolerated = failures - 1;
     this.nanoClock = nanoClock;
     this.wellAtNanos = nanoClock.getAsLong();
-    this.thread = new Thread(this::run, name);
-    thread.setDaemon(true);
+    this.name = name;
   }
 
   /** Of a blob store: asks for one small file. Does not ask yet. */
@@ -111,8 +111,8 @@ final class Probe implements AutoCloseable {
     return isKnown && free < LEAST_FREE_BYTES ? "No space left but " + free / 1024 + " KiB" : "";
   }
 
-  void start() {
-    thread.start();
+  Repeated.Running start() {
+    return new Repeated("probe", this::ask).start(name, 0, PAUSE_MILLIS);
   }
 
   /** Null when all is well. */
@@ -126,17 +126,6 @@ final class Probe implements AutoCloseable {
 
   private static Trouble trouble(long now, long since, String why) {
     return new Trouble(TimeUnit.NANOSECONDS.toMillis(now - since), why);
-  }
-
-  private void run() {
-    try {
-      while (true) {
-        ask();
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
   }
 
   /** Asks once. */
@@ -177,10 +166,5 @@ final class Probe implements AutoCloseable {
     } else {
       failures++;
     }
-  }
-
-  @Override
-  public void close() {
-    thread.interrupt();
   }
 }

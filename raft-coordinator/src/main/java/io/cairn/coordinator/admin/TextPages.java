@@ -1,15 +1,14 @@
 package io.cairn.coordinator.admin;
 
+import io.cairn.process.Daemons;
 import io.cairn.process.metrics.Metrics;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /**
  * What is served as text: the figures, and the description of this interface. Figures are collected
@@ -27,18 +26,7 @@ final class TextPages implements AutoCloseable {
 
   private final Metrics metrics;
   private final Reply openapi = new Reply(200, "application/yaml", stored("openapi.yaml"));
-  private final ThreadPoolExecutor thread =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          1,
-          TimeUnit.MINUTES,
-          new ArrayBlockingQueue<>(QUEUE),
-          task -> {
-            Thread made = new Thread(task, "admin-metrics");
-            made.setDaemon(true);
-            return made;
-          });
+  private final ExecutorService thread = Daemons.pool("admin-metrics", 1, QUEUE);
 
   TextPages(Metrics metrics) {
     this.metrics = metrics;

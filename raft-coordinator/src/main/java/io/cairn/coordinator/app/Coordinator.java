@@ -4,6 +4,7 @@ import io.cairn.coordinator.admin.AdminAccess;
 import io.cairn.coordinator.admin.AdminServer;
 import io.cairn.coordinator.admin.Cluster;
 import io.cairn.coordinator.admin.Observation;
+import io.cairn.coordinator.admin.PeerClient;
 import io.cairn.coordinator.leader.AgentLiveness;
 import io.cairn.coordinator.leader.LeaderLoop;
 import io.cairn.coordinator.leader.LeaderSettings;
@@ -22,6 +23,7 @@ import io.cairn.coordinator.replication.ReplicaStartException;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.session.SessionServer;
 import io.cairn.coordinator.session.SessionSettings;
+import io.cairn.process.Daemons;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.StartPace;
 import io.cairn.process.logging.LogFile;
@@ -36,6 +38,8 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,11 +107,11 @@ final class Coordinator implements AutoCloseable {
     faults.saidBy(startAdmin(config, cluster, leading)::tellOfFailedDisk);
     boolean bootstrap = config.replication().bootstrap();
     Membership membership = config.replication().membership();
-    opened(
-            new MembershipWatch(
-                cluster, membership, tls, AdminAccess.of(config.security()), bootstrap, removed))
-        .start();
-    opened(new FormatWatch(cluster, liveness, tls, AdminAccess.of(config.security()))).start();
+    ExecutorService answers = Executors.newSingleThreadExecutor(Daemons.named("peer-answers"));
+    parts.push(answers::shutdownNow);
+    PeerClient peers = new PeerClient(answers, tls, AdminAccess.of(config.security()));
+    parts.push(new MembershipWatch(cluster, membership, peers, bootstrap, removed).start());
+    parts.push(new FormatWatch(cluster, liveness, peers).start());
   }
 
   /** What the leader's part and the sessions share with the rest. */
@@ -150,8 +154,8 @@ final class Coordinator implements AutoCloseable {
                 System::nanoTime));
     loop.ask(parts.progress());
     loop.start(faults);
-    StoreClaim claim = opened(new StoreClaim(parts.replica(), parts.blobs()));
-    claim.start();
+    StoreClaim claim = new StoreClaim(parts.replica(), parts.blobs());
+    this.parts.push(claim.start());
     SessionServer sessions =
         opened(
             new SessionServer(

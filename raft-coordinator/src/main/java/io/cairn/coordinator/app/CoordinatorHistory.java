@@ -5,6 +5,7 @@ import io.cairn.coordinator.replication.AppliedListener.Applied;
 import io.cairn.coordinator.replication.LeadershipListener;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.process.Daemons;
 import io.cairn.process.Repeated;
 import io.cairn.process.history.HistoryLine;
 import io.cairn.process.history.HistoryWriter;
@@ -39,8 +40,7 @@ final class CoordinatorHistory implements AutoCloseable {
   private CoordinatorHistory(HistoryWriter writer, WrittenBefore before, String node) {
     this.writer = writer;
     this.before = before;
-    this.thread = new Thread(this::run, node + "-history");
-    thread.setDaemon(true);
+    this.thread = Daemons.of(node + "-history", this::run);
   }
 
   /** Opens or goes on with the history in the directory, and starts its thread. */

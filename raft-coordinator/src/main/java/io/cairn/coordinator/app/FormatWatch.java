@@ -1,7 +1,6 @@
 package io.cairn.coordinator.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.coordinator.admin.AdminAccess;
 import io.cairn.coordinator.admin.Cluster;
 import io.cairn.coordinator.admin.PeerClient;
 import io.cairn.coordinator.checkpoint.event.Event;
@@ -11,15 +10,10 @@ import io.cairn.coordinator.leader.AgentLiveness;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.process.Repeated;
-import io.cairn.process.tls.Tls;
 import io.cairn.protocol.FormatLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>One thread of its own, which waits for the others' answers.
  */
-final class FormatWatch implements AutoCloseable {
+final class FormatWatch {
   private static final Logger LOG = LoggerFactory.getLogger(FormatWatch.class);
 
   /**
@@ -43,37 +37,16 @@ final class FormatWatch implements AutoCloseable {
   private final Cluster cluster;
   private final AgentLiveness agents;
   private final PeerClient peers;
-  private final ScheduledExecutorService thread;
-  private final ExecutorService answers;
 
-  /**
-   * Makes a watch that is not started.
-   *
-   * @param tls for calls to the others, if given
-   * @param access how this coordinator says to them who it is
-   */
-  FormatWatch(Cluster cluster, AgentLiveness agents, Optional<Tls> tls, AdminAccess access) {
+  FormatWatch(Cluster cluster, AgentLiveness agents, PeerClient peers) {
     this.cluster = cluster;
     this.agents = agents;
-    String name = cluster.members().selfId() + "-format";
-    this.thread = Executors.newSingleThreadScheduledExecutor(task -> daemon(task, name));
-    this.answers = Executors.newSingleThreadExecutor(task -> daemon(task, name + "-answers"));
-    this.peers = new PeerClient(answers, tls, access);
+    this.peers = peers;
   }
 
-  private static Thread daemon(Runnable task, String name) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
-  }
-
-  void start() {
-    var unused =
-        thread.scheduleWithFixedDelay(
-            new Repeated("look at the format level", this::look),
-            PERIOD_MILLIS,
-            PERIOD_MILLIS,
-            TimeUnit.MILLISECONDS);
+  Repeated.Running start() {
+    return new Repeated("look at the format level", this::look)
+        .start(cluster.members().selfId() + "-format", PERIOD_MILLIS, PERIOD_MILLIS);
   }
 
   private void look() {
@@ -114,11 +87,5 @@ final class FormatWatch implements AutoCloseable {
       }
     }
     return lowest;
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
-    answers.shutdownNow();
   }
 }

@@ -1,14 +1,12 @@
 package io.cairn.coordinator.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.coordinator.admin.AdminAccess;
 import io.cairn.coordinator.admin.Cluster;
 import io.cairn.coordinator.admin.Founding;
 import io.cairn.coordinator.admin.PeerClient;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.process.Repeated;
-import io.cairn.process.tls.Tls;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,9 +15,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -31,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>One thread of its own, which waits for the others' answers.
  */
-final class MembershipWatch implements AutoCloseable {
+final class MembershipWatch {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipWatch.class);
 
   private static final long PERIOD_MILLIS = 100;
@@ -51,8 +46,7 @@ final class MembershipWatch implements AutoCloseable {
   private final Cluster cluster;
   private final Membership configured;
   private final Consumer<String> removed;
-  private final ScheduledExecutorService thread;
-  private final ExecutorService answers;
+
   private final PeerClient peers;
   private final boolean mayFound;
   private boolean founded;
@@ -63,37 +57,25 @@ final class MembershipWatch implements AutoCloseable {
   /**
    * Makes a watch that is not started.
    *
-   * @param tls for calls to the others, if given
-   * @param access how this coordinator says to them who it is
    * @param mayFound whether this replica may take part in the founding of a cluster
    * @param removed told, with a line for a person, when this replica is no member any more
    */
   MembershipWatch(
       Cluster cluster,
       Membership configured,
-      Optional<Tls> tls,
-      AdminAccess access,
+      PeerClient peers,
       boolean mayFound,
       Consumer<String> removed) {
     this.cluster = cluster;
     this.configured = configured;
     this.mayFound = mayFound;
     this.removed = removed;
-    String name = configured.selfId() + "-membership";
-    this.thread = Executors.newSingleThreadScheduledExecutor(task -> daemon(task, name));
-    this.answers = Executors.newSingleThreadExecutor(task -> daemon(task, name + "-answers"));
-    this.peers = new PeerClient(answers, tls, access);
+    this.peers = peers;
   }
 
-  void start() {
-    Repeated looking = new Repeated("watch the membership", this::look);
-    var unused = thread.scheduleWithFixedDelay(looking, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
-    answers.shutdownNow();
+  Repeated.Running start() {
+    return new Repeated("watch the membership", this::look)
+        .start(configured.selfId() + "-membership", 0, PERIOD_MILLIS);
   }
 
   private void look() {
@@ -197,11 +179,5 @@ final class MembershipWatch implements AutoCloseable {
       saidAt = now;
       LOG.warn("{}: {}", configured.selfId(), what);
     }
-  }
-
-  private static Thread daemon(Runnable task, String name) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
   }
 }

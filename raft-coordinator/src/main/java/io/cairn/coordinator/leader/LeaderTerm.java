@@ -7,10 +7,10 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.process.Futures;
 import io.cairn.process.logging.LogFields;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,7 +84,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
       return;
     }
     ActionKey key = action.key();
-    String trouble = thrown == null ? refusal(outcomes) : describe(thrown);
+    String trouble = thrown == null ? refusal(outcomes) : Futures.unwrap(thrown).toString();
     if (!trouble.isEmpty()) {
       key.about(log.atWarn().addKeyValue(LogFields.TERM, term.value()))
           .log("{} of {} failed, to be tried again: {}", key.kind(), key.subject(), trouble);
@@ -106,11 +106,6 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
       }
     }
     return "";
-  }
-
-  private static String describe(Throwable thrown) {
-    Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
-    return String.valueOf(cause == null ? thrown : cause);
   }
 
   private void keepHouse(ClusterState state) {

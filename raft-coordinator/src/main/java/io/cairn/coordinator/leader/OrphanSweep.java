@@ -4,6 +4,8 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.process.Daemons;
+import io.cairn.process.Futures;
 import io.cairn.process.Repeated;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.storage.blob.BlobStore;
@@ -15,7 +17,6 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -58,14 +59,7 @@ public final class OrphanSweep implements AutoCloseable {
     this.files = new MetadataFiles(store);
     this.ownership = new BlobOwnership(store);
     this.missing = new MissingFiles(store, new Random());
-    this.thread =
-        new ScheduledThreadPoolExecutor(
-            1,
-            work -> {
-              Thread made = new Thread(work, "orphan-sweep");
-              made.setDaemon(true);
-              return made;
-            });
+    this.thread = new ScheduledThreadPoolExecutor(1, Daemons.named("orphan-sweep"));
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     thread.setContinueExistingPeriodicTasksAfterShutdownPolicy(false);
   }
@@ -189,24 +183,9 @@ public final class OrphanSweep implements AutoCloseable {
   }
 
   private <T> CompletableFuture<T> submit(Callable<T> work) {
-    CompletableFuture<T> done = new CompletableFuture<>();
-    if (thread.getQueue().size() > MAX_WAITING) {
-      done.completeExceptionally(
-          new IOException("the blob store is being listed for others; try again later"));
-      return done;
-    }
-    try {
-      thread.execute(
-          () -> {
-            try {
-              done.complete(work.call());
-            } catch (Throwable e) { // whatever the file system's client throws: not done
-              done.completeExceptionally(e);
-            }
-          });
-    } catch (RejectedExecutionException e) {
-      done.completeExceptionally(e);
-    }
-    return done;
+    return thread.getQueue().size() > MAX_WAITING
+        ? CompletableFuture.failedFuture(
+            new IOException("the blob store is being listed for others; try again later"))
+        : Futures.call(thread, work);
   }
 }

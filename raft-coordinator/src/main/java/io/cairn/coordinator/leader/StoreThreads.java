@@ -1,9 +1,8 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.process.Daemons;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Where the leader's work on the blob store is done. Deciding, publishing and deleting have threads
@@ -37,13 +36,6 @@ public record StoreThreads(
   }
 
   private static ExecutorService pool(String name, int threads) {
-    AtomicInteger next = new AtomicInteger();
-    ThreadFactory factory =
-        work -> {
-          Thread thread = new Thread(work, name + "-" + next.incrementAndGet());
-          thread.setDaemon(true);
-          return thread;
-        };
-    return Executors.newFixedThreadPool(threads, factory);
+    return Executors.newFixedThreadPool(threads, Daemons.named(name));
   }
 }

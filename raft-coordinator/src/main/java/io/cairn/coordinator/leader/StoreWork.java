@@ -8,16 +8,14 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.MetadataCodec;
+import io.cairn.process.Futures;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -44,7 +42,7 @@ final class StoreWork implements AutoCloseable {
    */
   CompletableFuture<MetadataStamp> writePending(
       ClusterState state, JobId job, CheckpointId checkpoint, BooleanSupplier leads) {
-    return submit(
+    return Futures.call(
         threads.deciding(),
         () -> {
           Failpoint.BEFORE_PENDING.reached();
@@ -60,7 +58,7 @@ final class StoreWork implements AutoCloseable {
   /** Renames the pending metadata of a COMPLETED checkpoint. */
   CompletableFuture<Boolean> publish(
       ClusterState state, JobId job, CheckpointId checkpoint, BooleanSupplier leads) {
-    return submit(
+    return Futures.call(
         threads.publishing(),
         () -> {
           Failpoint.AFTER_COMPLETED_BEFORE_RENAME.reached();
@@ -77,7 +75,7 @@ final class StoreWork implements AutoCloseable {
 
   /** Deletes what is condemned, metadata first. */
   CompletableFuture<Boolean> delete(ClusterState state, Action.Delete what) {
-    return submit(
+    return Futures.call(
         threads.deleting(),
         () -> {
           ownership.check(state.clusterId());
@@ -122,26 +120,5 @@ final class StoreWork implements AutoCloseable {
     if (!leads.getAsBoolean()) {
       throw new IOException("leadership was lost before the store was touched");
     }
-  }
-
-  /**
-   * A client of a file system throws unchecked exceptions too when the file system is in trouble;
-   * here all of them mean: not done, try again later.
-   */
-  private static <T> CompletableFuture<T> submit(Executor pool, Callable<T> work) {
-    CompletableFuture<T> done = new CompletableFuture<>();
-    try {
-      pool.execute(
-          () -> {
-            try {
-              done.complete(work.call());
-            } catch (Throwable e) { // else the action would be under way for ever
-              done.completeExceptionally(e);
-            }
-          });
-    } catch (RejectedExecutionException e) {
-      done.completeExceptionally(e);
-    }
-    return done;
   }
 }

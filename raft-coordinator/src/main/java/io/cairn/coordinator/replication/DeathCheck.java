@@ -1,6 +1,7 @@
 package io.cairn.coordinator.replication;
 
 import io.cairn.coordinator.replication.LeaderWatch.ProbeResult;
+import io.cairn.process.Daemons;
 import io.cairn.process.HostPort;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -59,13 +60,7 @@ final class DeathCheck implements AutoCloseable {
     this.probe = probe;
     this.died = died;
     this.nanoClock = nanoClock;
-    this.thread =
-        Executors.newSingleThreadExecutor(
-            task -> {
-              Thread made = new Thread(task, id + "-death-check");
-              made.setDaemon(true);
-              return made;
-            });
+    this.thread = Executors.newSingleThreadExecutor(Daemons.named(id + "-death-check"));
   }
 
   /**

@@ -14,6 +14,7 @@ import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.replication.disk.DamageException;
 import io.cairn.coordinator.replication.disk.RebuildMark;
 import io.cairn.coordinator.replication.disk.ReplicaFiles;
+import io.cairn.process.Daemons;
 import io.cairn.process.FaultHandler;
 import io.cairn.process.HostPort;
 import io.cairn.protocol.channel.TlsEngines;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class JraftReplicatedState implements ReplicatedState {
   private static final String GROUP = "cairn";
   private static final byte[] NO_CONTEXT = new byte[0];
-  private static final long CLOSE_SECONDS = 5;
+  private static final long CLOSE_MILLIS = 5_000;
   private static final int ELECTIONS_PER_READ = 3;
 
   private final ReplicationSettings settings;
@@ -91,7 +91,7 @@ public final class JraftReplicatedState implements ReplicatedState {
         Executors.newSingleThreadExecutor(task -> vital(task, id + "-snapshot", faults));
     this.proposer =
         new Proposer(this::append, answers, faults, System::nanoTime, System::currentTimeMillis);
-    this.appender = daemon(proposer, id + "-appender");
+    this.appender = Daemons.of(id + "-appender", proposer);
     SnapshotFiles snapshots = new SnapshotFiles(snapshotWriter);
     this.fsm = new LogStateMachine(settings, applied, leadership, proposer, snapshots, faults);
     StateHashes hashes = new StateHashes();
@@ -203,7 +203,7 @@ public final class JraftReplicatedState implements ReplicatedState {
             () -> raftAddresses(members().members()),
             peer -> rehearsal.with(JraftAddresses.peer(peer)));
     greeting = made;
-    daemon(made, settings.membership().selfId() + "-greeting").start();
+    Daemons.of(settings.membership().selfId() + "-greeting", made).start();
   }
 
   private void confirm(NodeImpl opened, long withinMillis, Consumer<Status> then) {
@@ -344,8 +344,8 @@ public final class JraftReplicatedState implements ReplicatedState {
       rpc.close();
       rpc = null;
     }
-    stop(snapshotWriter);
-    stop(answers);
+    Daemons.stop(snapshotWriter, CLOSE_MILLIS);
+    Daemons.stop(answers, CLOSE_MILLIS);
     if (lock != null) {
       lock.close();
       lock = null;
@@ -373,29 +373,11 @@ public final class JraftReplicatedState implements ReplicatedState {
     }
   }
 
-  private static void stop(ExecutorService executor) {
-    executor.shutdown();
-    try {
-      if (!executor.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-        executor.shutdownNow();
-      }
-    } catch (InterruptedException e) {
-      executor.shutdownNow();
-      Thread.currentThread().interrupt();
-    }
-  }
-
   /** Somebody waits for what an exception there has left undone. */
   private static Thread vital(Runnable task, String name, FaultHandler faults) {
-    Thread thread = daemon(task, name);
+    Thread thread = Daemons.of(name, task);
     thread.setUncaughtExceptionHandler(
         (dead, e) -> faults.halt("the thread '" + name + "' failed: " + e, e));
-    return thread;
-  }
-
-  private static Thread daemon(Runnable task, String name) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
     return thread;
   }
 }

@@ -6,11 +6,11 @@ import io.cairn.coordinator.checkpoint.member.MemberState;
 import io.cairn.coordinator.checkpoint.member.RemovedMember;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.replication.GroupChangeException.Reason;
+import io.cairn.process.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -177,7 +177,7 @@ public final class MembershipChanges {
       Order order, ClusterMember member, boolean described, CompletableFuture<Void> change) {
     return change.exceptionallyCompose(
         failure -> {
-          Throwable cause = unwrap(failure);
+          Throwable cause = Futures.unwrap(failure);
           if (described || !(cause instanceof GroupChangeException)) {
             return CompletableFuture.failedFuture(cause);
           }
@@ -229,10 +229,5 @@ public final class MembershipChanges {
 
   private static <T> CompletableFuture<T> failed(Reason reason, String why) {
     return CompletableFuture.failedFuture(new GroupChangeException(reason, why));
-  }
-
-  private static Throwable unwrap(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.session;
 
+import io.cairn.process.Daemons;
 import io.cairn.process.FaultHandler;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -18,13 +19,7 @@ final class OwnerThread implements Executor, AutoCloseable {
 
   OwnerThread(FaultHandler faults) {
     this.faults = faults;
-    this.executor =
-        Executors.newSingleThreadScheduledExecutor(
-            work -> {
-              Thread thread = new Thread(work, "sessions");
-              thread.setDaemon(true);
-              return thread;
-            });
+    this.executor = Executors.newSingleThreadScheduledExecutor(Daemons.named("sessions"));
   }
 
   /** Runs the task after those before it; drops it when closed. */
@@ -44,15 +39,7 @@ final class OwnerThread implements Executor, AutoCloseable {
 
   @Override
   public void close() {
-    executor.shutdown();
-    try {
-      if (!executor.awaitTermination(STOP_MILLIS, TimeUnit.MILLISECONDS)) {
-        executor.shutdownNow();
-      }
-    } catch (InterruptedException e) {
-      executor.shutdownNow();
-      Thread.currentThread().interrupt();
-    }
+    Daemons.stop(executor, STOP_MILLIS);
   }
 
   private Runnable guarded(Runnable task) {

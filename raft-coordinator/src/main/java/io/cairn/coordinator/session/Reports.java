@@ -6,12 +6,12 @@ import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.replication.CommandRejectedException;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
+import io.cairn.process.Futures;
 import io.cairn.protocol.v1.AgentMessage;
 import io.cairn.protocol.v1.AgentReport;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +115,6 @@ final class Reports {
   }
 
   private static boolean isRejected(@Nullable Throwable error) {
-    Throwable cause = error instanceof CompletionException ? error.getCause() : error;
-    return cause instanceof CommandRejectedException;
+    return error != null && Futures.unwrap(error) instanceof CommandRejectedException;
   }
 }

@@ -2,6 +2,7 @@ package io.cairn.agent.app;
 
 import io.cairn.agent.OneLine;
 import io.cairn.api.JobPlan;
+import io.cairn.process.Daemons;
 import io.cairn.protocol.v1.Edge;
 import io.cairn.protocol.v1.JobGraph;
 import io.cairn.protocol.v1.OperatorKind;
@@ -40,18 +41,15 @@ final class JobQuestions {
       open.decrementAndGet();
       return; // the leader asks another agent, or again
     }
-    Thread thread =
-        new Thread(
-            () -> {
-              try {
-                answers.add(answer(question).setNumber(question.getNumber()).build());
-              } finally {
-                open.decrementAndGet();
-              }
-            },
-            "job-question");
-    thread.setDaemon(true);
-    thread.start();
+    Runnable work =
+        () -> {
+          try {
+            answers.add(answer(question).setNumber(question.getNumber()).build());
+          } finally {
+            open.decrementAndGet();
+          }
+        };
+    Daemons.of("job-question", work).start();
   }
 
   /** Those that were found since the last call. */

@@ -1,11 +1,13 @@
 package io.cairn.agent.app;
 
+import io.cairn.process.Repeated;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreOwner;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks whose the blob store of this agent is, until it is somebody's: coordinators refuse an agent
@@ -17,7 +19,7 @@ final class StoreLook implements AutoCloseable {
   private static final long PATIENCE_MILLIS = 1_000;
 
   private final BlobStore store;
-  private final Thread thread;
+  private Repeated.@Nullable Running looking;
   private volatile Optional<String> owner = Optional.empty();
 
   private final CountDownLatch looked = new CountDownLatch(1);
@@ -25,13 +27,12 @@ final class StoreLook implements AutoCloseable {
   /** Does not look yet. */
   StoreLook(BlobStore store) {
     this.store = store;
-    this.thread = new Thread(this::run, "store-look");
-    thread.setDaemon(true);
   }
 
   /** Returns when the store has answered, or takes longer than that: so the first hello knows. */
   void start() {
-    thread.start();
+    looking =
+        new Repeated("look at the blob store", this::look).start("store-look", 0, PAUSE_MILLIS);
     try {
       boolean unused = looked.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
@@ -44,24 +45,21 @@ final class StoreLook implements AutoCloseable {
     return owner;
   }
 
-  private void run() {
-    try {
-      while (owner.filter(known -> !known.isEmpty()).isEmpty()) {
-        try {
-          owner = Optional.of(StoreOwner.read(store));
-        } catch (IOException | RuntimeException unknown) { // clients of stores throw both
-          owner = Optional.empty();
-        }
-        looked.countDown();
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+  private void look() {
+    if (owner.orElse("").isEmpty()) {
+      try {
+        owner = Optional.of(StoreOwner.read(store));
+      } catch (IOException | RuntimeException unknown) { // clients of stores throw both
+        owner = Optional.empty();
       }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
+      looked.countDown();
     }
   }
 
   @Override
   public void close() {
-    thread.interrupt();
+    if (looking != null) {
+      looking.close();
+    }
   }
 }

@@ -2,6 +2,7 @@ package io.cairn.agent.runtime;
 
 import io.cairn.agent.OneLine;
 import io.cairn.agent.task.Errands;
+import io.cairn.process.Daemons;
 import io.cairn.storage.blob.BlobRefusedException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -66,9 +67,7 @@ final class StoreErrands implements Errands {
           MDC.setContextMap(logged == null ? Map.of() : logged);
           work.run();
         };
-    Thread made = new Thread(told, name + " output");
-    made.setDaemon(true);
-    return made;
+    return Daemons.of(name + " output", told);
   }
 
   @Override

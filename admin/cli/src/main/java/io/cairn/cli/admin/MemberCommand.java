@@ -5,6 +5,7 @@ import io.cairn.cli.CliException;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
+import io.cairn.process.Daemons;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,8 @@ public final class MemberCommand implements Runnable {
     // Both at once: a slow address takes its part of the time from each.
     AdminClient client = admin.client();
     CompletableFuture<JsonNode> known =
-        CompletableFuture.supplyAsync(() -> stale(client), task -> daemon(task).start());
+        CompletableFuture.supplyAsync(
+            () -> stale(client), task -> Daemons.of("members", task).start());
     JsonNode answer;
     boolean stale = false;
     try {
@@ -74,12 +76,6 @@ public final class MemberCommand implements Runnable {
     } catch (InterruptedException e) {
       throw new CompletionException(e);
     }
-  }
-
-  private static Thread daemon(Runnable task) {
-    Thread thread = new Thread(task, "members");
-    thread.setDaemon(true);
-    return thread;
   }
 
   @Command(

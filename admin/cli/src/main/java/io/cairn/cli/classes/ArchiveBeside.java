@@ -1,5 +1,6 @@
 package io.cairn.cli.classes;
 
+import io.cairn.process.Daemons;
 import io.cairn.process.JavaOptions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,9 +20,7 @@ public final class ArchiveBeside {
   public static void begin() {
     String place = System.getProperty(JavaOptions.CLASS_ARCHIVE, "");
     if (!place.isEmpty()) {
-      Thread thread = new Thread(() -> make(Path.of(place)), "class-archive");
-      thread.setDaemon(true);
-      thread.start();
+      Daemons.of("class-archive", () -> make(Path.of(place))).start();
     }
   }
 

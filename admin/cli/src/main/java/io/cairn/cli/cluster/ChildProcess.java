@@ -1,5 +1,6 @@
 package io.cairn.cli.cluster;
 
+import io.cairn.process.Daemons;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -58,9 +59,7 @@ public final class ChildProcess implements Closeable {
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
     builder.environment().putAll(environment);
     ChildProcess child = new ChildProcess(name, builder.start(), log);
-    Thread reader = new Thread(child::readOutput, name + "-output");
-    reader.setDaemon(true);
-    reader.start();
+    Daemons.of(name + "-output", child::readOutput).start();
     return child;
   }
 

@@ -1,5 +1,6 @@
 package io.cairn.cli.hdfs;
 
+import io.cairn.process.Daemons;
 import io.cairn.process.JavaOptions;
 import io.cairn.process.ParentWatch;
 import java.io.BufferedReader;
@@ -58,9 +59,7 @@ public final class HdfsProcess {
             .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
             .start();
     HdfsProcess process = new HdfsProcess(what, started, log);
-    Thread reader = new Thread(process::readOutput, "hdfs-" + what + "-output");
-    reader.setDaemon(true);
-    reader.start();
+    Daemons.of("hdfs-" + what + "-output", process::readOutput).start();
     return process;
   }
 

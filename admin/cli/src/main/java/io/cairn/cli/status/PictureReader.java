@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.admin.AdminClient;
 import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.admin.Majority;
+import io.cairn.process.Daemons;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,13 +29,7 @@ final class PictureReader implements AutoCloseable {
   private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "CANCELLED");
 
   private final AdminClient client;
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread made = new Thread(task, "status");
-            made.setDaemon(true);
-            return made;
-          });
+  private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("status"));
 
   PictureReader(AdminClient client) {
     this.client = client;

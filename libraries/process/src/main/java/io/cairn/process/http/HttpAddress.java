@@ -1,5 +1,6 @@
 package io.cairn.process.http;
 
+import io.cairn.process.Futures;
 import io.cairn.process.HostPort;
 import io.cairn.process.tls.HostName;
 import java.net.ConnectException;
@@ -76,10 +77,7 @@ public final class HttpAddress {
    * @return the failure itself, without what futures wrap it in, when it is another
    */
   public static Throwable reason(String host, Throwable failure) {
-    Throwable cause = failure;
-    while (cause instanceof CompletionException && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
+    Throwable cause = Futures.unwrap(failure);
     return cause instanceof ConnectException
             && cause.getCause() instanceof UnresolvedAddressException
         ? unknown(host)

@@ -1,5 +1,6 @@
 package io.cairn.process.tls;
 
+import io.cairn.process.Daemons;
 import io.cairn.process.Repeated;
 import java.io.IOException;
 import java.time.Duration;
@@ -35,12 +36,7 @@ public final class Tls implements AutoCloseable {
   private final TlsSettings settings;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final ScheduledExecutorService watching =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "tls-files");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newSingleThreadScheduledExecutor(Daemons.named("tls-files"));
   private final ExpiredPeers expired = new ExpiredPeers();
   private volatile Loaded current;
   private String problem = "";
