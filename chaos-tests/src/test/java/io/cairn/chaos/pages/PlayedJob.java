@@ -229,7 +229,7 @@ final class PlayedJob {
         task,
         new CheckpointId(checkpoint),
         SnapshotHandle.inline(new byte[] {1}, 4L * bytes),
-        new SnapshotStats(align, local, millis - align - local, bytes));
+        SnapshotStats.of(align, local, millis - align - local, bytes));
   }
 
   private int sourceTasks() {

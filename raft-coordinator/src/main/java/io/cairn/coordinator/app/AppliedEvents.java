@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.member.MemberDirectory;
 import io.cairn.coordinator.checkpoint.member.MemberState;
 import io.cairn.coordinator.checkpoint.rules.Change;
+import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +27,6 @@ final class AppliedEvents {
   private final Applied applied;
   private final List<HistoryLine> lines = new ArrayList<>();
 
-  /** Acks of one checkpoint that follow each other, until the next line. */
-  private final List<Event.CheckpointComplete> acks = new ArrayList<>();
-
   private AppliedEvents(Applied applied) {
     this.applied = applied;
   }
@@ -35,43 +34,30 @@ final class AppliedEvents {
   static List<HistoryLine> of(Applied applied) {
     AppliedEvents events = new AppliedEvents(applied);
     applied.step().changes().forEach(events::add);
-    events.endAcks();
+
     return events.lines;
   }
 
   private void add(Change change) {
-    for (int i = 0; i < change.events().size(); i++) {
-      if (change.events().get(i) instanceof Event.CheckpointComplete ack
-          && change.outcomes().get(i).isAccepted()) {
-        ack(ack);
-      }
+    if (change.event() instanceof Event.Acked acked && change.outcome().isAccepted()) {
+      acks(acked, change);
     }
     if (!change.isProgress()) {
-      endAcks();
       compare(change);
     }
   }
 
-  private void ack(Event.CheckpointComplete ack) {
-    if (!acks.isEmpty()) {
-      Event.CheckpointComplete last = acks.get(acks.size() - 1);
-      if (!ack.checkpoint().equals(last.checkpoint()) || !ack.job().equals(last.job())) {
-        endAcks();
-      }
-    }
-    acks.add(ack);
-  }
-
-  private void endAcks() {
-    if (acks.isEmpty()) {
-      return;
-    }
+  /** Only those that count: the others were there before, or were refused. */
+  private void acks(Event.Acked event, Change change) {
+    CheckpointState before = change.before().existing(event.job()).existing(event.checkpoint());
+    CheckpointState after = change.after().existing(event.job()).existing(event.checkpoint());
+    IntStream tasks = event.acks().stream().mapToInt(Ack::task);
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("job", acks.get(0).job().value());
-    fields.put("checkpoint", acks.get(0).checkpoint().value());
-    fields.put("tasks", acks.stream().mapToInt(Event.CheckpointComplete::task).toArray());
+    fields.put("job", event.job().value());
+    fields.put("checkpoint", event.checkpoint().value());
+    fields.put(
+        "tasks", tasks.filter(task -> after.isAcked(task) && !before.isAcked(task)).toArray());
     add("acks", fields);
-    acks.clear();
   }
 
   private void compare(Change change) {
@@ -101,8 +87,7 @@ final class AppliedEvents {
     if (after.settings().last() > before.settings().last()) {
       settings(after.settings().changes().get(after.settings().last()));
     }
-    JobState of =
-        change.events().get(0) instanceof Event.OfJob event ? after.job(event.job()) : null;
+    JobState of = change.event() instanceof Event.OfJob event ? after.job(event.job()) : null;
     if (of != null) {
       compare(before.job(of.id()), of);
     } else if (before.jobs().sum() != after.jobs().sum()) {

@@ -2,63 +2,148 @@ package io.cairn.coordinator.codec;
 
 import com.google.protobuf.ByteString;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.snapshot.Ack;
+import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
+import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
+import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
+import io.cairn.coordinator.checkpoint.value.Attempt;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.InlineBytes;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.protocol.FigureColumns;
+import io.cairn.protocol.v1.AckRun;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
- * Acks of one attempt's checkpoint as columns. What is decoded shares its paths and lists of paths,
- * so that a state of 100,000 handles holds each name once per entry and not once per task.
+ * A run of acks as the columns of an {@link AckRun}. A checkpoint of 10,000 tasks has 10,000 acks
+ * that say nearly the same: the job, the attempt, the id, and one or two segments for each agent.
+ * As columns they take some 25 bytes each, as messages of their own 250.
  *
- * <p>A checkpoint of 10,000 tasks has 10,000 acks that say nearly the same: the job, the attempt,
- * the id, and one or two segments for each agent. As columns they take some 25 bytes each, as
- * messages of their own 250. To compress those would save the bytes, but not the work.
+ * <p>What is decoded shares its paths and lists of paths, so that a state of 100,000 handles holds
+ * each name once per run and not once per task.
  */
 public final class AckRunCodec {
+  private final AckRun.Builder out = AckRun.newBuilder();
+  private final Map<SegmentPath, Integer> paths = new HashMap<>();
+  private final Map<List<SegmentPath>, Integer> lists = new HashMap<>();
+
   private AckRunCodec() {}
 
-  /** Where the run ends that begins at {@code from}; {@code from} itself when it is no ack. */
-  static int end(List<Event> events, int from) {
-    int end = from;
-    Event.CheckpointComplete first = null;
-    while (end < events.size() && events.get(end) instanceof Event.CheckpointComplete ack) {
-      if (first == null) {
-        first = ack;
-      } else if (!isOneRun(first, ack)) {
-        break;
+  static byte[] encode(Event.AckRun run) {
+    AckRunCodec codec = new AckRunCodec();
+    List<Ack> acks = run.acks();
+    boolean inline = acks.stream().anyMatch(ack -> ack.handle().inline().size() > 0);
+    long[][] columns = new long[SnapshotStats.COUNT][acks.size()];
+    for (int i = 0; i < acks.size(); i++) {
+      codec.add(acks.get(i).task(), acks.get(i).handle(), inline);
+      long[] figures = acks.get(i).stats().figures();
+      for (int figure = 0; figure < figures.length; figure++) {
+        columns[figure][i] = figures[figure];
       }
-      end++;
     }
-    return end;
+    FigureColumns.put(columns, codec.out);
+    codec.out.setJobId(run.job().value()).setAttempt(run.attempt().value());
+    return codec.out.setCheckpointId(run.checkpoint().value()).build().toByteArray();
   }
 
-  private static boolean isOneRun(Event.CheckpointComplete a, Event.CheckpointComplete b) {
-    return a.checkpoint().equals(b.checkpoint())
-        && a.job().equals(b.job())
-        && a.attempt().equals(b.attempt());
+  private void add(int task, SnapshotHandle handle, boolean inline) {
+    out.addList(lists.computeIfAbsent(handle.segments(), this::addList))
+        .addTasks(task)
+        .addSegments(handle.segment().map(path -> 1 + place(path)).orElse(0))
+        .addIndexOffsets(handle.indexOffset())
+        .addIndexLengths(handle.indexLength())
+        .addIndexCrc32C(handle.indexCrc32c())
+        .addStateBytes(handle.stateBytes());
+    if (inline) {
+      out.addInlines(ByteString.copyFrom(handle.inline().toArray()));
+    }
+  }
+
+  private int addList(List<SegmentPath> list) {
+    out.addLists(list.size());
+    list.forEach(path -> out.addLists(place(path)));
+    return lists.size();
+  }
+
+  private int place(SegmentPath path) {
+    return paths.computeIfAbsent(path, first -> out.addPaths(path.value()).getPathsCount() - 1);
   }
 
   /**
-   * A run as the bytes of an {@code AckRun}; all must be acks of one checkpoint and attempt.
+   * The run in these octets.
    *
-   * @see io.cairn.protocol.v1.AckRun
+   * @throws IllegalArgumentException when they are none, or a value is out of bounds
    */
-  static byte[] encode(List<Event> run) {
-    return new AckRunEncoder(run).encode();
-  }
-
-  /**
-   * Adds the acks of a run to the events.
-   *
-   * @param run the bytes of an {@code AckRun}
-   * @param most acks that it may have
-   * @throws IllegalArgumentException when it is not one, a value is out of bounds, the columns
-   *     differ in length or there are too many
-   */
-  public static void decode(ByteString run, int most, List<Event> events) {
+  public static Event.AckRun decode(byte[] octets) {
     try {
-      new AckRunDecoder(run, most).addTo(events);
-    } catch (IOException e) {
+      AckRun run = AckRun.parseFrom(octets);
+      return new Event.AckRun(
+          new JobId(run.getJobId()),
+          new Attempt(run.getAttempt()),
+          new CheckpointId(run.getCheckpointId()),
+          acks(run));
+    } catch (IOException | IndexOutOfBoundsException e) { // a place that is in no list
       throw new IllegalArgumentException("not a run of acks: " + e.getMessage(), e);
     }
+  }
+
+  private static List<Ack> acks(AckRun run) throws IOException {
+    int count = checkedCount(run);
+    List<SegmentPath> paths = run.getPathsList().stream().map(SegmentPath::new).toList();
+    List<List<SegmentPath>> lists = new ArrayList<>();
+    for (int at = 0; at < run.getListsCount(); at += 1 + run.getLists(at)) {
+      List<Integer> places = run.getListsList().subList(at + 1, at + 1 + run.getLists(at));
+      lists.add(List.copyOf(places.stream().map(paths::get).toList()));
+    }
+    long[][] columns = new long[SnapshotStats.COUNT][];
+    for (int figure = 0; figure < columns.length; figure++) {
+      columns[figure] = FigureColumns.get(run, figure);
+    }
+    List<Ack> acks = new ArrayList<>(count);
+    long[] figures = new long[columns.length];
+    for (int i = 0; i < count; i++) {
+      for (int figure = 0; figure < figures.length; figure++) {
+        figures[figure] = columns[figure][i];
+      }
+      SnapshotHandle handle =
+          new SnapshotHandle(
+              run.getSegments(i) == 0
+                  ? Optional.empty()
+                  : Optional.of(paths.get(run.getSegments(i) - 1)),
+              run.getIndexOffsets(i),
+              run.getIndexLengths(i),
+              run.getIndexCrc32C(i),
+              lists.get(run.getList(i)),
+              run.getStateBytes(i),
+              run.getInlinesCount() == 0
+                  ? InlineBytes.EMPTY
+                  : InlineBytes.of(run.getInlines(i).toByteArray()));
+      acks.add(new Ack(run.getTasks(i), handle, SnapshotStats.of(figures)));
+    }
+    return acks;
+  }
+
+  private static int checkedCount(AckRun run) throws IOException {
+    int count = run.getTasksCount();
+    if (count > JobGraph.MAX_TASKS) {
+      throw new IOException("no job has " + count + " tasks");
+    }
+    int inlines = run.getInlinesCount() == 0 ? count : run.getInlinesCount();
+    if (IntStream.of(
+                run.getSegmentsCount(), run.getListCount(), run.getIndexOffsetsCount(), inlines)
+            .anyMatch(length -> length != count)
+        || IntStream.of(
+                run.getIndexLengthsCount(), run.getIndexCrc32CCount(), run.getStateBytesCount())
+            .anyMatch(length -> length != count)) {
+      throw new IOException("its columns differ in length");
+    }
+    return count;
   }
 }

@@ -1,56 +1,34 @@
 package io.cairn.coordinator.codec;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.WireFormat;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.encoding.format.NewerFormat;
 import io.cairn.protocol.FormatLevel;
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Batches of events as entries of the Raft log. An entry is a protobuf message: its version is
- * field 1, the elapsed time 2, the wall clock 3, and each event a message in field 4, in which the
- * field of its kind holds it. Acks that follow each other are one, see {@link AckRunCodec}.
- */
+/** Batches of events as entries of the Raft log: each is a protobuf message. */
 public final class LogCodec {
   /** The version that is written. Every version ever written can be read for ever. */
   public static final int VERSION = 1;
-
-  private static final int EVENTS = 4;
-  private static final int ACK_RUN = 20;
-  private static final int EXPECTED_BYTES = 512;
-  private static final OneOfFormat KINDS = new OneOfFormat(Event.class);
 
   private LogCodec() {}
 
   /** The batch as bytes. */
   public static byte[] encode(Batch batch) {
-    Octets out = new Octets(EXPECTED_BYTES);
-    RecordFormat.of(Head.class)
-        .write(out, new Head(VERSION, batch.elapsedMillis(), batch.wallMillis()));
-    List<Event> events = batch.events();
-    int next = 0;
-    while (next < events.size()) {
-      int end = AckRunCodec.end(events, next);
-      int begun = out.begin(EVENTS);
-      if (end > next + 1) {
-        out.field(ACK_RUN, AckRunCodec.encode(events.subList(next, end)));
-        next = end;
-      } else {
-        KINDS.write(out, events.get(next));
-        next++;
-      }
-      out.end(begun);
-    }
-    return out.toArray();
+    List<Envelope> events = batch.events().stream().map(Envelope::new).toList();
+    return RecordCodec.encode(
+        new Entry(VERSION, batch.elapsedMillis(), batch.wallMillis(), events));
   }
 
-  /** What stands before the events. */
-  private record Head(@Field(1) int version, @Field(2) long elapsed, @Field(3) long wall) {}
+  private record Entry(
+      @Field(1) int version,
+      @Field(2) long elapsed,
+      @Field(3) long wall,
+      @Field(4) List<Envelope> events) {}
+
+  /** A message in which the field of its kind holds the event. */
+  private record Envelope(@Field Event event) {}
 
   /**
    * The batch in the bytes.
@@ -59,45 +37,29 @@ public final class LogCodec {
    */
   public static Batch decode(byte[] bytes) {
     try {
-      Head head = RecordCodec.decode(Head.class, bytes);
-      if (head.version() != VERSION) {
+      int version = RecordCodec.version(bytes);
+      if (version != VERSION) {
         throw new CorruptEntry(
             "it "
-                + NewerFormat.of(VERSION, head.version())
-                    .orElse("is of the unknown version " + head.version()));
+                + NewerFormat.of(VERSION, version).orElse("is of the unknown version " + version));
       }
-      List<Event> events = new ArrayList<>();
-      CodedInputStream in = CodedInputStream.newInstance(bytes);
-      for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-        if (WireFormat.getTagFieldNumber(tag) == EVENTS) {
-          int outer = in.pushLimit(in.readRawVarint32());
-          read(in, events);
-          in.popLimit(outer);
-        } else {
-          in.skipField(tag);
-        }
-      }
-      return new Batch(head.elapsed(), head.wall(), events);
-    } catch (IOException | IllegalArgumentException e) {
+      Entry entry = RecordCodec.decode(Entry.class, bytes);
+      return new Batch(
+          entry.elapsed(),
+          entry.wall(),
+          entry.events().stream().map(each -> known(each.event())).toList());
+    } catch (IllegalArgumentException e) {
       throw new CorruptEntry("not a log batch: " + e.getMessage(), e);
     }
   }
 
-  private static void read(CodedInputStream in, List<Event> events) throws IOException {
-    int tag = in.readTag();
-    if (WireFormat.getTagFieldNumber(tag) == ACK_RUN) {
-      AckRunCodec.decode(in.readBytes(), Batch.MAX_EVENTS, events);
-      return;
-    }
-    Event event = (Event) KINDS.finish(tag == 0 ? null : KINDS.read(in, tag, null));
+  private static Event known(Event event) {
     if (event instanceof Event.FormatRaised raised && raised.level() > FormatLevel.NEWEST) {
       throw new IllegalArgumentException(
-          "the cluster's format level is "
-              + raised.level()
-              + " from here on, and this release knows "
-              + FormatLevel.NEWEST
-              + ": run the release of the other coordinators");
+          "the cluster's format level is %s from here on, and this release knows %s: run the"
+                  .formatted(raised.level(), FormatLevel.NEWEST)
+              + " release of the other coordinators");
     }
-    events.add(event);
+    return event;
   }
 }

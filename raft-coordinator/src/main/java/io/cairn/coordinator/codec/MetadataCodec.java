@@ -7,7 +7,6 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
-import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.encoding.format.NewerFormat;
 import java.io.IOException;
@@ -131,7 +130,7 @@ public final class MetadataCodec {
       throw new IOException("the checkpoint's metadata is damaged: the checksum differs");
     }
     byte[] content = Arrays.copyOfRange(file, MAGIC.length, end);
-    int version = RecordCodec.decode(Version.class, content).version();
+    int version = RecordCodec.version(content);
     NewerFormat.refuse(WHAT, VERSION, version);
     if (version != VERSION) {
       throw new IOException("checkpoint metadata of the unknown version " + version);
@@ -142,9 +141,6 @@ public final class MetadataCodec {
       throw new IOException("the checkpoint's metadata is invalid: " + e.getMessage(), e);
     }
   }
-
-  /** What every version says. */
-  private record Version(@Field(1) int version) {}
 
   private static int crc(byte[] file, int length) {
     CRC32C crc = new CRC32C();

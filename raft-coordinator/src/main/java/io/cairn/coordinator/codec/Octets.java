@@ -56,25 +56,6 @@ final class Octets {
     size += more.length;
   }
 
-  /** A field with this number, unless it is 0. */
-  void number(int field, long value) {
-    if (value != 0) {
-      tag(field, WireFormat.WIRETYPE_VARINT);
-      varint(value);
-    }
-  }
-
-  /** A field with the octets of the other; none when it is empty. */
-  void field(int field, Octets content) {
-    if (content.size > 0) {
-      tag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
-      varint(content.size);
-      room(content.size);
-      System.arraycopy(content.bytes, 0, bytes, size, content.size);
-      size += content.size;
-    }
-  }
-
   /** A field with these octets, a text or a message. */
   void field(int field, byte[] content) {
     tag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);

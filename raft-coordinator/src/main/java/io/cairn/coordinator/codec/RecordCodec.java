@@ -4,6 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.cairn.coordinator.checkpoint.value.Field;
 import java.io.IOException;
 
 /**
@@ -52,4 +53,11 @@ public final class RecordCodec {
       throw new IllegalArgumentException("not a message: " + e.getMessage(), e);
     }
   }
+
+  /** Field 1 of a message, where every version of a format says which it is. */
+  static int version(byte[] message) {
+    return decode(Version.class, message).version();
+  }
+
+  private record Version(@Field(1) int version) {}
 }

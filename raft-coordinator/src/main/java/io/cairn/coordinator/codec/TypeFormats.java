@@ -1,5 +1,6 @@
 package io.cairn.coordinator.codec;
 
+import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
 import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
@@ -48,6 +49,10 @@ final class TypeFormats {
     }
     if (plain == InlineBytes.class) {
       return new ValueFormat.Bytes(bytes -> ((InlineBytes) bytes).toArray(), InlineBytes::of);
+    }
+    if (plain == Event.AckRun.class) {
+      return new ValueFormat.Bytes(
+          run -> AckRunCodec.encode((Event.AckRun) run), AckRunCodec::decode);
     }
     if (plain == CheckpointPolicy.class) {
       return new PolicyFormat();

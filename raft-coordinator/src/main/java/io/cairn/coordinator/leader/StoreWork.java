@@ -2,9 +2,7 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.MetadataCodec;
@@ -14,7 +12,6 @@ import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -47,7 +44,7 @@ final class StoreWork implements AutoCloseable {
         () -> {
           Failpoint.BEFORE_PENDING.reached();
           ownership.check(state.clusterId());
-          byte[] bytes = encode(state, job, checkpoint);
+          byte[] bytes = MetadataCodec.encode(state, job, checkpoint);
           requireLeads(leads);
           files.writePending(directory(state, job, checkpoint), bytes);
           Failpoint.BETWEEN_PENDING_AND_COMMIT.reached();
@@ -66,8 +63,8 @@ final class StoreWork implements AutoCloseable {
           requireLeads(leads);
           files.publish(
               directory(state, job, checkpoint),
-              checkpoint(job(state, job), checkpoint).metadata(),
-              () -> encode(state, job, checkpoint));
+              state.existing(job).existing(checkpoint).metadata(),
+              () -> MetadataCodec.encode(state, job, checkpoint));
           Failpoint.AFTER_RENAME.reached();
           return true;
         });
@@ -98,22 +95,8 @@ final class StoreWork implements AutoCloseable {
     threads.close();
   }
 
-  private static byte[] encode(ClusterState state, JobId job, CheckpointId checkpoint) {
-    JobState found = job(state, job);
-    return MetadataCodec.encode(state.clusterId(), found, checkpoint(found, checkpoint));
-  }
-
   private static String directory(ClusterState state, JobId job, CheckpointId checkpoint) {
-    return StorePaths.checkpoint(job, checkpoint(job(state, job), checkpoint));
-  }
-
-  private static JobState job(ClusterState state, JobId job) {
-    return Objects.requireNonNull(state.job(job), "the plan's state has the job");
-  }
-
-  private static CheckpointState checkpoint(JobState job, CheckpointId checkpoint) {
-    return Objects.requireNonNull(
-        job.checkpoint(checkpoint), "the plan's state has the checkpoint");
+    return StorePaths.checkpoint(job, state.existing(job).existing(checkpoint));
   }
 
   private static void requireLeads(BooleanSupplier leads) throws IOException {

@@ -11,7 +11,7 @@ final class CheckpointEntries {
   static boolean isOne(List<Event> events) {
     for (Event event : events) {
       if (event instanceof Event.CheckpointRequest
-          || event instanceof Event.CheckpointComplete
+          || event instanceof Event.Acked
           || event instanceof Event.MetadataDurable
           || (event instanceof Event.TaskStatusUpdate update && update.checkpoint().value() > 0)) {
         return true;

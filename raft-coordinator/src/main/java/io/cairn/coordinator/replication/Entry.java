@@ -58,7 +58,7 @@ final class Entry implements Closure {
 
   private static boolean isAcks(Batch batch) {
     for (Event event : batch.events()) {
-      if (!(event instanceof Event.CheckpointComplete)) {
+      if (!(event instanceof Event.Acked)) {
         return false;
       }
     }

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.replication;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import java.util.List;
@@ -35,15 +36,15 @@ record Proposal(
     long bytes = 0;
     List<SegmentPath> counted = List.of();
     for (Event event : events) {
-      if (event instanceof Event.CheckpointComplete ack) {
-        bytes += ACK_BYTES + ack.handle().inline().size();
-        List<SegmentPath> segments = ack.handle().segments();
-        if (segments != counted) {
-          bytes += (long) segments.size() * SegmentPath.MAX_LENGTH;
-          counted = segments;
-        }
-      } else {
+      if (!(event instanceof Event.Acked acked)) {
         bytes += EVENT_BYTES;
+        continue;
+      }
+      for (Ack ack : acked.acks()) {
+        List<SegmentPath> segments = ack.handle().segments();
+        bytes += ACK_BYTES + ack.handle().inline().size();
+        bytes += segments == counted ? 0 : (long) segments.size() * SegmentPath.MAX_LENGTH;
+        counted = segments;
       }
     }
     return bytes;

@@ -149,11 +149,11 @@ final class Proposer implements Runnable {
 
   /** See {@link ReplicatedState#propose}. */
   CompletableFuture<List<Outcome>> propose(Term term, List<Event> events) {
-    if (events.size() > Batch.MAX_EVENTS) {
-      throw new IllegalArgumentException(
-          events.size() + " events in one proposal; at most " + Batch.MAX_EVENTS);
-    }
     Proposal proposal = Proposal.of(events);
+    if (weight(proposal) > Batch.MAX_EVENTS) {
+      throw new IllegalArgumentException(
+          weight(proposal) + " events in one proposal; at most " + Batch.MAX_EVENTS);
+    }
     lock.lock();
     try {
       if (!ready || !term.equals(leading)) {
@@ -320,7 +320,7 @@ final class Proposer implements Runnable {
     int events = 0;
     long bytes = 0;
     for (Proposal head = queue.peek(); head != null; head = queue.peek()) {
-      events += head.events().size();
+      events += Batch.count(head.events());
       bytes += head.roughBytes();
       if (!taken.isEmpty() && (events > MAX_EVENTS_PER_ENTRY || bytes > MAX_BYTES_PER_ENTRY)) {
         break;
@@ -339,7 +339,7 @@ final class Proposer implements Runnable {
 
   /** A tick weighs as much as an event, so that the queue is bounded. */
   private static int weight(Proposal proposal) {
-    return Math.max(1, proposal.events().size());
+    return Math.max(1, Batch.count(proposal.events()));
   }
 
   private void release(Entry entry) {

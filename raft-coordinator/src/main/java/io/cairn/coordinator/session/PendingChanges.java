@@ -32,7 +32,7 @@ final class PendingChanges {
   /** Adds a batch; true when the sessions' thread is to be told to {@link #take}. */
   synchronized boolean add(Applied applied) {
     for (Change change : applied.step().changes()) {
-      Event event = change.events().get(0);
+      Event event = change.event();
       if (event instanceof Event.RegisterAgent || event instanceof Event.AgentLost) {
         agents = true;
         addChanged(change.before(), change.after());

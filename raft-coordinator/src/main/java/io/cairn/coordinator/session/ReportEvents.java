@@ -24,9 +24,8 @@ final class ReportEvents {
    * @throws IllegalArgumentException when a value is out of bounds, or there are too many
    */
   static List<Event> of(AgentReport report) {
-    int count = report.getStatusesCount() + report.getAcksCount() + report.getCommitsCount();
-    checkCount(count);
-    List<Event> events = new ArrayList<>(count);
+    checkCount(report.getStatusesCount() + report.getAcksCount() + report.getCommitsCount());
+    List<Event> events = new ArrayList<>();
     for (TaskStatusUpdate status : report.getStatusesList()) {
       Event.TaskStatusUpdate said = RecordCodec.decode(Event.TaskStatusUpdate.class, status);
       boolean ends = said.phase() == TaskPhase.FAILED;
@@ -36,13 +35,13 @@ final class ReportEvents {
       events.add(RecordCodec.decode(Event.CheckpointComplete.class, ack));
     }
     for (ByteString run : report.getAckRunsList()) {
-      AckRunCodec.decode(run, Batch.MAX_EVENTS, events);
-      checkCount(events.size());
+      events.add(AckRunCodec.decode(run.toByteArray()));
+      checkCount(Batch.count(events));
     }
     for (SinkCommitted commit : report.getCommitsList()) {
       events.add(RecordCodec.decode(Event.SinkCommitted.class, commit));
     }
-    checkCount(events.size());
+    checkCount(Batch.count(events));
     return events;
   }
 

@@ -174,7 +174,7 @@ public final class AdminFixture implements AutoCloseable {
               task,
               new CheckpointId(checkpoint),
               SnapshotHandle.inline(new byte[] {1}, 1),
-              new SnapshotStats(task, 10 + task, 20 + task, 100)));
+              SnapshotStats.of(task, 10 + task, 20 + task, 100)));
     }
     for (int from = 0; from < tasks; from += 500) {
       replica.applyAsOther(acks.subList(from, Math.min(tasks, from + 500)));

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.rules.Ending;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -44,7 +43,7 @@ class HistoryTest {
   }
 
   private static JobState job(Scenario scenario, long job) {
-    return Ending.job(scenario.state(), new JobId(job));
+    return scenario.state().existing(new JobId(job));
   }
 
   /** So many more checkpoints of the job are aborted, and their files deleted. */
@@ -118,7 +117,7 @@ class HistoryTest {
     ClusterState state = cluster(30, 2).state();
     for (int round = 0; round < 3_000; round++) {
       long job = 1L + random.nextInt(1 + random.nextInt(30));
-      long id = Ending.job(state, new JobId(job)).counters().lastCheckpoint().value() + 1;
+      long id = state.existing(new JobId(job)).counters().lastCheckpoint().value() + 1;
       List<Event> events =
           List.of(
               Samples.request(job, CheckpointKind.PERIODIC, ""),

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.rules.Ending;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -75,7 +74,7 @@ class PlantedPolicyBugsTest {
               CheckpointSchedule on =
                   new CheckpointSchedule(paused.policy(), false, paused.notBeforeElapsedMillis());
               Step step = StateMachine.apply(state.with(job.withSchedule(on)), batch);
-              JobState next = Ending.job(step.next(), job.id());
+              JobState next = step.next().existing(job.id());
               return new Step(
                   step.next().with(next.withSchedule(paused)), step.outcomes(), List.of());
             }
@@ -95,7 +94,7 @@ class PlantedPolicyBugsTest {
               CheckpointSchedule strict = job.schedule();
               CheckpointSchedule lax = strict.with(Map.of(Setting.TOLERABLE_FAILURES, 1_000L));
               Step step = StateMachine.apply(state.with(job.withSchedule(lax)), batch);
-              JobState next = Ending.job(step.next(), job.id());
+              JobState next = step.next().existing(job.id());
               return new Step(
                   step.next().with(next.withSchedule(strict)), step.outcomes(), List.of());
             }

@@ -48,7 +48,7 @@ class PlantedSavepointBugsTest {
       Step step = StateMachine.apply(state, batch);
       if (batch.events().get(0) instanceof Event.MetadataDurable durable
           && step.outcomes().get(0).isAccepted()) {
-        JobState job = Ending.job(step.next(), durable.job());
+        JobState job = step.next().existing(durable.job());
         CheckpointState done = job.checkpoint(durable.checkpoint());
         if (done != null && done.kind() == CheckpointKind.SAVEPOINT) {
           return new Step(step.next().with(change.of(job, done)), step.outcomes(), List.of());
@@ -81,7 +81,7 @@ class PlantedSavepointBugsTest {
           Step step = StateMachine.apply(state, batch);
           if (batch.events().get(0) instanceof Event.MetadataDurable durable
               && step.outcomes().get(0).isAccepted()) {
-            JobState job = Ending.job(step.next(), durable.job());
+            JobState job = step.next().existing(durable.job());
             for (CheckpointState kept : job.completed()) {
               if (kept.kind() == CheckpointKind.SAVEPOINT
                   && !kept.id().equals(durable.checkpoint())) {
@@ -105,7 +105,7 @@ class PlantedSavepointBugsTest {
           Step step = StateMachine.apply(state, batch);
           if (batch.events().get(0) instanceof Event.MetadataDurable durable
               && step.outcomes().get(0).isAccepted()) {
-            for (CheckpointState open : Ending.job(step.next(), durable.job()).unfinished()) {
+            for (CheckpointState open : step.next().existing(durable.job()).unfinished()) {
               if (open.kind() == CheckpointKind.SAVEPOINT) {
                 AbortCause cause = AbortCause.of(AbortReason.NEWER_COMPLETION, "");
                 return new Step(
@@ -132,7 +132,7 @@ class PlantedSavepointBugsTest {
             Step step = StateMachine.apply(blind, batch);
             ClusterState seeing = step.next();
             for (JobState job : state.jobs().values()) {
-              seeing = seeing.with(Ending.job(seeing, job.id()).withSavepoints(job.savepoints()));
+              seeing = seeing.with(seeing.existing(job.id()).withSavepoints(job.savepoints()));
             }
             return new Step(seeing, step.outcomes(), List.of());
           }
@@ -149,11 +149,11 @@ class PlantedSavepointBugsTest {
           Step step = StateMachine.apply(state, batch);
           if (batch.events().get(0) instanceof Event.CheckpointRequest request
               && step.outcomes().get(0).isAccepted()) {
-            JobState job = Ending.job(state, request.job());
-            CheckpointState made = Ending.job(step.next(), job.id()).checkpoint(made(step));
+            JobState job = state.existing(request.job());
+            CheckpointState made = step.next().existing(job.id()).checkpoint(made(step));
             for (CheckpointState kept : job.completed()) {
               if (made != null && !made.kind().isSavepoint() && kept.kind().isSavepoint()) {
-                JobState next = Ending.job(step.next(), job.id()).with(based(made, kept.id()));
+                JobState next = step.next().existing(job.id()).with(based(made, kept.id()));
                 return new Step(step.next().with(next), step.outcomes(), List.of());
               }
             }

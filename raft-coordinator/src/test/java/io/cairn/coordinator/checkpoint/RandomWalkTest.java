@@ -2,6 +2,15 @@ package io.cairn.coordinator.checkpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.snapshot.Ack;
+import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -43,5 +52,50 @@ class RandomWalkTest {
     long first = Walk.run(StateMachine::apply, 42, 1_000, new TransitionLog()).stateHash();
     long second = Walk.run(StateMachine::apply, 42, 1_000, new TransitionLog()).stateHash();
     assertEquals(first, second);
+  }
+
+  /** Wherever a walk has an ack, a run is tried too: with tasks twice, and some that are none. */
+  @Test
+  void aRunOfAcksDoesWhatItsAcksDoOneAfterTheOther() {
+    Random random = new Random(1);
+    Set<CheckpointStatus> reached = new TreeSet<>();
+    for (int seed = 1; seed <= 20; seed++) {
+      Walk.run(
+          (state, batch) -> {
+            if (!batch.events().isEmpty()
+                && batch.events().get(0) instanceof Event.CheckpointComplete ack) {
+              compare(state, ack, random.ints(random.nextInt(12), -1, 8).toArray(), reached);
+            }
+            return StateMachine.apply(state, batch);
+          },
+          seed,
+          EVENTS,
+          new TransitionLog());
+    }
+    assertEquals(Set.of(CheckpointStatus.EXECUTING, CheckpointStatus.COMMITTING), reached);
+  }
+
+  private static void compare(
+      ClusterState state,
+      Event.CheckpointComplete like,
+      int[] tasks,
+      Set<CheckpointStatus> reached) {
+    List<Event> each = new ArrayList<>();
+    List<Ack> acks = new ArrayList<>();
+    for (int task : tasks) {
+      each.add(
+          new Event.CheckpointComplete(
+              like.job(), like.attempt(), task, like.checkpoint(), like.handle(), like.stats()));
+      acks.add(new Ack(task, like.handle(), like.stats()));
+    }
+    Event run = new Event.AckRun(like.job(), like.attempt(), like.checkpoint(), acks);
+    Step alone = StateMachine.apply(state, new Batch(0, 0, each));
+    Step together = StateMachine.apply(state, new Batch(0, 0, List.of(run)));
+    assertEquals(alone.next(), together.next());
+    boolean accepted = together.outcomes().get(0).isAccepted();
+    assertEquals(alone.outcomes().stream().anyMatch(Outcome::isAccepted), accepted);
+    if (accepted) {
+      reached.add(together.next().existing(like.job()).existing(like.checkpoint()).status());
+    }
   }
 }

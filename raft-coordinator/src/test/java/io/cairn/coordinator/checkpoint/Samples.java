@@ -115,7 +115,7 @@ public final class Samples {
         task,
         new CheckpointId(checkpoint),
         SnapshotHandle.inline(new byte[] {1, 2, 3}, 3),
-        new SnapshotStats(1, 2, 3, 4));
+        SnapshotStats.of(1, 2, 3, 4));
   }
 
   /** An ack with segments. */
@@ -127,7 +127,7 @@ public final class Samples {
         task,
         new CheckpointId(checkpoint),
         handle(segments),
-        new SnapshotStats(1, 2, 3, 4));
+        SnapshotStats.of(1, 2, 3, 4));
   }
 
   /** A task's report. */

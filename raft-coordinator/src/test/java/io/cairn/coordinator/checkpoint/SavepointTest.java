@@ -13,7 +13,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.rules.Ending;
 import io.cairn.coordinator.checkpoint.rules.SavepointRules;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -237,7 +236,7 @@ class SavepointTest {
   void aJobBeginsFromASavepointAboveItsIds() {
     Scenario scenario = saved().then(submitFrom("nightly", Samples.pipeline("next", 1)));
     assertEquals(new Outcome.Accepted(2), scenario.last());
-    JobState next = Ending.job(scenario.state(), TWO);
+    JobState next = scenario.state().existing(TWO);
     RestoreOrigin origin = Objects.requireNonNull(next.savepoints().origin());
     assertEquals(new CheckpointId(2), origin.savepoint());
     assertTrue(origin.leavesTransactions(), "job 1 runs, and commits them itself");
@@ -261,7 +260,7 @@ class SavepointTest {
   void transactionsOfAJobThatHasEndedAreCommittedByTheNext() {
     Scenario scenario =
         saved().then(new Event.StopJob("x", ONE, StopMode.CANCEL)).then(submitFrom("nightly", JOB));
-    RestoreOrigin origin = Ending.job(scenario.state(), TWO).savepoints().origin();
+    RestoreOrigin origin = scenario.state().existing(TWO).savepoints().origin();
     assertFalse(Objects.requireNonNull(origin).leavesTransactions());
   }
 

@@ -30,7 +30,7 @@ class TaskRowsTest {
       return new TaskProgress(task, phase, logged, null, SnapshotStats.NONE, number(random));
     }
     SnapshotStats stats =
-        new SnapshotStats(
+        SnapshotStats.of(
             number(random),
             number(random),
             number(random),

@@ -9,6 +9,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
@@ -16,6 +18,7 @@ import io.cairn.coordinator.checkpoint.value.InlineBytes;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.protocol.v1.AckRun;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -32,6 +35,7 @@ class AckRunCodecTest {
     for (int i = 0; i < 200; i++) {
       events.add(event(random, i));
     }
+    events.add(100, run(events.subList(0, 40)));
     Batch batch = new Batch(5, 6, events);
     assertEquals(batch, LogCodec.decode(LogCodec.encode(batch)));
   }
@@ -67,7 +71,7 @@ class AckRunCodecTest {
     for (int task = 0; task < 100; task++) {
       acks.add(Samples.ack(1, 1, task, 7, List.of(Samples.segment(7, 1, "a1-0"))));
     }
-    int bytes = LogCodec.encode(new Batch(0, 0, acks)).length;
+    int bytes = LogCodec.encode(new Batch(0, 0, List.of(run(acks)))).length;
     assertTrue(bytes < 100 * 30, bytes + " bytes");
   }
 
@@ -88,6 +92,8 @@ class AckRunCodecTest {
             good.toBuilder().setList(0, 1).build(),
             good.toBuilder().setList(0, -1).build(),
             good.toBuilder().setLists(0, 9).build(),
+            good.toBuilder().setLists(0, -1).build(),
+            good.toBuilder().setLists(0, Integer.MAX_VALUE).build(),
             good.toBuilder().setLists(1, -2).build())) {
       assertThrows(IllegalArgumentException.class, () -> decode(bad));
     }
@@ -103,11 +109,11 @@ class AckRunCodecTest {
         acks.add(ack);
       }
     }
-    ByteString bytes = ByteString.copyFrom(AckRunCodec.encode(acks));
+    ByteString bytes = ByteString.copyFrom(AckRunCodec.encode(run(acks)));
     AckRun message = AckRun.parseFrom(bytes);
     assertEquals(bytes, message.toByteString());
     assertEquals(50, message.getTasksCount());
-    assertEquals(acks, decode(message));
+    assertEquals(run(acks).acks(), decode(message));
   }
 
   @Test
@@ -132,10 +138,10 @@ class AckRunCodecTest {
               (int) -big,
               ack.checkpoint(),
               handle,
-              new SnapshotStats(big, 0, big, Long.MAX_VALUE, big, big)));
+              SnapshotStats.of(big, 0, big, Long.MAX_VALUE, big, big)));
     }
     AckRun message = parsed(acks);
-    assertEquals(acks, decode(message));
+    assertEquals(run(acks).acks(), decode(message));
   }
 
   @Test
@@ -143,18 +149,18 @@ class AckRunCodecTest {
     ByteString whole =
         ByteString.copyFrom(
             AckRunCodec.encode(
-                List.of(
-                    Samples.ack(1, 1, 0, 7, List.of(Samples.segment(7, 1, "a1-0"))),
-                    Samples.ack(1, 1, 1, 7, List.of(Samples.segment(7, 1, "a1-1"))))));
+                run(
+                    List.of(
+                        Samples.ack(1, 1, 0, 7, List.of(Samples.segment(7, 1, "a1-0"))),
+                        Samples.ack(1, 1, 1, 7, List.of(Samples.segment(7, 1, "a1-1")))))));
     int refused = 0;
     for (int length = 0; length < whole.size(); length++) {
-      List<Event> events = new ArrayList<>();
       try {
-        AckRunCodec.decode(whole.substring(0, length), Batch.MAX_EVENTS, events);
+        Event.AckRun read = AckRunCodec.decode(whole.substring(0, length).toByteArray());
+        assertEquals(List.of(), read.acks(), "of " + length + " bytes");
       } catch (IllegalArgumentException expected) {
         refused++;
       }
-      assertEquals(List.of(), events, "of " + length + " bytes");
     }
     assertTrue(refused > whole.size() / 2, refused + " of " + whole.size());
   }
@@ -168,35 +174,46 @@ class AckRunCodecTest {
       (byte) (AckRun.TASKS_FIELD_NUMBER << 3 | 2), 1, 6
     };
     for (byte[] bad : List.of(huge, negative, twice)) {
-      assertThrows(
-          IllegalArgumentException.class,
-          () -> AckRunCodec.decode(ByteString.copyFrom(bad), 9, new ArrayList<>()));
+      assertThrows(IllegalArgumentException.class, () -> AckRunCodec.decode(bad));
     }
   }
 
   @Test
-  void moreAcksThanAreAllowedAreRefused() {
-    AckRun two =
-        parsed(
-            List.of(
-                Samples.ack(1, 1, 0, 7, List.of(Samples.segment(7, 1, "a1-0"))),
-                Samples.ack(1, 1, 1, 7, List.of(Samples.segment(7, 1, "a1-1")))));
-    assertThrows(
-        IllegalArgumentException.class,
-        () -> AckRunCodec.decode(two.toByteString(), 1, new ArrayList<>()));
+  void aBatchHoldsNoMoreAcksThanAnOlderReplicaReads() {
+    Event ack = Samples.inlineAck(1, 1, 0, 7);
+    Event half = run(Collections.nCopies(Batch.MAX_EVENTS / 2, ack));
+    assertEquals(2, new Batch(0, 0, List.of(half, half)).events().size());
+    assertThrows(IllegalArgumentException.class, () -> new Batch(0, 0, List.of(half, half, ack)));
+  }
+
+  @Test
+  void moreAcksThanAJobHasTasksAreRefused() {
+    AckRun many =
+        parsed(Collections.nCopies(JobGraph.MAX_TASKS + 1, Samples.inlineAck(1, 1, 0, 7)));
+    assertThrows(IllegalArgumentException.class, () -> decode(many));
   }
 
   private static AckRun parsed(List<Event> acks) {
     try {
-      return AckRun.parseFrom(AckRunCodec.encode(acks));
+      return AckRun.parseFrom(AckRunCodec.encode(run(acks)));
     } catch (InvalidProtocolBufferException e) {
       throw new AssertionError(e);
     }
   }
 
-  private static List<Event> decode(AckRun run) {
-    List<Event> events = new ArrayList<>();
-    AckRunCodec.decode(run.toByteString(), Batch.MAX_EVENTS, events);
-    return events;
+  private static List<Ack> decode(AckRun run) {
+    return AckRunCodec.decode(run.toByteArray()).acks();
+  }
+
+  /** The acks among the events, as if all were of the checkpoint of the first. */
+  private static Event.AckRun run(List<Event> events) {
+    List<Event.Acked> all =
+        events.stream().filter(Event.Acked.class::isInstance).map(Event.Acked.class::cast).toList();
+    Event.Acked first = all.get(0);
+    return new Event.AckRun(
+        first.job(),
+        first.attempt(),
+        first.checkpoint(),
+        all.stream().flatMap(each -> each.acks().stream()).toList());
   }
 }

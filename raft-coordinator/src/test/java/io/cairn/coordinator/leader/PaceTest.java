@@ -49,7 +49,7 @@ final class PaceTest {
               task,
               id,
               Scenario.handle(id, s.job().attemptNumber(), "a" + task),
-              new SnapshotStats(0, 0, 0, 0, 0, costMillis * 1_000 / 4)));
+              SnapshotStats.of(0, 0, 0, 0, 0, costMillis * 1_000 / 4)));
     }
     s.complete(id.value());
   }

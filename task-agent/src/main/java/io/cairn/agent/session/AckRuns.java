@@ -1,18 +1,13 @@
 package io.cairn.agent.session;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.UnknownFieldSet;
+import io.cairn.protocol.FigureColumns;
 import io.cairn.protocol.v1.AckRun;
 import io.cairn.protocol.v1.AgentReport;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.protocol.v1.SnapshotStats;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +47,6 @@ final class AckRuns {
   }
 
   private static final class Columns {
-    /** The columns of the first figures are there also when they are all zeros. */
-    private static final int ALWAYS = 4;
 
     private final List<CheckpointComplete> acks = new ArrayList<>();
     private final Map<String, Integer> paths = new HashMap<>();
@@ -78,7 +71,11 @@ final class AckRuns {
       for (CheckpointComplete ack : acks) {
         encode(ack, inline);
       }
-      message.setUnknownFields(figures());
+      FigureColumns.put(
+          SnapshotStats.getDescriptor().getFields().stream()
+              .map(this::column)
+              .toArray(long[][]::new),
+          message);
       return message.build();
     }
 
@@ -97,33 +94,8 @@ final class AckRuns {
       }
     }
 
-    /** A column for each figure: their fields are those of {@code SnapshotStats}, moved on. */
-    private UnknownFieldSet figures() {
-      UnknownFieldSet.Builder columns = UnknownFieldSet.newBuilder();
-      for (FieldDescriptor figure : SnapshotStats.getDescriptor().getFields()) {
-        long[] column =
-            acks.stream().mapToLong(ack -> (Long) ack.getStats().getField(figure)).toArray();
-        if (figure.getNumber() <= ALWAYS || Arrays.stream(column).anyMatch(value -> value != 0)) {
-          int field = AckRun.INLINES_FIELD_NUMBER + figure.getNumber();
-          columns.addField(
-              field, UnknownFieldSet.Field.newBuilder().addLengthDelimited(packed(column)).build());
-        }
-      }
-      return columns.build();
-    }
-
-    private static ByteString packed(long[] column) {
-      ByteString.Output octets = ByteString.newOutput(3 * column.length);
-      CodedOutputStream out = CodedOutputStream.newInstance(octets);
-      try {
-        for (long value : column) {
-          out.writeInt64NoTag(value);
-        }
-        out.flush();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-      return octets.toByteString();
+    private long[] column(FieldDescriptor figure) {
+      return acks.stream().mapToLong(ack -> (Long) ack.getStats().getField(figure)).toArray();
     }
 
     private int path(String path) {

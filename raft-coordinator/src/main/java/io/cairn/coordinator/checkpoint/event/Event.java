@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint.event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.member.MemberState;
+import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
@@ -48,10 +49,19 @@ public sealed interface Event {
     String requestId();
   }
 
+  /** Acks of one checkpoint: one task's, or a run of them. */
+  sealed interface Acked extends OfJob {
+    Attempt attempt();
+
+    CheckpointId checkpoint();
+
+    /** Each counts as if it had come alone, in this order. */
+    List<Ack> acks();
+  }
+
   /** The first event of a cluster's life. */
   @Field(1)
   record Bootstrap(@Field(1) String clusterId) implements Event {
-    /** Checks the bounds. */
     public Bootstrap {
       Text.name("cluster id", clusterId);
     }
@@ -67,7 +77,6 @@ public sealed interface Event {
       @Field(5) int slots,
       @Field({6, 7}) SalvageWait salvage)
       implements Event {
-    /** Checks the bounds. */
     public RegisterAgent {
       Text.name("nonce", nonce);
       Text.name("data host", dataHost);
@@ -88,7 +97,6 @@ public sealed interface Event {
   record SubmitJob(
       @Field(1) String requestId, @Field(2) JobSpec spec, @Field(3) @Nullable RestoreWish restore)
       implements Event, Asked {
-    /** Checks the bounds. */
     public SubmitJob {
       Text.name("request id", requestId);
     }
@@ -104,7 +112,6 @@ public sealed interface Event {
   record RestoreJob(
       @Field(1) String requestId, @Field(2) JobSpec spec, @Field(3) ForeignCheckpoint from)
       implements Event, Asked {
-    /** Checks the bounds. */
     public RestoreJob {
       Text.name("request id", requestId);
     }
@@ -118,7 +125,6 @@ public sealed interface Event {
       @Field(3) CheckpointId expectedCompleted,
       @Field(4) List<Placement> placement)
       implements OfJob {
-    /** Checks the bounds. */
     public StartAttempt {
       placement = List.copyOf(placement);
     }
@@ -140,7 +146,6 @@ public sealed interface Event {
       @Field({7, 8}) SalvageWait salvage,
       @Field(9) boolean incurable)
       implements OfJob {
-    /** Checks the bounds. */
     public TaskStatusUpdate {
       reason = Text.reason(reason);
     }
@@ -171,10 +176,8 @@ public sealed interface Event {
       @Field(5) String name,
       @Field(6) String who)
       implements OfJob {
-    /** Checks the bounds. */
     public CheckpointRequest {
-      Text.name("request id", requestId);
-      Text.name("who", who);
+      Text.asked(requestId, who);
       SavepointName.check(name);
       if (kind != CheckpointKind.SAVEPOINT && !(name.isEmpty() && who.isEmpty())) {
         throw new IllegalArgumentException("only a SAVEPOINT is requested by name, not " + kind);
@@ -204,7 +207,21 @@ public sealed interface Event {
       @Field(4) CheckpointId checkpoint,
       @Field(5) SnapshotHandle handle,
       @Field(6) SnapshotStats stats)
-      implements OfJob {}
+      implements Acked {
+    @Override
+    public List<Ack> acks() {
+      return List.of(new Ack(task, handle, stats));
+    }
+  }
+
+  /** The acks that an agent has for a checkpoint at one time. See {@code AckRunCodec}. */
+  @Field(20)
+  record AckRun(JobId job, Attempt attempt, CheckpointId checkpoint, List<Ack> acks)
+      implements Acked {
+    public AckRun {
+      acks = List.copyOf(acks);
+    }
+  }
 
   /** The pending metadata of a COMMITTING checkpoint is durable. */
   @Field(9)
@@ -229,12 +246,10 @@ public sealed interface Event {
       @Field(6) String requestId,
       @Field(7) String who)
       implements OfJob {
-    /** Checks the bounds. */
     public AbortCheckpoint {
       detail = Text.reason(detail);
       task = Math.max(AbortCause.NO_TASK, task);
-      Text.name("request id", requestId);
-      Text.name("who", who);
+      Text.asked(requestId, who);
     }
 
     /** The leader's. */
@@ -264,7 +279,6 @@ public sealed interface Event {
     /** More are told when these are healed. */
     public static final int MAX_SEGMENTS = 256;
 
-    /** Checks the bounds. */
     public FilesMissing {
       segments = List.copyOf(segments);
       if (segments.size() > MAX_SEGMENTS) {
@@ -280,7 +294,6 @@ public sealed interface Event {
       @Field(2) List<SegmentPath> segments,
       @Field(3) List<CheckpointId> checkpoints)
       implements OfJob {
-    /** Checks the bounds. */
     public FilesDeleted {
       segments = List.copyOf(segments);
       checkpoints = List.copyOf(checkpoints);
@@ -296,10 +309,8 @@ public sealed interface Event {
       @Field(4) String name,
       @Field(5) String who)
       implements OfJob, Asked {
-    /** Checks the bounds. */
     public StopJob {
-      Text.name("request id", requestId);
-      Text.name("who", who);
+      Text.asked(requestId, who);
       SavepointName.check(name);
     }
 
@@ -326,8 +337,7 @@ public sealed interface Event {
       implements OfJob, Asked {
     /** Checks the bounds; whether the graph allows it is decided when it is applied. */
     public RescaleJob {
-      Text.name("request id", requestId);
-      Text.name("who", who);
+      Text.asked(requestId, who);
       operators = Collections.unmodifiableSortedMap(new TreeMap<>(operators));
       if (operators.size() > JobGraph.MAX_OPERATORS) {
         throw new IllegalArgumentException("at most " + JobGraph.MAX_OPERATORS + " operators");
@@ -356,10 +366,8 @@ public sealed interface Event {
       @Field(3) String who,
       @Field(4) CheckpointId from)
       implements OfJob, Asked {
-    /** Checks the bounds. */
     public RestartJob {
-      Text.name("request id", requestId);
-      Text.name("who", who);
+      Text.asked(requestId, who);
     }
 
     /** From the newest. */
@@ -379,8 +387,7 @@ public sealed interface Event {
       implements OfJob, Asked {
     /** Checks the bounds; the values are checked when applied. */
     public SettingsChanged {
-      Text.name("request id", requestId);
-      Text.name("who", who);
+      Text.asked(requestId, who);
       wallMillis = Math.max(0, wallMillis);
       values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
     }
@@ -391,10 +398,8 @@ public sealed interface Event {
   record SavepointDeleted(
       @Field(1) String requestId, @Field(2) JobId job, @Field(3) String name, @Field(4) String who)
       implements OfJob, Asked {
-    /** Checks the bounds. */
     public SavepointDeleted {
-      Text.name("request id", requestId);
-      Text.name("who", who);
+      Text.asked(requestId, who);
       SavepointName.check(name);
     }
   }
@@ -408,10 +413,8 @@ public sealed interface Event {
       @Field(4) String who,
       @Field(5) long wallMillis)
       implements Event, Asked {
-    /** Checks the bounds. */
     public AgentDraining {
-      Text.name("request id", requestId);
-      Text.name("who", who);
+      Text.asked(requestId, who);
       wallMillis = Math.max(0, wallMillis);
     }
   }
@@ -423,10 +426,8 @@ public sealed interface Event {
     /** From this format level on it may be written. */
     public static final int LEVEL = 6;
 
-    /** Checks the bounds. */
     public AgentRemoved {
-      Text.name("request id", requestId);
-      Text.name("who", who);
+      Text.asked(requestId, who);
     }
   }
 
@@ -438,7 +439,6 @@ public sealed interface Event {
   @Field(17)
   record MemberDescribed(@Field({1, 2, 3, 4}) MemberState member, @Field(5) String who)
       implements Event {
-    /** Checks the bounds. */
     public MemberDescribed {
       Text.name("who", who);
     }
@@ -463,7 +463,6 @@ public sealed interface Event {
       @Field(3) boolean neverVoted,
       @Field(4) String who)
       implements Event {
-    /** Checks the bounds. */
     public MemberRemoved {
       Text.name("member id", id);
       Text.name("raft address", raft);
@@ -477,7 +476,6 @@ public sealed interface Event {
    */
   @Field(30)
   record LeaderStarted(@Field(1) long term, @Field(2) String leader) implements Event {
-    /** Checks the bounds. */
     public LeaderStarted {
       Text.name("member id", leader);
     }

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.snapshot.Ack;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
@@ -15,17 +16,15 @@ import io.cairn.coordinator.checkpoint.state.JobFiles;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.value.Attempt;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tasks acknowledge a checkpoint. Acks of one checkpoint that follow each other in a batch are
- * applied at once: the outcomes and the state are those of one after the other, but the checkpoint,
- * its job and the cluster are made anew only at the end. No walk over tasks. An object is of one
- * call, on one thread.
+ * Tasks acknowledge a checkpoint. After a run of acks the state is as after one ack after the
+ * other, but the checkpoint, its job and the cluster are made anew only once. No walk over tasks.
+ * An object is of one call, on one thread.
  */
-public final class AckRules {
+final class AckRules {
   private final ClusterState state;
   private final JobState job;
   private final CheckpointState open;
@@ -47,96 +46,47 @@ public final class AckRules {
     this.files = job.files();
   }
 
-  /**
-   * Where the run ends that begins at {@code from}; {@code from} itself when it is no ack. The
-   * first word on a checkpoint stands alone: it takes it to EXECUTING, and others may end that.
-   */
-  public static int end(ClusterState state, List<Event> events, int from) {
-    int end = from;
-    Event.CheckpointComplete first = null;
-    while (end < events.size() && events.get(end) instanceof Event.CheckpointComplete ack) {
-      if (first == null) {
-        first = ack;
-        if (isRequesting(state, ack)) {
-          return from + 1;
-        }
-      } else if (!ack.checkpoint().equals(first.checkpoint()) || !ack.job().equals(first.job())) {
-        break;
-      }
-      end++;
-    }
-    return end;
-  }
-
-  private static boolean isRequesting(ClusterState state, Event.CheckpointComplete ack) {
-    JobState job = state.job(ack.job());
-    CheckpointState open = job == null ? null : job.checkpoint(ack.checkpoint());
-    return open != null && open.status() == CheckpointStatus.REQUESTING;
-  }
-
-  public static Verdict acknowledge(ClusterState state, Event.CheckpointComplete event) {
-    List<Outcome> outcome = new ArrayList<>(1);
-    ClusterState next = acknowledge(state, List.of(event), outcome);
-    return new Verdict(next, outcome.get(0));
-  }
-
-  /**
-   * Applies a run.
-   *
-   * @param run acks of the same checkpoint of the same job, at least one
-   * @param outcomes gets one for each
-   */
-  public static ClusterState acknowledge(
-      ClusterState state, List<Event> run, List<Outcome> outcomes) {
-    Event.CheckpointComplete first = (Event.CheckpointComplete) run.get(0);
-    JobState job = state.job(first.job());
-    CheckpointState open = job == null ? null : job.checkpoint(first.checkpoint());
+  /** Accepted if any of the acks is; else it says why the last one is not. */
+  static Verdict acknowledge(ClusterState state, Event.Acked event) {
+    JobState job = state.job(event.job());
+    CheckpointState open = job == null ? null : job.checkpoint(event.checkpoint());
+    Verdict last = Verdict.ignored(state, "no such checkpoint");
     if (job == null || open == null) {
-      run.forEach(ack -> outcomes.add(ignored(state, "no such checkpoint")));
-      return state;
+      return last;
     }
-    AckRules acks = new AckRules(state, job, open, run.size());
-    int used = 0;
-    while (used < run.size() && !acks.hasCompleted()) {
-      outcomes.add(acks.take((Event.CheckpointComplete) run.get(used)));
-      used++;
+    AckRules rules = new AckRules(state, job, open, event.acks().size());
+    for (Ack ack : event.acks()) {
+      Verdict refusal = rules.take(event.attempt(), ack);
+      last = refusal == null ? last : refusal;
     }
-    ClusterState next = acks.next();
-    return used == run.size() ? next : acknowledge(next, run.subList(used, run.size()), outcomes);
+    return rules.accepted == 0 ? last : Verdict.accepted(rules.next());
   }
 
-  private boolean hasCompleted() {
-    return accepted > 0 && open.acks() + accepted == open.taskCount();
-  }
-
+  /** Why it does not count; null when it does. */
   @SuppressWarnings("ReferenceEquality") // an equal list that is another object is just looked at
-  private Outcome take(Event.CheckpointComplete event) {
-    Attempt taking = CheckpointRules.taking(job, open, event.attempt(), event.task());
-    String foreign = CheckpointRules.foreign(open, taking, event.task());
+  private @Nullable Verdict take(Attempt attempt, Ack ack) {
+    Attempt taking = CheckpointRules.taking(job, open, attempt, ack.task());
+    String foreign = CheckpointRules.foreign(open, taking, ack.task());
     if (foreign != null) {
-      return ignored(state, foreign);
+      return Verdict.ignored(state, foreign);
     }
-    TaskProgress known = rows.get(event.task());
+    TaskProgress known = rows.get(ack.task());
     if (isKnown(known)) {
-      return ignored(state, "acknowledged already");
+      return Verdict.ignored(state, "acknowledged already");
     }
-    if (event.handle().segments() != held) {
-      String strange = strangeSegment(files, open, event);
+    if (ack.handle().segments() != held) {
+      String strange = strangeSegment(attempt, ack);
       if (strange != null) {
-        return Verdict.rejected(state, Outcome.Code.INVALID, strange).outcome();
+        return Verdict.rejected(state, Outcome.Code.INVALID, strange);
       }
-      hold(event.handle().segments());
+      hold(ack.handle().segments());
     }
     newlyReported += known == null ? 1 : 0;
-    stateBytes += event.handle().stateBytes();
-    measured = measured.and(event.stats());
-    rows.put(row(known, event));
+    stateBytes += ack.handle().stateBytes();
+    measured = measured.and(ack.stats());
+    rows.put(row(known, ack));
     accepted++;
-    return Outcome.Accepted.WITHOUT_ID;
-  }
-
-  private static Outcome ignored(ClusterState state, String why) {
-    return Verdict.ignored(state, why).outcome();
+    return null;
   }
 
   /** Whether the task has acknowledged before; then it does not count again. */
@@ -144,20 +94,19 @@ public final class AckRules {
     return known != null && known.isAcked();
   }
 
-  private static TaskProgress row(@Nullable TaskProgress known, Event.CheckpointComplete event) {
+  private static TaskProgress row(@Nullable TaskProgress known, Ack ack) {
     return new TaskProgress(
-        event.task(),
+        ack.task(),
         SnapshotPhase.ACKED,
         known != null && known.localLogged(),
-        event.handle(),
-        event.stats());
+        ack.handle(),
+        ack.stats());
   }
 
   /** A segment that neither lives nor was written for this checkpoint may be gone at any moment. */
-  private static @Nullable String strangeSegment(
-      JobFiles files, CheckpointState open, Event.CheckpointComplete event) {
-    for (SegmentPath path : event.handle().segments()) {
-      boolean own = path.isWrittenFor(open.id(), event.attempt());
+  private @Nullable String strangeSegment(Attempt attempt, Ack ack) {
+    for (SegmentPath path : ack.handle().segments()) {
+      boolean own = path.isWrittenFor(open.id(), attempt);
       if (open.kind().isSavepoint() && !own) {
         return path + " was not written for savepoint " + open.id() + ", which is self-contained";
       }
@@ -186,10 +135,10 @@ public final class AckRules {
   }
 
   private ClusterState next() {
-    if (accepted == 0) {
-      return state;
-    }
-    CheckpointStatus to = hasCompleted() ? CheckpointStatus.COMMITTING : CheckpointStatus.EXECUTING;
+    CheckpointStatus to =
+        open.acks() + accepted == open.taskCount()
+            ? CheckpointStatus.COMMITTING
+            : CheckpointStatus.EXECUTING;
     CheckpointTally tally = open.tally().plusAcks(newlyReported, accepted, stateBytes, measured);
     CheckpointState now = open.withRows(to, tally, rows.done(), segments);
     return state.with(job.withFiles(files).with(now));

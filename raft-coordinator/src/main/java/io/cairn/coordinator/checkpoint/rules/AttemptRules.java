@@ -43,7 +43,7 @@ public final class AttemptRules {
             Ending.abort(cleared, job.id(), old.id(), AbortCause.of(AbortReason.NEWER_ATTEMPT, ""));
       }
     }
-    JobState now = Ending.job(cleared, job.id());
+    JobState now = cleared.existing(job.id());
     boolean replacesLive = now.status().hasLiveAttempt();
     Attempt number = now.counters().lastAttempt().next();
     AttemptState attempt = deploying(now, number, event.placement());

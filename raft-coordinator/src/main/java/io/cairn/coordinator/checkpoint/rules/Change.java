@@ -8,27 +8,17 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What one event of a batch changed, or several acks of one checkpoint that follow each other. It
- * takes no checkpoint further than from one state to the next.
- *
- * @param events the one, or the acks
- * @param outcomes of each
- * @param before the state before it
- * @param after the state after it
- */
-public record Change(
-    List<Event> events, List<Outcome> outcomes, ClusterState before, ClusterState after) {
+/** What one event of a batch changed. It takes no checkpoint further than to its next state. */
+public record Change(Event event, Outcome outcome, ClusterState before, ClusterState after) {
   /**
    * Whether it is nothing but tasks' words on a checkpoint, and neither that nor its job changed
    * its status: then nobody has anything to do that was not to be done before.
    */
   public boolean isProgress() {
-    Event event = events.get(0);
-    if (event instanceof Event.CheckpointComplete ack) {
+
+    if (event instanceof Event.Acked ack) {
       return isSame(ack.job(), ack.checkpoint());
     }
     return event instanceof Event.TaskStatusUpdate status

@@ -21,6 +21,7 @@ public final class Dispatch {
     on(Event.TaskStatusUpdate.class, Dispatch::report);
     on(Event.CheckpointRequest.class, Dispatch::request);
     on(Event.CheckpointComplete.class, AckRules::acknowledge);
+    on(Event.AckRun.class, AckRules::acknowledge);
     on(Event.MetadataDurable.class, CompletionRules::durable);
     on(Event.AbortCheckpoint.class, Dispatch::abort);
     on(Event.SinkCommitted.class, SinkRules::committed);

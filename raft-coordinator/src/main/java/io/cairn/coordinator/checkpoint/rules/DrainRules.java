@@ -79,7 +79,7 @@ public final class DrainRules {
 
   /** The cut is durable: the attempt has nothing left to do, and the next one is due at once. */
   static ClusterState completed(ClusterState state, JobId id, CheckpointState completed) {
-    JobState job = Ending.job(state, id);
+    JobState job = state.existing(id);
     AttemptState attempt = job.attempt();
     if (completed.kind() != CheckpointKind.RELOCATION
         || attempt == null
@@ -95,7 +95,7 @@ public final class DrainRules {
       }
     }
     JobState moved =
-        Ending.job(next, id)
+        next.existing(id)
             .withStatus(JobStatus.RESTARTING)
             .withReason(cause.detail())
             .withAttempt(attempt.withStatus(AttemptStatus.ENDED))

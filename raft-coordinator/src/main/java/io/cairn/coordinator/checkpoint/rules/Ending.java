@@ -6,22 +6,16 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import java.util.Objects;
 
 /** What happens to files and history when a checkpoint is decided. */
 public final class Ending {
   private Ending() {}
 
-  /** The job, which the caller knows to exist. */
-  public static JobState job(ClusterState state, JobId id) {
-    return Objects.requireNonNull(state.job(id));
-  }
-
   /** An unfinished checkpoint becomes ABORTED; segments that only its acks name are condemned. */
   public static ClusterState abort(
       ClusterState state, JobId jobId, CheckpointId id, AbortCause cause) {
-    JobState job = job(state, jobId);
-    CheckpointState open = Objects.requireNonNull(job.checkpoint(id));
+    JobState job = state.existing(jobId);
+    CheckpointState open = job.existing(id);
     CheckpointState aborted = open.aborted(state.elapsedMillis(), cause).withoutSegments();
     JobState next =
         job.withFiles(job.files().minusHolders(open.segments()))
@@ -33,6 +27,7 @@ public final class Ending {
 
   /** A checkpoint became terminal: it enters the history, which is kept within its bounds. */
   public static ClusterState remember(ClusterState state, JobId job, CheckpointState terminal) {
-    return HistoryRules.trim(state.withHistory(state.history().plus(job(state, job), terminal)));
+    return HistoryRules.trim(
+        state.withHistory(state.history().plus(state.existing(job), terminal)));
   }
 }

@@ -20,7 +20,7 @@ final class FailureRules {
 
   /** A checkpoint of this attempt was aborted for this cause. */
   static ClusterState count(ClusterState state, JobId id, CheckpointState ended, AbortCause cause) {
-    JobState job = Ending.job(state, id);
+    JobState job = state.existing(id);
     AttemptState attempt = job.attempt();
     long tolerable = job.policy().get(Setting.TOLERABLE_FAILURES);
     if (!ended.kind().isProgress()

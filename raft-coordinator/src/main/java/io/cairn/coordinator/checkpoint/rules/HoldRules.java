@@ -39,7 +39,7 @@ public final class HoldRules {
       CheckpointId last = older.get(older.size() - 1);
       AbortCause back = cause.withDetail("goes back to checkpoint " + last + ": " + cause.detail());
       ClusterState without = backTo(state, job, last);
-      return JobRules.failAttempt(without, Ending.job(without, job.id()), back);
+      return JobRules.failAttempt(without, without.existing(job.id()), back);
     }
     ClusterState held = JobRules.failed(state, job.id(), cause, JobStatus.HELD, 0, Set.of());
     return RescaleRules.attemptFailed(held, job.id());

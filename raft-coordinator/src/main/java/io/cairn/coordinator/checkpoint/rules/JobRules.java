@@ -61,7 +61,7 @@ final class JobRules {
       JobStatus to,
       long waitMillis,
       Set<Integer> down) {
-    JobState now = Ending.job(state, id);
+    JobState now = state.existing(id);
     AttemptState attempt = now.attempt();
     if (attempt == null) {
       return state;
@@ -94,7 +94,7 @@ final class JobRules {
    * FAILED when too many attempts failed in a row, unless a COMMITTING checkpoint may still count.
    */
   static ClusterState giveUpIfExhausted(ClusterState state, JobId id) {
-    JobState job = Ending.job(state, id);
+    JobState job = state.existing(id);
     boolean exhausted = job.budget().failuresInRow() > job.policy().get(Setting.MAX_RESTARTS);
     if (job.status() != JobStatus.RESTARTING || !exhausted || !job.unfinished().isEmpty()) {
       return state;
@@ -105,7 +105,7 @@ final class JobRules {
   /** The live attempt failed, and another would as well. */
   static ClusterState failForGood(ClusterState state, JobState job, AbortCause cause) {
     ClusterState failed = failAttempt(state, job, cause);
-    JobState now = Ending.job(failed, job.id());
+    JobState now = failed.existing(job.id());
     return now.status() == JobStatus.RESTARTING && now.unfinished().isEmpty()
         ? end(failed, now, JobStatus.FAILED, now.reason())
         : failed;
@@ -118,7 +118,7 @@ final class JobRules {
     for (CheckpointState open : job.unfinished()) {
       next = Ending.abort(next, job.id(), open.id(), cause);
     }
-    JobState now = Ending.job(next, job.id());
+    JobState now = next.existing(job.id());
     AttemptState attempt = now.attempt();
     JobState ended =
         now.withStatus(how).withReason(Text.reason(reason)).withScale(now.scale().withWish(null));

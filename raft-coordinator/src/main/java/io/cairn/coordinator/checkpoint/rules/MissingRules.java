@@ -30,7 +30,7 @@ final class MissingRules {
     }
     ClusterState next = state.with(job.withFiles(job.files().withMissing(missing)));
     for (CheckpointState open : job.unfinished()) {
-      JobState now = Ending.job(next, job.id());
+      JobState now = next.existing(job.id());
       if (now.unfinished().contains(open)) { // or the end of another has ended it
         next = abortIfItLacks(next, now, open);
       }

@@ -141,18 +141,18 @@ final class RescaleRules {
 
   /** The cut is COMPLETED: the attempt is over, the next one goes on from here. */
   static ClusterState cut(ClusterState state, JobId id, CheckpointState completed) {
-    JobState job = Ending.job(state, id);
+    JobState job = state.existing(id);
     if (completed.kind() != CheckpointKind.RESCALE || !isWaiting(job)) {
       return state;
     }
     ClusterState over = over(state, job, job.reason(), REPLACED);
-    return over.with(switched(Ending.job(over, id)));
+    return over.with(switched(over.existing(id)));
   }
 
   /** The cut was aborted: its sources may have stopped, so the attempt is over all the same. */
   static ClusterState uncut(
       ClusterState state, JobId id, CheckpointState aborted, AbortCause cause) {
-    JobState job = Ending.job(state, id);
+    JobState job = state.existing(id);
     if (aborted.kind() != CheckpointKind.RESCALE || !isWaiting(job)) {
       return state;
     }
@@ -182,7 +182,7 @@ final class RescaleRules {
       }
     }
     JobState held =
-        Ending.job(next, job.id())
+        next.existing(job.id())
             .withStatus(JobStatus.RESTARTING)
             .withReason(Text.reason(reason))
             .withBudget(new RestartBudget(0, state.elapsedMillis()));
@@ -193,7 +193,7 @@ final class RescaleRules {
 
   /** The attempt failed on its way to the cut: nothing runs, so none is needed any more. */
   static ClusterState attemptFailed(ClusterState state, JobId id) {
-    JobState job = Ending.job(state, id);
+    JobState job = state.existing(id);
     JobScale.Wish wish = job.scale().wish();
     if (wish == null || needsForeign(job)) {
       return state;
@@ -243,7 +243,7 @@ final class RescaleRules {
     String by = event.who().isEmpty() ? "" : " by " + event.who();
     ClusterState back = from.isNone() ? state : HoldRules.backTo(state, job, from);
     String reason = "restarted" + (from.isNone() ? "" : " from checkpoint " + from) + by;
-    ClusterState over = over(back, Ending.job(back, job.id()), reason, cause);
+    ClusterState over = over(back, back.existing(job.id()), reason, cause);
     return Verdict.accepted(attemptFailed(over, job.id()));
   }
 }

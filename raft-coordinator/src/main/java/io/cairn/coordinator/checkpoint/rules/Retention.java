@@ -18,7 +18,7 @@ final class Retention {
 
   /** The oldest COMPLETED beyond the policy's number become SUBSUMED. */
   static ClusterState subsume(ClusterState state, JobId id) {
-    JobState job = Ending.job(state, id);
+    JobState job = state.existing(id);
     List<CheckpointState> retained = job.retained();
     long surplus = retained.size() - job.policy().get(Setting.RETAINED);
     ClusterState next = state;
@@ -31,7 +31,7 @@ final class Retention {
   /** One that is COMPLETED becomes SUBSUMED. */
   static ClusterState subsume(ClusterState state, JobId id, CheckpointState completed) {
     CheckpointState subsumed = completed.withStatus(CheckpointStatus.SUBSUMED);
-    JobState now = Ending.job(state, id).with(subsumed);
+    JobState now = state.existing(id).with(subsumed);
     return Ending.remember(state.with(releaseIfUnpinned(now, subsumed.id())), id, subsumed);
   }
 

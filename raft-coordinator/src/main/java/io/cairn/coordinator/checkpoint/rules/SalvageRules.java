@@ -42,7 +42,7 @@ final class SalvageRules {
       String obstacle = obstacle(job, open);
       if (obstacle == null) {
         waits = true;
-        JobState now = Ending.job(next, job.id());
+        JobState now = next.existing(job.id());
         next = next.with(now.with(open.salvaged(cause.detail())));
       } else {
         String why = cause.detail() + "; it cannot be salvaged: " + obstacle;
@@ -50,7 +50,7 @@ final class SalvageRules {
       }
     }
     if (!waits) {
-      return JobRules.failAttempt(next, Ending.job(next, job.id()), cause, down);
+      return JobRules.failAttempt(next, next.existing(job.id()), cause, down);
     }
     long waitMillis = wait.millis(sinceCompleted(state, job));
     return JobRules.failed(next, job.id(), cause, JobStatus.SALVAGING, waitMillis, down);
@@ -93,7 +93,7 @@ final class SalvageRules {
 
   /** RESTARTING at once, when the last checkpoint that was waited for is decided. */
   static ClusterState settle(ClusterState state, JobId id) {
-    JobState job = Ending.job(state, id);
+    JobState job = state.existing(id);
     if (job.status() != JobStatus.SALVAGING || job.unfinishedProgress() > 0) {
       return state;
     }

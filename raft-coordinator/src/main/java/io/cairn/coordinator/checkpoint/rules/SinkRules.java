@@ -52,7 +52,7 @@ final class SinkRules {
    * The last checkpoint of the live attempt completed: now the sinks' confirmations are awaited.
    */
   static ClusterState finalCompleted(ClusterState state, JobId id, CheckpointState completed) {
-    JobState job = Ending.job(state, id);
+    JobState job = state.existing(id);
     AttemptState attempt = job.attempt();
     if (!completed.kind().endsJob()
         || attempt == null
@@ -66,7 +66,7 @@ final class SinkRules {
 
   /** FINISHED, when nothing is awaited any more. */
   static ClusterState finishIfDone(ClusterState state, JobId id) {
-    JobState job = Ending.job(state, id);
+    JobState job = state.existing(id);
     AttemptState attempt = job.attempt();
     boolean done =
         attempt != null

@@ -39,7 +39,7 @@ public final class StopRules {
    */
   static ClusterState notYet(
       ClusterState state, JobId id, CheckpointState aborted, AbortCause cause) {
-    JobState job = Ending.job(state, id);
+    JobState job = state.existing(id);
     JobSavepoints.Stop stop = job.savepoints().stop();
     if (stop == null
         || aborted.kind() != CheckpointKind.FINAL_SAVEPOINT
@@ -77,7 +77,7 @@ public final class StopRules {
         next = Ending.abort(next, job.id(), open.id(), cause);
       }
     }
-    ClusterState on = goOn(next, Ending.job(next, job.id()), reason);
+    ClusterState on = goOn(next, next.existing(job.id()), reason);
     return Verdict.accepted(SalvageRules.settle(on, job.id()));
   }
 

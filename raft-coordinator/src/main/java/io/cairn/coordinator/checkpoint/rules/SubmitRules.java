@@ -9,7 +9,6 @@ import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A job is submitted. */
@@ -72,8 +71,7 @@ public final class SubmitRules {
 
   /** Its ids are above those of the job that took the cut: what user code saw only grows. */
   private static JobState begun(ClusterState state, JobState submitted, RestoreOrigin origin) {
-    CheckpointState savepoint =
-        Objects.requireNonNull(Ending.job(state, origin.job()).checkpoint(origin.savepoint()));
+    CheckpointState savepoint = state.existing(origin.job()).existing(origin.savepoint());
     return submitted
         .withSavepoints(
             new JobSavepoints(

@@ -47,9 +47,7 @@ final class RowColumns {
     int at = size * NUMBERS;
     numbers[at] = 2L * row.phase().code() + (row.localLogged() ? 1 : 0);
     numbers[at + 1] = row.sinceWallMillis();
-    for (int i = 0; i < SnapshotStats.COUNT; i++) {
-      numbers[at + STATS + i] = row.stats().figure(i);
-    }
+    System.arraycopy(row.stats().figures(), 0, numbers, at + STATS, SnapshotStats.COUNT);
     SnapshotHandle handle = row.handle();
     if (handle != null) {
       numbers[at + 2] = handle.indexOffset();
@@ -88,7 +86,7 @@ final class RowColumns {
         Coded.of(SnapshotPhase.class, (int) numbers[at] / 2),
         numbers[at] % 2 != 0,
         handle(place),
-        SnapshotStats.of(numbers, at + STATS),
+        StatsArrays.stats(Arrays.copyOfRange(numbers, at + STATS, at + NUMBERS)),
         numbers[at + 1]);
   }
 

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.snapshot;
 
 import io.cairn.coordinator.checkpoint.value.Field;
+import java.util.Arrays;
 
 /**
  * What was measured of a task's snapshot; of a checkpoint, of all of them. A new figure is added
@@ -21,10 +22,13 @@ public record SnapshotStats(
     @Field(5) long overtakenBytes,
     @Field(6) long costMicros) {
   /** How many figures there are. */
-  public static final int COUNT = 6;
+  public static final int COUNT = SnapshotStats.class.getRecordComponents().length;
+
+  /** So many are times that tasks spend side by side. */
+  private static final int TIMES = 3;
 
   /** Nothing measured. */
-  public static final SnapshotStats NONE = new SnapshotStats(0, 0, 0, 0);
+  public static final SnapshotStats NONE = of();
 
   /** Raises negative values to 0. */
   public SnapshotStats {
@@ -36,43 +40,23 @@ public record SnapshotStats(
     costMicros = Math.max(0, costMicros);
   }
 
-  /** Nothing was overtaken, and it cost nothing. */
-  public SnapshotStats(long alignMillis, long localMillis, long uploadMillis, long uploadedBytes) {
-    this(alignMillis, localMillis, uploadMillis, uploadedBytes, 0, 0);
+  /** Of figures in the order of the components; those that are left out are 0. */
+  public static SnapshotStats of(long... figures) {
+    return StatsArrays.stats(Arrays.copyOf(figures, COUNT));
   }
 
-  /** In the order of {@link #figure}, from a place on. */
-  public static SnapshotStats of(long[] figures, int from) {
-    return new SnapshotStats(
-        figures[from],
-        figures[from + 1],
-        figures[from + 2],
-        figures[from + 3],
-        figures[from + 4],
-        figures[from + 5]);
-  }
-
-  /** The figure whose field has the number after this one. */
-  public long figure(int index) {
-    return switch (index) {
-      case 0 -> alignMillis;
-      case 1 -> localMillis;
-      case 2 -> uploadMillis;
-      case 3 -> uploadedBytes;
-      case 4 -> overtakenBytes;
-      case 5 -> costMicros;
-      default -> throw new IndexOutOfBoundsException(index);
-    };
+  /** In the order of the components. */
+  public long[] figures() {
+    return StatsArrays.figures(this);
   }
 
   /** With those of other tasks: the longest times, and sums of all else. */
   public SnapshotStats and(SnapshotStats others) {
-    return new SnapshotStats(
-        Math.max(alignMillis, others.alignMillis),
-        Math.max(localMillis, others.localMillis),
-        Math.max(uploadMillis, others.uploadMillis),
-        uploadedBytes + others.uploadedBytes,
-        overtakenBytes + others.overtakenBytes,
-        costMicros + others.costMicros);
+    long[] all = figures();
+    long[] more = others.figures();
+    for (int i = 0; i < COUNT; i++) {
+      all[i] = i < TIMES ? Math.max(all[i], more[i]) : all[i] + more[i];
+    }
+    return StatsArrays.stats(all);
   }
 }

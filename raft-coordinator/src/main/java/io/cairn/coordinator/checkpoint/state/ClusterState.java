@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,11 @@ public record ClusterState(
   /** The job, or null. */
   public @Nullable JobState job(JobId id) {
     return jobs.get(id);
+  }
+
+  /** The job, which the caller knows to be there. */
+  public JobState existing(JobId id) {
+    return Objects.requireNonNull(jobs.get(id));
   }
 
   /** The job of this name: one that has not ended, else the newest; null when there is none. */

@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -96,6 +97,11 @@ public record JobState(
   /** The checkpoint, or null when it never was or its history row is gone. */
   public @Nullable CheckpointState checkpoint(CheckpointId checkpointId) {
     return checkpoints.get(checkpointId);
+  }
+
+  /** The checkpoint, which the caller knows to be there. */
+  public CheckpointState existing(CheckpointId checkpointId) {
+    return Objects.requireNonNull(checkpoints.get(checkpointId));
   }
 
   /** REQUESTING, EXECUTING and COMMITTING ones, ascending. */

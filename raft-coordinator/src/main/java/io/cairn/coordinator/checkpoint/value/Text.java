@@ -40,4 +40,10 @@ public final class Text {
     }
     return text;
   }
+
+  /** Checks what every command of a person has. */
+  public static void asked(String requestId, String who) {
+    name("request id", requestId);
+    name("who", who);
+  }
 }

@@ -1,0 +1,58 @@
+package io.cairn.coordinator.checkpoint.snapshot;
+
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.RecordComponent;
+import java.util.Collections;
+
+/**
+ * The components of {@link SnapshotStats} as an array, and back, so that they are listed only
+ * there. The handles are constants: the compiler makes plain calls of them.
+ */
+final class StatsArrays {
+  private static final MethodHandle TO_STATS;
+  private static final MethodHandle TO_FIGURES;
+
+  static {
+    RecordComponent[] components = SnapshotStats.class.getRecordComponents();
+    int count = components.length;
+    MethodHandle[] getters = new MethodHandle[count];
+    try {
+      for (int i = 0; i < count; i++) {
+        getters[i] = MethodHandles.lookup().unreflect(components[i].getAccessor());
+      }
+      MethodType all = MethodType.methodType(void.class, Collections.nCopies(count, long.class));
+      TO_STATS =
+          MethodHandles.lookup()
+              .findConstructor(SnapshotStats.class, all)
+              .asSpreader(long[].class, count);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("every component of SnapshotStats should be a long", e);
+    }
+    MethodHandle array = MethodHandles.identity(long[].class).asCollector(long[].class, count);
+    TO_FIGURES =
+        MethodHandles.permuteArguments(
+            MethodHandles.filterArguments(array, 0, getters),
+            MethodType.methodType(long[].class, SnapshotStats.class),
+            new int[count]);
+  }
+
+  private StatsArrays() {}
+
+  static SnapshotStats stats(long[] figures) {
+    try {
+      return (SnapshotStats) TO_STATS.invokeExact(figures);
+    } catch (Throwable e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  static long[] figures(SnapshotStats stats) {
+    try {
+      return (long[]) TO_FIGURES.invokeExact(stats);
+    } catch (Throwable e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
