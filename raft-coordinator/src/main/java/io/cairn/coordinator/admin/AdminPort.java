@@ -16,14 +16,28 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the connector of the HTTP server, with TLS or without. */
+/** Makes the HTTP server and its connector, with TLS or without. */
 final class AdminPort {
   private static final Logger log = LoggerFactory.getLogger(AdminPort.class);
 
+  private static final int MAX_THREADS = 16;
+  private static final int ACCEPT_QUEUE = 128;
+  private static final long IDLE_MILLIS = 30_000;
+
   private AdminPort() {}
+
+  static Server server() {
+    QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS);
+    threads.setName("admin");
+    threads.setDaemon(true);
+    Server server = new Server(threads);
+    server.setErrorHandler(new BadHttp());
+    return server;
+  }
 
   /**
    * With TLS a client may show a certificate, and need not; one that does not count ends the
@@ -38,6 +52,9 @@ final class AdminPort {
             : new ServerConnector(server, 1, 1, new HttpConnectionFactory(http));
     connector.setHost(address.host());
     connector.setPort(address.port());
+    connector.setAcceptQueueSize(ACCEPT_QUEUE);
+    connector.setIdleTimeout(IDLE_MILLIS);
+    server.addConnector(connector);
     return connector;
   }
 

@@ -2,7 +2,6 @@ package io.cairn.coordinator.admin;
 
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.OrphanSweep;
-import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.process.Daemons;
 import io.cairn.process.HostPort;
 import io.cairn.process.Repeated;
@@ -24,7 +23,6 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +32,6 @@ import org.jspecify.annotations.Nullable;
  * waits for consensus holds no thread; in the JDK's own server it would.
  */
 public final class AdminServer implements AutoCloseable {
-  private static final int MAX_THREADS = 16;
-  private static final int ACCEPT_QUEUE = 128;
-  private static final long IDLE_MILLIS = 30_000;
   private static final int ROUTE_THREADS = 2;
 
   /** They make answers of what was read: so much of a machine readers may take. */
@@ -141,19 +136,24 @@ public final class AdminServer implements AutoCloseable {
     HealthCheck health = new HealthCheck(cluster, self, peers, readThreads);
     this.alarms = new AlarmWatch(health, cluster.replica()::leadership);
     this.routes =
-        routes(stores, new Leading(orphans, live, toLeader))
-            .withHealth(self, health)
-            .withMovement(movements, paces)
-            .withPlans(new PlanCommands(live.plans(), toLeader));
-    QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS);
-    threads.setName("admin");
-    threads.setDaemon(true);
-    this.server = new Server(threads);
+        new Routes(
+            cluster.replica(),
+            toLeader,
+            new Routes.Subjects(
+                new Reads(cluster, live, readThreads),
+                new GivenSecrets(stores.own(), restoreThreads),
+                new Orphans(orphans, toLeader),
+                self,
+                health,
+                movements,
+                paces,
+                new PlanCommands(live.plans(), toLeader),
+                new MemberCommands(cluster, toLeader, peers, routeThreads),
+                new RestoreCommands(
+                    cluster.replica(), stores.own(), stores.others(), restoreThreads, toLeader)));
+    this.server = AdminPort.server();
     this.connector = AdminPort.connector(server, entrance.address(), entrance.tls());
-    connector.setAcceptQueueSize(ACCEPT_QUEUE);
-    connector.setIdleTimeout(IDLE_MILLIS);
-    server.addConnector(connector);
-    server.setErrorHandler(new BadHttp());
+
     this.events = new EventStream(cluster.replica());
     this.texts = new TextPages(observation.metrics());
     AdminHandler.Pages pages = pages(observation);
@@ -164,29 +164,6 @@ public final class AdminServer implements AutoCloseable {
             events,
             pages,
             new AccessControl(entrance.access())));
-  }
-
-  /** What the leader does and knows, and the way to it. */
-  private record Leading(OrphanSweep orphans, LiveProgress live, LeaderRoute route) {}
-
-  private Routes routes(Stores stores, Leading leading) {
-    ReplicatedState replica = cluster.replica();
-    LeaderRoute route = leading.route();
-    GivenSecrets secrets = new GivenSecrets(stores.own(), restoreThreads);
-    Commands commands = new Commands(replica, route, secrets);
-    Reads reads = new Reads(cluster, leading.live(), readThreads);
-    return new Routes(
-            reads,
-            commands,
-            new CheckpointingCommands(commands, route, System::currentTimeMillis),
-            new SavepointCommands(commands, route),
-            new ScaleCommands(commands, route),
-            new Orphans(leading.orphans(), route))
-        .withAgents(reads, new AgentCommands(commands, route))
-        .withMembers(new MemberCommands(cluster, route, peers, routeThreads))
-        .withRestores(
-            new RestoreCommands(
-                replica, stores.own(), stores.others(), restoreThreads, commands, route));
   }
 
   private AdminHandler.Pages pages(Observation observation) {

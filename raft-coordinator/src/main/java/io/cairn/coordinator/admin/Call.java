@@ -41,10 +41,8 @@ record Call(
       case "linearizable" -> false;
       case "stale" -> true;
       default ->
-          throw ProblemException.of(
-              400,
-              "invalid-field",
-              "consistency: should be linearizable or stale, is '" + consistency + "'");
+          throw Body.wrong(
+              "consistency", "should be linearizable or stale, is '" + consistency + "'");
     };
   }
 }

@@ -1,5 +1,8 @@
 package io.cairn.coordinator.admin;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.cairn.coordinator.admin.Body.MayLack;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
@@ -7,137 +10,113 @@ import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Commands that trigger a job's checkpoints, abort them, and change how they are taken. Executed on
- * the leader only, as {@link Commands}.
- */
+/** Commands about a job's checkpoints and savepoints, and how they are taken. */
 final class CheckpointingCommands {
-  private final Commands commands;
-  private final LeaderRoute route;
-  private final LongSupplier wallClock;
+  private CheckpointingCommands() {}
 
-  /** What a checkpoint uploads: all, or what its base does not have. */
+  /** What a checkpoint uploads: what its base does not have, or all. */
   private enum Mode {
     INCREMENTAL,
     FULL
   }
 
-  /**
-   * Takes its parts.
-   *
-   * @param wallClock milliseconds since 1970, for display
-   */
-  CheckpointingCommands(Commands commands, LeaderRoute route, LongSupplier wallClock) {
-    this.commands = commands;
-    this.route = route;
-    this.wallClock = wallClock;
-  }
+  private record Trigger(@MayLack @Nullable Mode mode) {}
 
   /**
-   * Triggers a checkpoint. What follows from it is in docs/architecture.md, "The way of a
-   * checkpoint through the code".
+   * What follows from it is in docs/architecture.md, "The way of a checkpoint through the code".
    */
-  CompletableFuture<Reply> trigger(Call call) {
-    JsonFields body = JsonFields.parse(call.body());
-    String requestId = Commands.requestId(body);
-    boolean full = body.has("mode") && body.constant("mode", Mode.class) == Mode.FULL;
-    body.end();
-    return route.onLeader(
-        call,
-        term ->
-            commands.propose(
-                term,
-                new Event.CheckpointRequest(
-                    commands.job(call).id(), CheckpointKind.MANUAL, requestId, full),
-                "checkpointId"));
+  static CompletableFuture<Reply> trigger(Command command) {
+    String requestId = command.body().requestId();
+    boolean full = command.body().as(Trigger.class).mode() == Mode.FULL;
+    return command.propose(
+        new Event.CheckpointRequest(
+            command.job().id(), CheckpointKind.MANUAL, requestId, full, "", ""),
+        "checkpointId");
   }
 
-  CompletableFuture<Reply> change(Call call) {
-    JsonFields body = JsonFields.parse(call.body());
-    String requestId = Commands.requestId(body);
-    String who = Commands.who(call, body);
-    SortedMap<Setting, Long> values = values(body.object("settings"));
-    body.end();
-    if (values.isEmpty()) {
-      throw body.wrong("settings", "should name at least one setting");
-    }
-    return change(call, requestId, who, values);
+  private record Abort(@MayLack String reason) {}
+
+  static CompletableFuture<Reply> abort(Command command) {
+    Body body = command.body();
+    CheckpointId id = new CheckpointId(JobLookup.positive("checkpoint", command.call().segment(3)));
+    String why = body.as(Abort.class).reason();
+    return command.propose(
+        new Event.AbortCheckpoint(
+            command.job().id(),
+            id,
+            AbortReason.PERSON,
+            why,
+            AbortCause.NO_TASK,
+            body.requestId(),
+            body.who()));
   }
 
-  CompletableFuture<Reply> pause(Call call) {
-    return setPaused(call, 1);
-  }
-
-  CompletableFuture<Reply> resume(Call call) {
-    return setPaused(call, 0);
-  }
-
-  CompletableFuture<Reply> abort(Call call) {
-    CheckpointId id = new CheckpointId(JobLookup.positive("checkpoint", call.segment(3)));
-    JsonFields body = JsonFields.parse(call.body());
-    String requestId = Commands.requestId(body);
-    String who = Commands.who(call, body);
-    String detail = body.has("reason") ? body.text("reason") : "";
-    body.end();
-    return route.onLeader(
-        call,
-        term ->
-            commands.propose(
-                term,
-                new Event.AbortCheckpoint(
-                    commands.job(call).id(),
-                    id,
-                    AbortReason.PERSON,
-                    detail,
-                    AbortCause.NO_TASK,
-                    requestId,
-                    who),
-                null));
-  }
-
-  private CompletableFuture<Reply> setPaused(Call call, long paused) {
-    JsonFields body = JsonFields.parse(call.body());
-    String requestId = Commands.requestId(body);
-    String who = Commands.who(call, body);
-    body.end();
-    return change(call, requestId, who, new TreeMap<>(Map.of(Setting.PAUSED, paused)));
-  }
-
-  private CompletableFuture<Reply> change(
-      Call call, String requestId, String who, SortedMap<Setting, Long> values) {
-    return route.onLeader(
-        call,
-        term ->
-            commands
-                .format()
-                .when(
-                    values.keySet(),
-                    () ->
-                        commands.propose(
-                            term,
-                            new Event.SettingsChanged(
-                                requestId,
-                                commands.job(call).id(),
-                                who,
-                                wallClock.getAsLong(),
-                                values),
-                            "changeId")));
-  }
+  private record Change(@JsonSetter(contentNulls = Nulls.SKIP) Map<String, Long> settings) {}
 
   /** What they must obey is checked when the change is applied, against the others' values. */
-  private static SortedMap<Setting, Long> values(JsonFields fields) {
-    Map<Setting, Long> values = new EnumMap<>(Setting.class);
-    for (Setting setting : Setting.values()) {
-      if (setting != Setting.PAUSED && fields.has(setting.shown())) {
-        values.put(setting, fields.number(setting.shown(), null));
-      }
+  static CompletableFuture<Reply> change(Command command) {
+    Map<String, Long> named = command.body().as(Change.class).settings();
+    if (named.isEmpty()) {
+      throw Body.wrong("settings", "should name at least one setting");
     }
-    return new TreeMap<>(values);
+    return change(command, command.body(), settings("settings", named));
+  }
+
+  static CompletableFuture<Reply> pause(Command command, boolean paused) {
+    return change(command, command.body().empty(), Map.of(Setting.PAUSED, paused ? 1L : 0L));
+  }
+
+  private static CompletableFuture<Reply> change(
+      Command command, Body body, Map<Setting, Long> to) {
+    long now = System.currentTimeMillis();
+    return command.propose(
+        new Event.SettingsChanged(
+            body.requestId(), command.job().id(), body.who(), now, new TreeMap<>(to)),
+        "changeId");
+  }
+
+  /** The settings that a field names; PAUSED has commands of its own. */
+  static Map<Setting, Long> settings(String field, Map<String, Long> named) {
+    Map<String, Setting> known = new TreeMap<>();
+    EnumSet.complementOf(EnumSet.of(Setting.PAUSED)).forEach(one -> known.put(one.shown(), one));
+    Map<Setting, Long> values = new EnumMap<>(Setting.class);
+    for (Map.Entry<String, Long> each : named.entrySet()) {
+      Setting setting = known.get(each.getKey());
+      if (setting == null) {
+        throw Body.unknown(field + "." + each.getKey(), known.keySet());
+      }
+      values.put(setting, each.getValue());
+    }
+    return values;
+  }
+
+  private record Savepoint(@MayLack String name) {}
+
+  static CompletableFuture<Reply> savepoint(Command command) {
+    Body body = command.body();
+    String name = body.as(Savepoint.class).name();
+    return command.propose(
+        new Event.CheckpointRequest(
+            command.job().id(),
+            CheckpointKind.SAVEPOINT,
+            body.requestId(),
+            false,
+            name,
+            body.who()),
+        "checkpointId");
+  }
+
+  static CompletableFuture<Reply> deleteSavepoint(Command command) {
+    Body body = command.body().empty();
+    String name = command.call().segment(3);
+    return command.propose(
+        new Event.SavepointDeleted(body.requestId(), command.job().id(), name, body.who()),
+        "checkpointId");
   }
 }

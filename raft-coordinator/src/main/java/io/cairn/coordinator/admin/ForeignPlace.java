@@ -64,10 +64,9 @@ record ForeignPlace(URI root, String job, String checkpoint) {
   }
 
   private static ProblemException wrong(String typed) {
-    return ProblemException.of(
-        400,
-        "invalid-field",
-        "from: should be a URI such as hdfs://HOST:PORT/ROOT/jobs/JOB, with"
+    return Body.wrong(
+        "from",
+        "should be a URI such as hdfs://HOST:PORT/ROOT/jobs/JOB, with"
             + " /checkpoints/ID or /savepoints/DIRECTORY after it if it is not the newest that is"
             + " meant; is '"
             + typed

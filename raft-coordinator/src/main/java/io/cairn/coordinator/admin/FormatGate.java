@@ -1,13 +1,22 @@
 package io.cairn.coordinator.admin;
 
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.rules.StopRules;
+import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.protocol.FormatLevel;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * Lets a command through when the cluster has the {@link FormatLevel} that it needs: an older
@@ -20,31 +29,42 @@ final class FormatGate {
 
   private static final long LOOK_MILLIS = 50;
 
-  private final ReplicatedState replica;
+  private record Need(String what, int level) {}
 
-  FormatGate(ReplicatedState replica) {
-    this.replica = replica;
+  private FormatGate() {}
+
+  /** Completed when the cluster knows all that the event says; or by a {@link ProblemException}. */
+  static CompletableFuture<Integer> open(ReplicatedState replica, Event event) {
+    Need most = Collections.max(needs(event), Comparator.comparingInt(Need::level));
+    return await(replica, most, System.nanoTime() + WAIT.toNanos());
   }
 
-  /** Does it when the cluster knows these settings; else fails with a {@link ProblemException}. */
-  CompletableFuture<Reply> when(
-      Collection<Setting> settings, Supplier<CompletableFuture<Reply>> command) {
-    Setting newest = null;
-    for (Setting setting : settings) {
-      newest = newest == null || setting.level() > newest.level() ? setting : newest;
+  private static List<Need> needs(Event event) {
+    List<Need> needs = new ArrayList<>(List.of(new Need("", FormatLevel.FIRST)));
+    Set<Setting> settings = Set.of();
+    if (event instanceof Event.SubmitJob submit) {
+      settings = CheckpointSchedule.unusual(submit.spec().policy());
+      if (!submit.spec().graph().fixedOperators().isEmpty()) {
+        needs.add(new Need("an operator that keeps its parallelism", OperatorNode.FIXED_LEVEL));
+      }
+      if (submit.restore() != null && submit.restore().dropsStates()) {
+        needs.add(new Need("dropping a single state", RestoreOrigin.PROOF_LEVEL));
+      }
+    } else if (event instanceof Event.SettingsChanged change) {
+      settings = change.values().keySet();
+    } else if (event instanceof Event.StopJob stop && stop.mode() == StopMode.CONTINUE) {
+      needs.add(new Need("taking a stop back", StopRules.LEVEL));
+    } else if (event instanceof Event.AgentRemoved) {
+      needs.add(new Need("removing an agent", Event.AgentRemoved.LEVEL));
     }
-    return newest == null ? command.get() : when(newest.shown(), newest.level(), command);
+    settings.forEach(setting -> needs.add(new Need(setting.shown(), setting.level())));
+    return needs;
   }
 
-  /** The same for anything else that needs a level. */
-  CompletableFuture<Reply> when(
-      String what, int needed, Supplier<CompletableFuture<Reply>> command) {
-    return await(what, needed, System.nanoTime() + WAIT.toNanos()).thenCompose(ok -> command.get());
-  }
-
-  private CompletableFuture<Integer> await(String what, int needed, long untilNanos) {
+  private static CompletableFuture<Integer> await(
+      ReplicatedState replica, Need need, long untilNanos) {
     int level = replica.state().members().format();
-    if (level >= needed) {
+    if (level >= need.level()) {
       return CompletableFuture.completedFuture(level);
     }
     if (System.nanoTime() - untilNanos > 0) {
@@ -53,11 +73,11 @@ final class FormatGate {
               409,
               "format-level",
               "%s needs format level %d, the cluster has %d until all its coordinators and agents"
-                      .formatted(what, needed, level)
+                      .formatted(need.what(), need.level(), level)
                   + " are upgraded, and answer"));
     }
     return CompletableFuture.runAsync(
             () -> {}, CompletableFuture.delayedExecutor(LOOK_MILLIS, TimeUnit.MILLISECONDS))
-        .thenCompose(passed -> await(what, needed, untilNanos));
+        .thenCompose(passed -> await(replica, need, untilNanos));
   }
 }

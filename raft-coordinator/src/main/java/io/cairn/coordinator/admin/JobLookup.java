@@ -57,6 +57,12 @@ final class JobLookup {
     return known(byId == null ? byName(state, typed) : byId, typed);
   }
 
+  /** The job that the path of a question names. */
+  static JobState asked(ClusterState state, Call call) {
+    String typed = call.segment(1);
+    return call.fromPerson() ? find(state, typed) : findIdFirst(state, typed);
+  }
+
   /**
    * Of which operators the tasks are wanted: of all, of the one that the question names, or, for
    * {@code -}, of none. A job may have 10,000 tasks, of which nobody sees most.
@@ -67,8 +73,7 @@ final class JobLookup {
       return any -> true;
     }
     if (!id.equals(NO_OPERATOR) && graph.operator(id) == null) {
-      throw ProblemException.of(
-          400, "invalid-field", "operator: the job has none that is called '" + id + "'");
+      throw Body.wrong("operator", "the job has none that is called '" + id + "'");
     }
     return node -> node.id().equals(id);
   }
@@ -95,8 +100,7 @@ final class JobLookup {
     } catch (NumberFormatException e) {
       // the same answer as for a negative number
     }
-    throw ProblemException.of(
-        400, "invalid-field", field + ": should be a number of 1 or more, is '" + text + "'");
+    throw Body.wrong(field, "should be a number of 1 or more, is '" + text + "'");
   }
 
   private static @Nullable JobState byName(ClusterState state, String text) {

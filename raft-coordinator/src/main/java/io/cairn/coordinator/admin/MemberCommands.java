@@ -1,5 +1,6 @@
 package io.cairn.coordinator.admin;
 
+import io.cairn.coordinator.admin.Body.MayLack;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.MembershipChanges;
 import io.cairn.coordinator.replication.MembershipChanges.Order;
@@ -46,25 +47,24 @@ final class MemberCommands {
   }
 
   CompletableFuture<Reply> add(Call call) {
-    JsonFields body = JsonFields.parse(call.body());
-    ClusterMember member = member(body);
-    String who = end(call, body);
+    Body body = Body.of(call);
+    ClusterMember member = body.as(Member.class).checked();
+    String who = body.whoOr(UNKNOWN);
     return changed(
         call,
         term -> mayJoin(member).thenCompose(may -> changes.add(new Order(term, who), member)));
   }
 
   CompletableFuture<Reply> remove(Call call) {
-    JsonFields body = JsonFields.parse(call.body());
-    String who = end(call, body);
+    String who = Body.of(call).empty().whoOr(UNKNOWN);
     String id = call.segment(1);
     return changed(call, term -> changes.remove(new Order(term, who), id));
   }
 
   CompletableFuture<Reply> replace(Call call) {
-    JsonFields body = JsonFields.parse(call.body());
-    ClusterMember by = member(body);
-    String who = end(call, body);
+    Body body = Body.of(call);
+    ClusterMember by = body.as(Member.class).checked();
+    String who = body.whoOr(UNKNOWN);
     String id = call.segment(1);
     return changed(
         call,
@@ -92,29 +92,22 @@ final class MemberCommands {
                     : SessionProbe.accepts(member));
   }
 
+  private record Transfer(@MayLack String from, @MayLack String to) {}
+
   CompletableFuture<Reply> transfer(Call call) {
-    JsonFields body = JsonFields.parse(call.body());
-    Optional<String> from = body.has("from") ? Optional.of(body.text("from")) : Optional.empty();
-    Optional<String> to = body.has("to") ? Optional.of(body.text("to")) : Optional.empty();
-    var unused = end(call, body);
-    return route.onLeader(call, term -> transfer(from, to));
+    Transfer wanted = Body.of(call).as(Transfer.class);
+    return route.onLeader(call, term -> transfer(wanted.from(), wanted.to()));
   }
 
-  private CompletableFuture<Reply> transfer(Optional<String> from, Optional<String> to) {
+  private CompletableFuture<Reply> transfer(String from, String to) {
     String self = cluster.members().selfId();
-    if (to.equals(Optional.of(self)) || from.filter(id -> !id.equals(self)).isPresent()) {
+    if (to.equals(self) || !(from.isEmpty() || from.equals(self))) {
       return CompletableFuture.completedFuture(Reply.ok(Map.of("leader", self)));
     }
-    Optional<HostPort> raft =
-        to.map(
-            id ->
-                cluster
-                    .members()
-                    .member(id)
-                    .orElseThrow(
-                        () ->
-                            ProblemException.of(404, "no-such-member", "there is no member " + id))
-                    .raft());
+    Optional<HostPort> raft = cluster.members().member(to).map(ClusterMember::raft);
+    if (raft.isEmpty() && !to.isEmpty()) {
+      throw ProblemException.of(404, "no-such-member", "there is no member " + to);
+    }
     CompletableFuture<Reply> answer = new CompletableFuture<>();
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS);
     return cluster
@@ -157,36 +150,26 @@ final class MemberCommands {
                     TimeUnit.MILLISECONDS));
   }
 
-  private static ClusterMember member(JsonFields body) {
-    String id = body.text("id");
-    if (!ID.matcher(id).matches()) {
-      throw body.wrong("id", "should be 1 to 32 of a-z 0-9 -, not beginning with -");
+  private record Member(String id, String raft, String session, String admin) {
+    ClusterMember checked() {
+      if (!ID.matcher(id).matches()) {
+        throw Body.wrong("id", "should be 1 to 32 of a-z 0-9 -, not beginning with -, is " + id);
+      }
+      return new ClusterMember(
+          id, address("raft", raft), address("session", session), address("admin", admin));
     }
-    return new ClusterMember(
-        id, address(body, "raft"), address(body, "session"), address(body, "admin"));
   }
 
-  private static HostPort address(JsonFields body, String field) {
+  private static HostPort address(String field, String text) {
     try {
-      HostPort address = HostPort.parse(body.text(field));
+      HostPort address = HostPort.parse(text);
       if (address.port() > 0 && !ANYWHERE.contains(address.host())) {
         return address;
       }
     } catch (IllegalArgumentException e) {
-      throw ProblemException.of(400, "invalid-field", field + ": " + e.getMessage());
+      throw Body.wrong(field, String.valueOf(e.getMessage()));
     }
-    throw body.wrong(
-        field, "should be host:port as the others reach it, with a name or address of one machine");
-  }
-
-  /** Reads what every command may have; who gives it. */
-  private static String end(Call call, JsonFields body) {
-    boolean said = body.has("who") || call.caller().principal().isKnown();
-    String who = said ? Commands.who(call, body) : UNKNOWN;
-    if (body.has("requestId")) {
-      var unused = Commands.requestId(body);
-    }
-    body.end();
-    return who.isEmpty() ? UNKNOWN : who;
+    throw Body.wrong(
+        field, "should be host:port of one machine, as the others reach it, is " + text);
   }
 }

@@ -2,7 +2,6 @@ package io.cairn.coordinator.admin;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.JobId;
@@ -54,11 +53,7 @@ final class Movements {
     return route.onLeader(
         call,
         term -> {
-          ClusterState state = replica.state();
-          JobState job =
-              call.fromPerson()
-                  ? JobLookup.find(state, call.segment(1))
-                  : JobLookup.findIdFirst(state, call.segment(1));
+          JobState job = JobLookup.asked(replica.state(), call);
           Predicate<OperatorNode> shown = JobLookup.operators(call, job.spec().graph());
           return CompletableFuture.completedFuture(
               Reply.ok(

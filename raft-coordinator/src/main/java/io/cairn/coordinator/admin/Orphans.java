@@ -22,9 +22,7 @@ final class Orphans {
   }
 
   CompletableFuture<Reply> run(Call call) {
-    JsonFields body = JsonFields.parse(call.body());
-    Commands.requestId(body); // running twice does no harm: it is only for the log of the caller
-    body.end();
+    var unused = Body.of(call).empty().requestId(); // for the audit: running twice does no harm
     return route.workOnLeader(call, term -> sweep.run().thenApply(swept -> Reply.ok(view(swept))));
   }
 

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.admin;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.cairn.coordinator.admin.Body.MayLack;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
@@ -51,21 +52,18 @@ final class PlanCommands {
     this.route = route;
   }
 
+  private record Question(
+      String jarSha256, @MayLack String entryClass, @MayLack Map<String, String> arguments) {}
+
   CompletableFuture<Reply> plan(Call call) {
-    JsonFields body = JsonFields.parse(call.body());
-    var unused = Commands.requestId(body);
-    String jar = body.text("jarSha256");
-    String entryClass = body.has("entryClass") ? body.text("entryClass") : "";
-    Map<String, String> arguments = body.texts("arguments");
-    body.end();
-    return route.workOnLeader(call, term -> ask(jar, entryClass, arguments));
+    Question asked = Body.of(call).as(Question.class);
+    return route.workOnLeader(call, term -> ask(asked));
   }
 
-  private CompletableFuture<Reply> ask(
-      String jar, String entryClass, Map<String, String> arguments) {
+  private CompletableFuture<Reply> ask(Question asked) {
     CompletableFuture<JobPlans.Answer> answer =
         plans
-            .ask(jar, entryClass, arguments)
+            .ask(asked.jarSha256(), asked.entryClass(), asked.arguments())
             .orElseThrow(
                 () -> ProblemException.of(429, "overloaded", "too many ask; try again soon"));
     return answer

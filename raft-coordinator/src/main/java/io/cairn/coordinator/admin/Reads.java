@@ -70,7 +70,7 @@ final class Reads {
     return read(
         call,
         state -> {
-          JobState job = job(state, call);
+          JobState job = JobLookup.asked(state, call);
           Predicate<OperatorNode> shown = JobLookup.operators(call, job.spec().graph());
           JobJson.Parts parts = JobJson.detailed(state, job, shown, kept);
           String what = job.id() + " with " + call.query().getOrDefault("operator", "");
@@ -80,18 +80,22 @@ final class Reads {
 
   CompletableFuture<Reply> settings(Call call) {
     int limit = limit(call);
-    return read(call, state -> Reply.ok(SettingsJson.of(state, job(state, call), limit)));
+    return read(
+        call, state -> Reply.ok(SettingsJson.of(state, JobLookup.asked(state, call), limit)));
   }
 
   /** Only the leader hears what agents log. */
   CompletableFuture<Reply> logs(Call call) {
     int limit = limit(call);
     return read(
-        call, state -> Reply.ok(Map.of("lines", live.log().newest(job(state, call).id(), limit))));
+        call,
+        state ->
+            Reply.ok(Map.of("lines", live.log().newest(JobLookup.asked(state, call).id(), limit))));
   }
 
   CompletableFuture<Reply> savepoints(Call call) {
-    return read(call, state -> Reply.ok(SavepointJson.SavepointListJson.of(job(state, call))));
+    return read(
+        call, state -> Reply.ok(SavepointJson.SavepointListJson.of(JobLookup.asked(state, call))));
   }
 
   CompletableFuture<Reply> checkpoints(Call call) {
@@ -99,15 +103,9 @@ final class Reads {
     return read(
         call,
         state -> {
-          JobState job = job(state, call);
+          JobState job = JobLookup.asked(state, call);
           return Reply.ok(CheckpointJson.CheckpointListJson.of(state, job, live, kept, limit));
         });
-  }
-
-  private static JobState job(ClusterState state, Call call) {
-    return call.fromPerson()
-        ? JobLookup.find(state, call.segment(1))
-        : JobLookup.findIdFirst(state, call.segment(1));
   }
 
   private static int limit(Call call) {
@@ -120,7 +118,7 @@ final class Reads {
     return read(
         call,
         state -> {
-          JobState job = job(state, call);
+          JobState job = JobLookup.asked(state, call);
           CheckpointState checkpoint = job.checkpoint(new CheckpointId(id));
           if (checkpoint == null) {
             throw ProblemException.of(

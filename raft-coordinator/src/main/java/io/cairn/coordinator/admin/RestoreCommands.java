@@ -1,5 +1,6 @@
 package io.cairn.coordinator.admin;
 
+import io.cairn.coordinator.admin.Body.MayLack;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
@@ -17,7 +18,6 @@ import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 
 /**
  * A job goes on from a checkpoint that another cluster left in a blob store. The one who is asked
@@ -32,7 +32,6 @@ final class RestoreCommands {
   private final BlobStore blobs;
   private final StoreOpener stores;
   private final Executor blocking;
-  private final Commands commands;
   private final LeaderRoute route;
 
   /**
@@ -47,43 +46,31 @@ final class RestoreCommands {
       BlobStore blobs,
       StoreOpener stores,
       Executor blocking,
-      Commands commands,
       LeaderRoute route) {
     this.replica = replica;
     this.blobs = blobs;
     this.stores = stores;
     this.blocking = blocking;
-    this.commands = commands;
+
     this.route = route;
   }
 
   /** What a person wants. */
-  private record Wish(String requestId, ForeignPlace place, String name, boolean older) {
-    static Wish read(JsonFields body) {
-      return new Wish(
-          Commands.requestId(body),
-          ForeignPlace.parse(body.text("from")),
-          body.has("name") ? body.text("name") : "",
-          body.flag("older"));
-    }
-  }
+  private record Wish(String from, @MayLack String name, boolean older) {}
 
   CompletableFuture<Reply> restore(Call call) {
-    JsonFields body = JsonFields.parse(call.body());
-    Wish wish = Wish.read(body);
-    body.end();
-    CompletableFuture<Event.RestoreJob> prepared;
-    try {
-      prepared = CompletableFuture.supplyAsync(() -> prepare(wish), blocking);
-    } catch (RejectedExecutionException full) {
-      throw ProblemException.of(429, "overloaded", "too many restores at once; try again later");
-    }
-    return prepared.thenCompose(
-        event -> route.onLeader(call, term -> commands.propose(term, event, "jobId")));
+    Body body = Body.of(call);
+    String requestId = body.requestId();
+    Wish wish = body.as(Wish.class);
+    ForeignPlace place = ForeignPlace.parse(wish.from());
+    return CompletableFuture.supplyAsync(() -> prepare(requestId, wish, place), blocking)
+        .thenCompose(
+            event ->
+                route.onLeader(
+                    call, term -> new Command(call, body, term, replica).propose(event, "jobId")));
   }
 
-  private Event.RestoreJob prepare(Wish wish) {
-    ForeignPlace place = wish.place();
+  private Event.RestoreJob prepare(String requestId, Wish wish, ForeignPlace place) {
     String clusterId = replica.state().clusterId();
     if (clusterId.isEmpty()) {
       throw ProblemException.of(503, "no-leader", "the cluster is not founded yet; try again");
@@ -93,8 +80,7 @@ final class RestoreCommands {
       ForeignReader.Found found = new ForeignReader(foreign, place).find(wish.older());
       JobSpec spec = named(found.metadata().spec(), wish.name());
       fetchJar(foreign, place, spec.jarSha256());
-      Event.RestoreJob event =
-          new Event.RestoreJob(wish.requestId(), spec, checkpoint(place, found));
+      Event.RestoreJob event = new Event.RestoreJob(requestId, spec, checkpoint(place, found));
       int bytes = RecordCodec.encode(event).length;
       if (bytes > MAX_EVENT_BYTES) {
         throw ProblemException.of(

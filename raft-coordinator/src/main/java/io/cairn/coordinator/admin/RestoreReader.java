@@ -1,5 +1,6 @@
 package io.cairn.coordinator.admin;
 
+import io.cairn.coordinator.admin.Body.MayLack;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -18,56 +19,37 @@ import org.jspecify.annotations.Nullable;
  *
  * @param fresh whether the job begins empty
  * @param savepoint as it was typed; empty: none
- * @param dropped operators, and single states as {@code OPERATOR/STATE}, that are not wanted
+ * @param dropState operators, and single states as {@code OPERATOR/STATE}, that are not wanted
  */
-record RestoreReader(boolean fresh, String savepoint, List<String> dropped) {
+record RestoreReader(boolean fresh, @MayLack String savepoint, @MayLack List<String> dropState) {
   private static final Pattern NAMED = Pattern.compile("([^/]+)/([a-z0-9][a-z0-9-]{0,63})");
   private static final Pattern PATH =
       Pattern.compile("/?jobs/([0-9]{1,18})/savepoints/([a-z0-9-]{1,64})-([0-9]{1,18})/?");
 
-  static RestoreReader read(JsonFields body) {
-    if (!body.has("restore")) {
-      return new RestoreReader(false, "", List.of());
-    }
-    JsonFields fields = body.object("restore");
-    boolean fresh = fields.flag("fresh");
-    String savepoint = fields.has("savepoint") ? fields.text("savepoint") : "";
-    List<String> dropped = fields.textList("dropState");
-    if (fresh && (!savepoint.isEmpty() || !dropped.isEmpty())) {
-      throw ProblemException.of(
-          400, "invalid-field", "restore.fresh: goes with neither a savepoint nor state to drop");
-    }
-    return new RestoreReader(fresh, savepoint, dropped);
-  }
-
   /** What is meant, by what the leader knows; null when the job begins empty. */
   @Nullable RestoreWish find(ClusterState state) {
+    if (fresh && (!savepoint.isEmpty() || !dropState.isEmpty())) {
+      throw Body.wrong("restore.fresh", "goes with neither a savepoint nor state to drop");
+    }
     if (fresh) {
       return null;
     }
     if (savepoint.isEmpty()) {
-      return continuing();
+      return RestoreWish.continuing(dropState);
     }
     Matcher path = PATH.matcher(savepoint);
     Matcher named = NAMED.matcher(savepoint);
-    try {
-      if (path.matches()) {
-        JobState job = JobLookup.find(state, JobLookup.ID + path.group(1));
-        return new RestoreWish(job.id(), nameAt(job, path), dropped, true);
-      } else if (named.matches()) {
-        JobState job = withSavepoint(state, named.group(1), named.group(2));
-        return new RestoreWish(job.id(), named.group(2), dropped, true);
-      }
-    } catch (IllegalArgumentException e) {
-      throw ProblemException.of(400, "invalid-field", "restore: " + e.getMessage());
+    if (path.matches()) {
+      JobState job = JobLookup.find(state, JobLookup.ID + path.group(1));
+      return new RestoreWish(job.id(), nameAt(job, path), dropState, true);
+    } else if (named.matches()) {
+      JobState job = withSavepoint(state, named.group(1), named.group(2));
+      return new RestoreWish(job.id(), named.group(2), dropState, true);
     }
-    throw ProblemException.of(
-        400,
-        "invalid-field",
-        "restore.savepoint: should be JOB/NAME, or jobs/<id>/savepoints/<directory> below the"
-            + " blob store's root, is '"
-            + savepoint
-            + "'");
+    throw Body.wrong(
+        "restore.savepoint",
+        "should be JOB/NAME, or jobs/<id>/savepoints/<directory> below the blob store's root,"
+            + " is '%s'".formatted(savepoint));
   }
 
   /** A job that was submitted later may have taken the name: then an older one is meant. */
@@ -91,14 +73,6 @@ record RestoreReader(boolean fresh, String savepoint, List<String> dropped) {
     return job.completed().stream()
         .map(CheckpointState::savepoint)
         .anyMatch(info -> info != null && info.name().equals(savepoint));
-  }
-
-  private RestoreWish continuing() {
-    try {
-      return RestoreWish.continuing(dropped);
-    } catch (IllegalArgumentException e) {
-      throw ProblemException.of(400, "invalid-field", "restore: " + e.getMessage());
-    }
   }
 
   private String nameAt(JobState job, Matcher path) {

@@ -4,6 +4,7 @@ import static io.cairn.process.security.Role.ADMIN;
 import static io.cairn.process.security.Role.OPERATOR;
 import static io.cairn.process.security.Role.VIEWER;
 
+import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.process.security.Principal;
 import io.cairn.process.security.Role;
 import java.util.ArrayList;
@@ -49,91 +50,92 @@ final class Routes {
   /** By the first segment: each request looks at few. */
   private final Map<String, List<Route>> routes = new LinkedHashMap<>();
 
-  Routes(
+  private final ReplicatedState replica;
+  private final LeaderRoute leader;
+
+  /** Who answers. */
+  record Subjects(
       Reads reads,
-      Commands commands,
-      CheckpointingCommands checkpointing,
-      SavepointCommands savepoints,
-      ScaleCommands scale,
-      Orphans orphans) {
-    add(VIEWER, "GET", "whoami", Routes::whoAmI);
-    add(VIEWER, "GET", "cluster", reads::cluster);
-    add(VIEWER, "GET", "leaders", reads::leaders);
-    add(VIEWER, "GET", "jobs", reads::jobs);
-    add(VIEWER, "GET", "jobs/*", reads::job);
-    add(VIEWER, "GET", "jobs/*/checkpoints", reads::checkpoints);
-    add(VIEWER, "GET", "jobs/*/checkpoints/*", reads::checkpoint);
-    add(VIEWER, "GET", "jobs/*/logs", reads::logs);
-    add(VIEWER, "GET", "jobs/*/settings", reads::settings);
-    add(VIEWER, "GET", "gc/plan", orphans::plan);
-    add(ADMIN, "POST", "gc/run", orphans::run);
-    add(OPERATOR, "POST", "jobs", commands::submit);
-    add(OPERATOR, "POST", "jobs/*/stop", commands::stop);
-    add(OPERATOR, "POST", "jobs/*/rescale", scale::rescale);
-    add(OPERATOR, "POST", "jobs/*/restart", scale::restart);
-    add(OPERATOR, "POST", "jobs/*/checkpoints", checkpointing::trigger);
-    add(OPERATOR, "POST", "jobs/*/checkpoints/*/abort", checkpointing::abort);
-    add(OPERATOR, "POST", "jobs/*/checkpointing/pause", checkpointing::pause);
-    add(OPERATOR, "POST", "jobs/*/checkpointing/resume", checkpointing::resume);
-    add(VIEWER, "GET", "jobs/*/savepoints", reads::savepoints);
-    add(OPERATOR, "POST", "jobs/*/savepoints", savepoints::create);
-    add(OPERATOR, "DELETE", "jobs/*/savepoints/*", savepoints::delete);
-    add(OPERATOR, "POST", "jobs/*/savepoints/*/delete", savepoints::delete);
-    add(OPERATOR, "PATCH", "jobs/*/settings", checkpointing::change);
-    add(OPERATOR, "POST", "jobs/*/settings", checkpointing::change);
+      GivenSecrets secrets,
+      Orphans orphans,
+      ReplicaRoute self,
+      HealthCheck health,
+      Movements movements,
+      JobPaces paces,
+      PlanCommands plans,
+      MemberCommands members,
+      RestoreCommands restores) {}
+
+  Routes(ReplicatedState replica, LeaderRoute leader, Subjects of) {
+    this.replica = replica;
+    this.leader = leader;
+    add(VIEWER, "GET whoami", Routes::whoAmI);
+    add(VIEWER, "GET cluster", of.reads::cluster);
+    add(VIEWER, "GET leaders", of.reads::leaders);
+    add(VIEWER, "GET agents", of.reads::agents);
+    add(VIEWER, "GET jobs", of.reads::jobs);
+    add(VIEWER, "GET jobs/*", of.reads::job);
+    add(VIEWER, "GET jobs/*/checkpoints", of.reads::checkpoints);
+    add(VIEWER, "GET jobs/*/checkpoints/*", of.reads::checkpoint);
+    add(VIEWER, "GET jobs/*/savepoints", of.reads::savepoints);
+    add(VIEWER, "GET jobs/*/logs", of.reads::logs);
+    add(VIEWER, "GET jobs/*/settings", of.reads::settings);
+    add(VIEWER, "GET jobs/*/movement", call -> of.movements.movement(call, of.paces::recent));
+    add(VIEWER, "GET movement", of.paces::all);
+    add(VIEWER, "GET replica", of.self::replica);
+    add(VIEWER, "GET health", of.health::health);
+    add(VIEWER, "GET members", of.health::members);
+    add(VIEWER, "GET gc/plan", of.orphans::plan);
+    add(OPERATOR, "POST plans", of.plans::plan);
+    add(OPERATOR, "POST leader/transfer", of.members::transfer);
+    add(ADMIN, "POST gc/run", of.orphans::run);
+    add(ADMIN, "POST members", of.members::add);
+    add(ADMIN, "POST members/*/remove", of.members::remove);
+    add(ADMIN, "POST members/*/replace", of.members::replace);
+    add(ADMIN, "POST restores", of.restores::restore);
+    command("POST jobs", given -> JobCommands.submit(given, of.secrets));
+    command("POST jobs/*/stop", JobCommands::stop);
+    command("POST jobs/*/rescale", JobCommands::rescale);
+    command("POST jobs/*/restart", JobCommands::restart);
+    command("POST jobs/*/checkpoints", CheckpointingCommands::trigger);
+    command("POST jobs/*/checkpoints/*/abort", CheckpointingCommands::abort);
+    command("POST jobs/*/checkpointing/pause", given -> CheckpointingCommands.pause(given, true));
+    command("POST jobs/*/checkpointing/resume", given -> CheckpointingCommands.pause(given, false));
+    command("POST jobs/*/savepoints", CheckpointingCommands::savepoint);
+    command("DELETE jobs/*/savepoints/*", CheckpointingCommands::deleteSavepoint);
+    command("POST jobs/*/savepoints/*/delete", CheckpointingCommands::deleteSavepoint);
+    command("PATCH jobs/*/settings", CheckpointingCommands::change);
+    command("POST jobs/*/settings", CheckpointingCommands::change);
+    command("POST agents/*/drain", given -> AgentCommands.drain(given, true));
+    command("POST agents/*/undrain", given -> AgentCommands.drain(given, false));
+    command("POST agents/*/remove", AgentCommands::remove);
   }
 
-  /** Agents. */
-  Routes withAgents(Reads reads, AgentCommands agents) {
-    add(VIEWER, "GET", "agents", reads::agents);
-    add(OPERATOR, "POST", "agents/*/drain", agents::drain);
-    add(OPERATOR, "POST", "agents/*/undrain", agents::undrain);
-    add(OPERATOR, "POST", "agents/*/remove", agents::remove);
-    return this;
+  /** An operator's, which the leader makes an event of. What the event refuses is a wrong field. */
+  private void command(String request, Function<Command, CompletableFuture<Reply>> command) {
+    add(
+        OPERATOR,
+        request,
+        call -> {
+          Body body = Body.of(call);
+          return leader.onLeader(
+              call,
+              term -> {
+                try {
+                  return command.apply(new Command(call, body, term, replica));
+                } catch (IllegalArgumentException e) {
+                  throw ProblemException.of(400, "invalid-field", String.valueOf(e.getMessage()));
+                }
+              });
+        });
   }
 
-  /** What coordinators know of themselves and of each other, and what needs attention. */
-  Routes withHealth(ReplicaRoute replica, HealthCheck health) {
-    add(VIEWER, "GET", "replica", replica::replica);
-    add(VIEWER, "GET", "health", health::health);
-    add(VIEWER, "GET", "members", health::members);
-    return this;
-  }
-
-  /** How jobs get on. */
-  Routes withMovement(Movements movements, JobPaces paces) {
-    add(VIEWER, "GET", "movement", paces::all);
-    add(VIEWER, "GET", "jobs/*/movement", call -> movements.movement(call, paces::recent));
-    return this;
-  }
-
-  /** What jars define. */
-  Routes withPlans(PlanCommands plans) {
-    add(OPERATOR, "POST", "plans", plans::plan);
-    return this;
-  }
-
-  /** The set of coordinators, and their leader. */
-  Routes withMembers(MemberCommands members) {
-    add(ADMIN, "POST", "members", members::add);
-    add(ADMIN, "POST", "members/*/remove", members::remove);
-    add(ADMIN, "POST", "members/*/replace", members::replace);
-    add(OPERATOR, "POST", "leader/transfer", members::transfer);
-    return this;
-  }
-
-  /** Jobs of other clusters. */
-  Routes withRestores(RestoreCommands restores) {
-    add(ADMIN, "POST", "restores", restores::restore);
-    return this;
-  }
-
-  private void add(
-      Role role, String method, String path, Function<Call, CompletableFuture<Reply>> answer) {
-    List<String> pattern = List.of(path.split("/"));
+  private void add(Role role, String request, Function<Call, CompletableFuture<Reply>> answer) {
+    int space = request.indexOf(' ');
+    List<String> pattern = List.of(request.substring(space + 1).split("/"));
     routes
         .computeIfAbsent(pattern.get(0), first -> new ArrayList<>())
-        .add(new Route(role, method, pattern, answer));
+        .add(new Route(role, request.substring(0, space), pattern, answer));
   }
 
   private List<Route> near(List<String> segments) {

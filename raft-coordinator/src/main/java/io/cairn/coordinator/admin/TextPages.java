@@ -1,6 +1,7 @@
 package io.cairn.coordinator.admin;
 
 import io.cairn.process.Daemons;
+import io.cairn.process.Futures;
 import io.cairn.process.metrics.Metrics;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 
 /**
  * What is served as text: the figures, and the description of this interface. Figures are collected
@@ -33,12 +33,7 @@ final class TextPages implements AutoCloseable {
   }
 
   CompletableFuture<Reply> figures() {
-    try {
-      return CompletableFuture.supplyAsync(
-          () -> new Reply(200, Metrics.CONTENT_TYPE, metrics.page()), thread);
-    } catch (RejectedExecutionException full) {
-      throw ProblemException.of(429, "overloaded", "too many ask for figures; try again later");
-    }
+    return Futures.call(thread, () -> new Reply(200, Metrics.CONTENT_TYPE, metrics.page()));
   }
 
   Reply openapi() {

@@ -9,7 +9,7 @@
  * requestId} and may be repeated with it. Everything is bounded in time and size.
  *
  * <p>Begin with {@link io.cairn.coordinator.admin.Routes}, the list of what is served; then {@link
- * io.cairn.coordinator.admin.Reads} and {@link io.cairn.coordinator.admin.Commands}.
+ * io.cairn.coordinator.admin.Reads} and {@link io.cairn.coordinator.admin.JobCommands}.
  */
 @NullMarked
 package io.cairn.coordinator.admin;

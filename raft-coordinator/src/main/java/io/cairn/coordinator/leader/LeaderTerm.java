@@ -98,14 +98,7 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
   }
 
   private static String refusal(@Nullable List<Outcome> outcomes) {
-    for (Outcome outcome : outcomes == null ? List.<Outcome>of() : outcomes) {
-      if (outcome instanceof Outcome.Ignored ignored) {
-        return ignored.reason();
-      } else if (outcome instanceof Outcome.Rejected rejected) {
-        return rejected.reason();
-      }
-    }
-    return "";
+    return outcomes == null || outcomes.isEmpty() ? "" : outcomes.get(0).reason();
   }
 
   private void keepHouse(ClusterState state) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.codec.RecordCodec;
+import io.cairn.process.security.Principal;
 import java.nio.charset.StandardCharsets;
 
 /** Whatever the body of a request holds, it is read, or it is a 400 that says what is wrong. */
@@ -14,9 +15,8 @@ final class AdminJsonFuzzTest {
   @FuzzTest(maxDuration = "2m")
   void aBodyIsAJobOrAProblem(byte[] body) {
     try {
-      JsonFields fields = JsonFields.parse(new String(body, StandardCharsets.UTF_8));
-      JobSpec spec = SpecReader.read(fields);
-      fields.end();
+      Body read = new Body(new String(body, StandardCharsets.UTF_8), Principal.ANYBODY);
+      JobSpec spec = JobCommands.checked(() -> read.as(Submission.class).spec());
       assertEquals(
           spec,
           RecordCodec.decode(
@@ -24,7 +24,7 @@ final class AdminJsonFuzzTest {
     } catch (ProblemException problem) {
       Reply reply = Reply.of(problem.problem());
       assertEquals(400, reply.status());
-      JsonFields.parse(reply.body());
+      var unused = new Body(reply.body(), Principal.ANYBODY); // is JSON
       assertTrue(reply.body().length() < 4 * body.length + 4096, "a short answer");
     }
   }

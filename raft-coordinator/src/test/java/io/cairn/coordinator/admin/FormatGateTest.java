@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +21,6 @@ class FormatGateTest {
   private static final Reply DONE = Reply.ok("done");
 
   private final InMemoryReplicatedState replica = new InMemoryReplicatedState();
-  private final FormatGate gate = new FormatGate(replica);
 
   @BeforeEach
   void found() {
@@ -26,7 +28,10 @@ class FormatGateTest {
   }
 
   private CompletableFuture<Reply> set(Setting... settings) {
-    return gate.when(List.of(settings), () -> CompletableFuture.completedFuture(DONE));
+    SortedMap<Setting, Long> values = new TreeMap<>();
+    List.of(settings).forEach(setting -> values.put(setting, 1L));
+    Event change = new Event.SettingsChanged("r", new JobId(1), "ann", 0, values);
+    return FormatGate.open(replica, change).thenApply(level -> DONE);
   }
 
   @Test

@@ -79,7 +79,7 @@ public final class CheckpointPolicy {
   }
 
   /** All values, in the order of the settings. */
-  Map<Setting, Long> all() {
+  public Map<Setting, Long> all() {
     Map<Setting, Long> all = new EnumMap<>(Setting.class);
     for (Setting setting : Setting.values()) {
       all.put(setting, get(setting));

@@ -14,38 +14,20 @@ public sealed interface Outcome {
 
   /** Late, duplicate or foreign: no effect, and nothing to complain about. */
   @Field(4)
-  record Ignored(String reason) implements Outcome {}
+  record Ignored(@Override String reason) implements Outcome {}
 
   /** Surely not done, and whoever asked should know. */
   @Field(5)
-  record Rejected(@Field(1) Code code, @Field(2) String reason) implements Outcome {}
+  record Rejected(@Field(1) Code code, @Override @Field(2) String reason) implements Outcome {}
+
+  /** Why it had no effect; empty when it had. */
+  default String reason() {
+    return "";
+  }
 
   /** Whether it took effect. */
   default boolean isAccepted() {
     return this instanceof Accepted;
-  }
-
-  /** Handles each case. */
-  default <R> R match(Cases<R> cases) {
-    if (this instanceof Accepted accepted) {
-      return cases.accepted(accepted);
-    }
-    if (this instanceof Ignored ignored) {
-      return cases.ignored(ignored);
-    }
-    return cases.rejected((Rejected) this);
-  }
-
-  /** One method per case: forgetting one does not compile. */
-  interface Cases<R> {
-    /** It took effect; the id is what {@code apply} allocated, or 0. */
-    R accepted(Accepted outcome);
-
-    /** No effect. */
-    R ignored(Ignored outcome);
-
-    /** Refused. */
-    R rejected(Rejected outcome);
   }
 
   /** Why something was rejected, for programs. */

@@ -36,25 +36,12 @@ public record RequestLog(
     @Override
     public long stateHash() {
       Hash64 hash = Hash64.of("request").add(number).add(key);
-      return outcome
-          .match(
-              new Outcome.Cases<Hash64>() {
-                @Override
-                public Hash64 accepted(Outcome.Accepted accepted) {
-                  return hash.add(1).add(accepted.id());
-                }
-
-                @Override
-                public Hash64 ignored(Outcome.Ignored ignored) {
-                  return hash.add(2).add(ignored.reason());
-                }
-
-                @Override
-                public Hash64 rejected(Outcome.Rejected rejected) {
-                  return hash.add(3).add(rejected.code().code()).add(rejected.reason());
-                }
-              })
-          .end();
+      if (outcome instanceof Outcome.Accepted accepted) {
+        return hash.add(1).add(accepted.id()).end();
+      }
+      Hash64 kind =
+          outcome instanceof Outcome.Rejected no ? hash.add(3).add(no.code().code()) : hash.add(2);
+      return kind.add(outcome.reason()).end();
     }
   }
 
