@@ -33,9 +33,9 @@ record Graph(int sources, int lanes, boolean apart) {
   JobSpec spec(String name, CheckpointPolicy policy) {
     List<OperatorNode> operators =
         List.of(
-            new OperatorNode("read", OperatorNode.Kind.SOURCE, sources),
-            new OperatorNode("count", OperatorNode.Kind.TRANSFORM, lanes),
-            new OperatorNode("write", OperatorNode.Kind.SINK, lanes));
+            OperatorNode.of("read", OperatorNode.Kind.SOURCE, sources),
+            OperatorNode.of("count", OperatorNode.Kind.TRANSFORM, lanes),
+            OperatorNode.of("write", OperatorNode.Kind.SINK, lanes));
     List<Edge> edges =
         List.of(
             new Edge("read", "count", apart ? Edge.Partitioning.FORWARD : Edge.Partitioning.HASH),

@@ -28,8 +28,10 @@ public final class JobBuilder {
 
   private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
 
-  /** What is said of one later, such as that it is {@link #fixed}, is not in it yet. */
-  private final Map<String, JobPlan.Node> nodes = new LinkedHashMap<>();
+  /** An operator as it was added: what is said of it later is not in it. */
+  private record Added(String id, OperatorKind kind, int parallelism, OperatorCode code) {}
+
+  private final Map<String, Added> nodes = new LinkedHashMap<>();
 
   private final List<JobPlan.Way<?>> ways = new ArrayList<>();
   private int keyGroups = DEFAULT_KEY_GROUPS;
@@ -109,7 +111,7 @@ public final class JobBuilder {
   public JobDefinition build() {
     Set<Integer> read = new HashSet<>();
     ways.forEach(way -> read.add(way.from()));
-    List<JobPlan.Node> all = List.copyOf(nodes.values());
+    List<Added> all = List.copyOf(nodes.values());
     boolean anySource = false;
     for (int i = 0; i < all.size(); i++) {
       if (all.get(i).kind() == OperatorKind.SOURCE) {
@@ -126,20 +128,17 @@ public final class JobBuilder {
     return new JobDefinition(new JobPlan(whole(all), wholeWays(), keyGroups, recordsNeverChange));
   }
 
-  private List<JobPlan.Node> whole(List<JobPlan.Node> all) {
+  private List<JobPlan.Node> whole(List<Added> all) {
     Set<Integer> timed = timed(all);
     List<JobPlan.Node> whole = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
-      JobPlan.Node node = all.get(i);
-      whole.add(
-          new JobPlan.Node(
-              node.id(),
-              node.kind(),
-              node.parallelism(),
-              node.code(),
+      Added node = all.get(i);
+      JobPlan.Traits traits =
+          new JobPlan.Traits(
               fixed.contains(node.id()),
               Optional.ofNullable(times.get(node.id())),
-              timed.contains(i)));
+              timed.contains(i));
+      whole.add(new JobPlan.Node(node.id(), node.kind(), node.parallelism(), node.code(), traits));
     }
     return whole;
   }
@@ -156,7 +155,7 @@ public final class JobBuilder {
   /** The records of a source tell when they happened. */
   void time(Stream.Origin<?> origin, EventTime<?> time) {
     String id = origin.operator();
-    JobPlan.Node from = nodes.get(id);
+    Added from = nodes.get(id);
     check(
         from != null && from.kind() == OperatorKind.SOURCE && origin.side().isEmpty(),
         "timed after '" + id + "': say it of the stream of a source, where time begins");
@@ -166,7 +165,7 @@ public final class JobBuilder {
   }
 
   /** The operators whose streams have a time. */
-  private Set<Integer> timed(List<JobPlan.Node> all) {
+  private Set<Integer> timed(List<Added> all) {
     Set<Integer> timed = new HashSet<>();
     for (int node = 0; node < all.size() && !times.isEmpty(); node++) {
       String id = all.get(node).id();
@@ -211,7 +210,7 @@ public final class JobBuilder {
 
   private <T> void link(Input<T> read, Stream.Origin<T> origin, OperatorDescription to) {
     Stream<T> input = read.stream();
-    JobPlan.Node from = nodes.get(origin.operator());
+    Added from = nodes.get(origin.operator());
     if (from == null) {
       throw new JobDefinitionException("'" + origin.operator() + "' is no operator of this job");
     }
@@ -245,7 +244,7 @@ public final class JobBuilder {
         "operator '%s': %d tasks more than the %d before it are more than the %d of a job"
             .formatted(id, parallelism, tasks, MAX_TASKS));
     tasks += parallelism;
-    nodes.put(id, new JobPlan.Node(id, kind, parallelism, code, false, Optional.empty(), false));
+    nodes.put(id, new Added(id, kind, parallelism, code));
   }
 
   private static void check(boolean holds, String otherwise) {

@@ -96,7 +96,7 @@ public final class JobDefinition {
 
   /** Whether a rescale leaves this operator as it is; see {@link JobBuilder#keepParallelism}. */
   public boolean keepsParallelism(String operatorId) {
-    return plan.nodes().get(plan.indexOf(operatorId)).keepsParallelism();
+    return plan.nodes().get(plan.indexOf(operatorId)).traits().keepsParallelism();
   }
 
   /** Whether the job promises what {@link JobBuilder#recordsNeverChange} says. */

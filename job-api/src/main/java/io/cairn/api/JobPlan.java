@@ -20,30 +20,26 @@ import java.util.function.UnaryOperator;
 public record JobPlan(
     List<Node> nodes, List<Way<?>> ways, int keyGroups, boolean recordsNeverChange) {
 
+  /** An operator. */
+  public record Node(
+      String id, OperatorKind kind, int parallelism, OperatorCode code, Traits traits) {
+    Node with(int otherParallelism) {
+      return new Node(id, kind, otherParallelism, code, traits);
+    }
+
+    Node with(OperatorCode otherCode) {
+      return new Node(id, kind, parallelism, otherCode, traits);
+    }
+  }
+
   /**
-   * An operator.
+   * What is known of an operator only when the whole job is defined.
    *
    * @param keepsParallelism whether a rescale leaves it as it is
    * @param time how the records of a source tell when they happened
    * @param isTimed whether what it reads, or a source emits, has a time
    */
-  public record Node(
-      String id,
-      OperatorKind kind,
-      int parallelism,
-      OperatorCode code,
-      boolean keepsParallelism,
-      Optional<EventTime<?>> time,
-      boolean isTimed) {
-
-    Node with(int otherParallelism) {
-      return new Node(id, kind, otherParallelism, code, keepsParallelism, time, isTimed);
-    }
-
-    Node with(OperatorCode otherCode) {
-      return new Node(id, kind, parallelism, otherCode, keepsParallelism, time, isTimed);
-    }
-  }
+  public record Traits(boolean keepsParallelism, Optional<EventTime<?>> time, boolean isTimed) {}
 
   /**
    * How records go from one operator to another.

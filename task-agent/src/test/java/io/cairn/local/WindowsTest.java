@@ -185,6 +185,6 @@ class WindowsTest {
                         records(Click.class))
                     .process("out", 1, () -> (record, out) -> {}, longs()),
             JobArguments.none());
-    assertTrue(job.plan().nodes().get(0).time().isEmpty());
+    assertTrue(job.plan().nodes().get(0).traits().time().isEmpty());
   }
 }

@@ -68,8 +68,8 @@ final class LoggedJob implements ReplicatedState {
         "job",
         new JobGraph(
             List.of(
-                new OperatorNode("in", OperatorNode.Kind.SOURCE, 1),
-                new OperatorNode("out", OperatorNode.Kind.SINK, 1)),
+                OperatorNode.of("in", OperatorNode.Kind.SOURCE, 1),
+                OperatorNode.of("out", OperatorNode.Kind.SINK, 1)),
             List.of(new Edge("in", "out", Edge.Partitioning.HASH)),
             128),
         "0".repeat(64),

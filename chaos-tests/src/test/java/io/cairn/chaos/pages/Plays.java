@@ -98,9 +98,9 @@ public enum Plays {
       JobGraph graph =
           new JobGraph(
               List.of(
-                  new OperatorNode("read-" + "r".repeat(59), Kind.SOURCE, 2),
-                  new OperatorNode("count-" + "c".repeat(58), Kind.TRANSFORM, 4),
-                  new OperatorNode("write-" + "w".repeat(58), Kind.SINK, 2)),
+                  OperatorNode.of("read-" + "r".repeat(59), Kind.SOURCE, 2),
+                  OperatorNode.of("count-" + "c".repeat(58), Kind.TRANSFORM, 4),
+                  OperatorNode.of("write-" + "w".repeat(58), Kind.SINK, 2)),
               List.of(
                   new Edge("read-" + "r".repeat(59), "count-" + "c".repeat(58), Partitioning.HASH),
                   new Edge(
@@ -116,9 +116,9 @@ public enum Plays {
   private static final JobGraph SMALL =
       new JobGraph(
           List.of(
-              new OperatorNode("read", Kind.SOURCE, 1),
-              new OperatorNode("count", Kind.TRANSFORM, 2),
-              new OperatorNode("write", Kind.SINK, 1)),
+              OperatorNode.of("read", Kind.SOURCE, 1),
+              OperatorNode.of("count", Kind.TRANSFORM, 2),
+              OperatorNode.of("write", Kind.SINK, 1)),
           List.of(
               new Edge("read", "count", Partitioning.HASH),
               new Edge("count", "write", Partitioning.HASH)),
@@ -127,9 +127,9 @@ public enum Plays {
   private static final JobGraph FLIGHTS =
       new JobGraph(
           List.of(
-              new OperatorNode("flights", Kind.SOURCE, 2),
-              new OperatorNode("by-airport", Kind.TRANSFORM, 4),
-              new OperatorNode("delays", Kind.SINK, 2)),
+              OperatorNode.of("flights", Kind.SOURCE, 2),
+              OperatorNode.of("by-airport", Kind.TRANSFORM, 4),
+              OperatorNode.of("delays", Kind.SINK, 2)),
           List.of(
               new Edge("flights", "by-airport", Partitioning.HASH),
               new Edge("by-airport", "delays", Partitioning.HASH)),
@@ -138,14 +138,14 @@ public enum Plays {
   private static final JobGraph PAYMENTS =
       new JobGraph(
           List.of(
-              new OperatorNode("read-orders", Kind.SOURCE, 2),
-              new OperatorNode("read-payments", Kind.SOURCE, 2),
-              new OperatorNode("clean", Kind.TRANSFORM, 2),
-              new OperatorNode("match", Kind.TRANSFORM, 4),
-              new OperatorNode("check-fraud", Kind.TRANSFORM, 6),
-              new OperatorNode("daily-totals", Kind.TRANSFORM, 2),
-              new OperatorNode("alerts", Kind.SINK, 1),
-              new OperatorNode("ledger", Kind.SINK, 2)),
+              OperatorNode.of("read-orders", Kind.SOURCE, 2),
+              OperatorNode.of("read-payments", Kind.SOURCE, 2),
+              OperatorNode.of("clean", Kind.TRANSFORM, 2),
+              OperatorNode.of("match", Kind.TRANSFORM, 4),
+              OperatorNode.of("check-fraud", Kind.TRANSFORM, 6),
+              OperatorNode.of("daily-totals", Kind.TRANSFORM, 2),
+              OperatorNode.of("alerts", Kind.SINK, 1),
+              OperatorNode.of("ledger", Kind.SINK, 2)),
           List.of(
               new Edge("read-orders", "clean", Partitioning.FORWARD),
               new Edge("clean", "match", Partitioning.HASH),
@@ -193,7 +193,7 @@ public enum Plays {
     for (int layer = 0; layer < 12; layer++) {
       for (int row = 0; row < 5; row++) {
         Kind kind = layer == 0 ? Kind.SOURCE : layer == 11 ? Kind.SINK : Kind.TRANSFORM;
-        operators.add(new OperatorNode(name(layer, row), kind, 1 + (layer + row) % 3));
+        operators.add(OperatorNode.of(name(layer, row), kind, 1 + (layer + row) % 3));
         if (layer > 0) {
           edges.add(new Edge(name(layer - 1, row), name(layer, row), Partitioning.HASH));
         }

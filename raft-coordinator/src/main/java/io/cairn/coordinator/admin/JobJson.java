@@ -44,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  * @param origin the savepoint or checkpoint that it was submitted from, of another cluster if it
  *     has a store; else absent
  * @param rescale the parallelism that it is about to have, else absent
- * @param operators with their parallelism now, in graph order
+ * @param operators with their parallelism now, in graph order; fixed are also those in step with
+ *     one
  * @param edges only in the answer about one job: which operator feeds which
  * @param placement only in the answer about one job, a list of {@link PlacementJson}; empty before
  *     the first attempt
@@ -68,7 +69,7 @@ record JobJson(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PaceJson pace,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable OriginJson origin,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ScaleJson rescale,
-    List<OperatorJson> operators,
+    List<OperatorNode> operators,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Edge> edges,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Json placement) {
 
@@ -138,22 +139,6 @@ record JobJson(
           pace.measured() ? pace.replayMillis() : null,
           pace.measured() ? Math.round(pace.costPercent() * 100) / 100.0 : null,
           pace.told());
-    }
-  }
-
-  record OperatorJson(
-      String id,
-      String kind,
-      int parallelism,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean fixed) {
-    static List<OperatorJson> of(JobGraph graph) {
-      Set<String> fixed = graph.fixedOperators();
-      return graph.operators().stream()
-          .map(
-              node ->
-                  new OperatorJson(
-                      node.id(), node.kind().name(), node.parallelism(), fixed.contains(node.id())))
-          .toList();
     }
   }
 
@@ -231,6 +216,7 @@ record JobJson(
     JobState job = parts.job();
     ClusterState state = parts.state();
     AttemptState attempt = job.attempt();
+    Set<String> fixed = job.spec().graph().fixedOperators();
     long since = job.counters().statusSinceWallMillis();
     return new JobJson(
         job.id().value(),
@@ -251,7 +237,9 @@ record JobJson(
         PaceJson.of(job, state == null ? 0 : state.elapsedMillis()),
         OriginJson.of(job),
         ScaleJson.of(job),
-        OperatorJson.of(job.spec().graph()),
+        job.spec().graph().operators().stream()
+            .map(node -> node.withFixed(fixed.contains(node.id())))
+            .toList(),
         parts.placement() == null ? null : job.spec().graph().edges(),
         parts.placement());
   }

@@ -2,20 +2,30 @@ package io.cairn.coordinator.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JsonSerializable;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.cfg.MutableConfigOverride;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A view that has been written: an answer, or a part of others. Immutable, for any thread. */
 final class Json implements JsonSerializable {
-  private static final ObjectMapper WRITER = new ObjectMapper();
+  /** Of records that are not this package's it is said here what is left out. */
+  private static final ObjectMapper WRITER =
+      JsonMapper.builder()
+          .withConfigOverride(OperatorNode.class, without(Include.NON_DEFAULT))
+          .build();
 
   private final byte[] octets;
 
@@ -24,6 +34,10 @@ final class Json implements JsonSerializable {
 
   private Json(byte[] octets) {
     this.octets = octets;
+  }
+
+  private static Consumer<MutableConfigOverride> without(Include what) {
+    return type -> type.setInclude(JsonInclude.Value.construct(what, what));
   }
 
   static Json of(Object view) {

@@ -1,18 +1,13 @@
 package io.cairn.coordinator.admin;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.cairn.coordinator.admin.Body.MayLack;
-import io.cairn.coordinator.checkpoint.graph.Edge;
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.leader.JobPlans;
+import io.cairn.process.security.Principal;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What job a stored jar defines, for whoever submits one without running its code first: a page, or
@@ -24,28 +19,6 @@ final class PlanCommands {
 
   private final JobPlans plans;
   private final LeaderRoute route;
-
-  /** As {@code POST /jobs} wants it. */
-  record GraphJson(List<NodeJson> operators, List<Edge> edges, int keyGroups) {
-    static GraphJson of(JobGraph graph) {
-      return new GraphJson(
-          graph.operators().stream().map(NodeJson::of).toList(), graph.edges(), graph.keyGroups());
-    }
-  }
-
-  record NodeJson(
-      String id,
-      String kind,
-      int parallelism,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean fixed) {
-    static NodeJson of(OperatorNode node) {
-      return new NodeJson(node.id(), node.kind().name(), node.parallelism(), node.fixed());
-    }
-  }
-
-  /** {@code entryClasses}: where none was named. */
-  @JsonInclude(JsonInclude.Include.NON_NULL)
-  record PlanJson(@Nullable List<String> entryClasses, @Nullable GraphJson graph) {}
 
   PlanCommands(JobPlans plans, LeaderRoute route) {
     this.plans = plans;
@@ -86,9 +59,11 @@ final class PlanCommands {
     if (!answer.refusal().isEmpty()) {
       throw ProblemException.of(400, "invalid-job", answer.refusal());
     }
+    if (answer.graph().isEmpty()) {
+      return Reply.ok(Map.of("entryClasses", answer.entryClasses()));
+    }
+    Body graph = new Body(answer.graph(), Principal.ANYBODY);
     return Reply.ok(
-        answer.graph().isPresent()
-            ? new PlanJson(null, GraphJson.of(answer.graph().get()))
-            : new PlanJson(answer.entryClasses(), null));
+        Map.of("graph", JobCommands.checked(() -> graph.as(Submission.Graph.class).checked())));
   }
 }

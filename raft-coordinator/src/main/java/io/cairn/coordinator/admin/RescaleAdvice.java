@@ -1,14 +1,11 @@
 package io.cairn.coordinator.admin;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -49,23 +46,8 @@ final class RescaleAdvice {
 
   /** Whoever has the parallelism of this one, through others too; in the order of the job. */
   private static List<String> together(JobGraph graph, String operator) {
-    Set<String> found = new TreeSet<>(Set.of(operator));
-    boolean more = true;
-    while (more) {
-      more = false;
-      for (Edge edge : graph.edges()) {
-        if (edge.partitioning() == Edge.Partitioning.FORWARD
-            && found.contains(edge.from()) != found.contains(edge.to())) {
-          found.add(edge.from());
-          found.add(edge.to());
-          more = true;
-        }
-      }
-    }
-    List<String> ordered = new ArrayList<>();
-    graph.operators().forEach(node -> ordered.add(node.id()));
-    ordered.retainAll(found);
-    return ordered;
+    Set<String> found = graph.inStepWith(List.of(operator));
+    return graph.operators().stream().map(OperatorNode::id).filter(found::contains).toList();
   }
 
   private static String advice(List<String> together, int parallelism) {

@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,12 @@ public final class FailedLinks {
    * @param forMillis since it failed first
    * @param lastMillis since it failed last
    */
-  public record Link(String host, int port, long forMillis, long lastMillis, String why) {
+  public record Link(
+      @Field(1) String host,
+      @Field(2) int port,
+      @Field(3) long forMillis,
+      @Field(4) long lastMillis,
+      @Field(5) String why) {
     private boolean leadsTo(AgentState agent) {
       return agent.status() == AgentStatus.REGISTERED
           && port == agent.dataPort()

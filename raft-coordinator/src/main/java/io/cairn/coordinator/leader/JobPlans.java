@@ -1,11 +1,12 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -30,16 +31,20 @@ public final class JobPlans {
    * @param entryClass empty: which there are
    */
   public record Question(
-      long number, String jarSha256, String entryClass, Map<String, String> arguments) {}
+      @Field(1) long number,
+      @Field(2) String jarSha256,
+      @Field(3) String entryClass,
+      @Field(4) SortedMap<String, String> arguments) {}
 
   /**
    * What it has found.
    *
    * @param entryClasses where none was named
-   * @param graph absent with a refusal, and where no class was named
+   * @param graph as JSON, not checked yet; empty with a refusal, and where no class was named
    * @param refusal why the job cannot be defined; else empty
    */
-  public record Answer(List<String> entryClasses, Optional<JobGraph> graph, String refusal) {}
+  public record Answer(
+      @Field(2) List<String> entryClasses, @Field(6) String graph, @Field(4) String refusal) {}
 
   private static final class Open {
     private final Question question;
@@ -69,7 +74,7 @@ public final class JobPlans {
       return Optional.empty();
     }
     last++;
-    Open asked = new Open(new Question(last, jarSha256, entryClass, Map.copyOf(arguments)));
+    Open asked = new Open(new Question(last, jarSha256, entryClass, new TreeMap<>(arguments)));
     open.put(last, asked);
     return Optional.of(asked.answer);
   }

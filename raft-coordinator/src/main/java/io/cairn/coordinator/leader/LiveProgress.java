@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Text;
 import io.cairn.coordinator.movement.LiveMovement;
@@ -37,7 +38,9 @@ public final class LiveProgress implements AgentTroubles {
    * @param totalBytes to move in all, 0 when the agent does not know yet
    * @param trouble why the last try failed; empty if it did not
    */
-  public record Upload(long uploadedBytes, long totalBytes, String trouble) implements Progress {
+  public record Upload(
+      @Field(4) long uploadedBytes, @Field(5) long totalBytes, @Field(6) String trouble)
+      implements Progress {
     /** Checks the ranges. */
     public Upload {
       if (uploadedBytes < 0 || totalBytes < 0) {
@@ -60,7 +63,8 @@ public final class LiveProgress implements AgentTroubles {
    * @param inputChannels that the task has
    * @param awaitedTask the sender of the first channel whose barrier is missing
    */
-  public record Alignment(int blockedChannels, int inputChannels, int awaitedTask)
+  public record Alignment(
+      @Field(4) int blockedChannels, @Field(5) int inputChannels, @Field(6) int awaitedTask)
       implements Progress {
     /** Checks the ranges. */
     public Alignment {

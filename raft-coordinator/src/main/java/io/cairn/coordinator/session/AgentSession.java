@@ -7,8 +7,10 @@ import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.leader.FailedLinks;
 import io.cairn.coordinator.leader.JobLog;
+import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.coordinator.leader.KeptSnapshots;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.replication.Term;
@@ -24,6 +26,7 @@ import io.cairn.protocol.v1.HostedAttempt;
 import io.cairn.protocol.v1.JobLine;
 import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.PlanAnswer;
+import io.cairn.protocol.v1.PlanQuestion;
 import io.cairn.protocol.v1.TaskMovement;
 import io.cairn.protocol.v1.UploadProgress;
 import java.util.ArrayDeque;
@@ -135,19 +138,6 @@ final class AgentSession {
     return new KeptSnapshots(jobs);
   }
 
-  private static List<FailedLinks.Link> failedLinks(AgentHeartbeat heartbeat) {
-    return heartbeat.getFailedLinksList().stream()
-        .map(
-            link ->
-                new FailedLinks.Link(
-                    link.getHost(),
-                    link.getPort(),
-                    link.getForMillis(),
-                    link.getLastMillis(),
-                    link.getWhy()))
-        .toList();
-  }
-
   /** Answers a heartbeat and takes in what it says. */
   void heartbeat(
       AgentHeartbeat heartbeat,
@@ -160,25 +150,28 @@ final class AgentSession {
           new JobId(upload.getJobId()),
           new CheckpointId(upload.getCheckpointId()),
           upload.getTask(),
-          new LiveProgress.Upload(
-              upload.getUploadedBytes(), upload.getTotalBytes(), upload.getTrouble()));
+          RecordCodec.decode(LiveProgress.Upload.class, upload));
     }
     for (AlignmentProgress alignment : heartbeat.getAligningList()) {
       progress.put(
           new JobId(alignment.getJobId()),
           new CheckpointId(alignment.getCheckpointId()),
           alignment.getTask(),
-          new LiveProgress.Alignment(
-              alignment.getBlockedChannels(),
-              alignment.getInputChannels(),
-              alignment.getAwaitedTask()));
+          RecordCodec.decode(LiveProgress.Alignment.class, alignment));
     }
     for (TaskMovement task : heartbeat.getMovementList()) {
       progress
           .movement()
           .put(new JobId(task.getJobId()), task.getTask(), TaskMovements.figures(task));
     }
-    progress.links().put(agent(), incarnation(), failedLinks(heartbeat));
+    progress
+        .links()
+        .put(
+            agent(),
+            incarnation(),
+            heartbeat.getFailedLinksList().stream()
+                .map(link -> RecordCodec.decode(FailedLinks.Link.class, link))
+                .toList());
     for (JobLine line : heartbeat.getLinesList()) {
       progress
           .log()
@@ -193,7 +186,7 @@ final class AgentSession {
                   line.getLeftOut()));
     }
     for (PlanAnswer plan : heartbeat.getPlansList()) {
-      progress.plans().answered(plan.getNumber(), PlanMessages.answer(plan));
+      progress.plans().answered(plan.getNumber(), RecordCodec.decode(JobPlans.Answer.class, plan));
     }
     Set<JobId> hosted = new HashSet<>();
     for (HostedAttempt attempt : heartbeat.getHostedList()) {
@@ -207,7 +200,9 @@ final class AgentSession {
         reply.addAllMembers(members);
         toldMembers = members;
       }
-      progress.plans().next(agent()).forEach(asked -> reply.addPlans(PlanMessages.question(asked)));
+      for (JobPlans.Question asked : progress.plans().next(agent())) {
+        reply.addPlans(RecordCodec.encode(asked, PlanQuestion.parser()));
+      }
       connection.send(CoordinatorMessage.newBuilder().setHeartbeatReply(reply).build());
     }
   }

@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -200,7 +199,8 @@ class OpenApiTest {
               asked.forEach(
                   each ->
                       plans.answered(
-                          each.number(), new JobPlans.Answer(List.of(), Optional.of(graph), "")));
+                          each.number(),
+                          new JobPlans.Answer(List.of(), Json.of(graph).toString(), "")));
             });
     agent.start();
     try {

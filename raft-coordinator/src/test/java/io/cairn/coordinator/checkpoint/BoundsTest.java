@@ -85,7 +85,7 @@ class BoundsTest {
   void tenThousandTasksCompleteACheckpoint() {
     JobGraph graph =
         new JobGraph(
-            List.of(new OperatorNode("read", OperatorNode.Kind.SOURCE, 10_000)), List.of(), 128);
+            List.of(OperatorNode.of("read", OperatorNode.Kind.SOURCE, 10_000)), List.of(), 128);
     Scenario scenario =
         Scenario.bootstrapped()
             .then(Samples.register("a3", "n3", 10_000))

@@ -125,8 +125,7 @@ class ContinuationTest {
   @Test
   void stateThatTheGraphLacksIsAnErrorUnlessDropped() {
     JobGraph sourceOnly =
-        new JobGraph(
-            List.of(new OperatorNode("read", OperatorNode.Kind.SOURCE, 1)), List.of(), 128);
+        new JobGraph(List.of(OperatorNode.of("read", OperatorNode.Kind.SOURCE, 1)), List.of(), 128);
     JobSpec other = Samples.spec("job", sourceOnly, JOB.policy());
     Scenario scenario = cancelled().then(again(other, "b"));
     assertTrue(

@@ -63,10 +63,10 @@ class PartsTest {
     JobGraph two =
         new JobGraph(
             List.of(
-                new OperatorNode("a", OperatorNode.Kind.SOURCE, 2),
-                new OperatorNode("b", OperatorNode.Kind.SOURCE, 2),
-                new OperatorNode("x", OperatorNode.Kind.SINK, 2),
-                new OperatorNode("y", OperatorNode.Kind.SINK, 1)),
+                OperatorNode.of("a", OperatorNode.Kind.SOURCE, 2),
+                OperatorNode.of("b", OperatorNode.Kind.SOURCE, 2),
+                OperatorNode.of("x", OperatorNode.Kind.SINK, 2),
+                OperatorNode.of("y", OperatorNode.Kind.SINK, 1)),
             List.of(
                 new Edge("a", "x", Edge.Partitioning.FORWARD),
                 new Edge("b", "y", Edge.Partitioning.REBALANCE)),

@@ -48,9 +48,9 @@ public final class Samples {
         name,
         new JobGraph(
             List.of(
-                new OperatorNode("read", OperatorNode.Kind.SOURCE, parallelism),
-                new OperatorNode("count", OperatorNode.Kind.TRANSFORM, parallelism),
-                new OperatorNode("write", OperatorNode.Kind.SINK, parallelism)),
+                OperatorNode.of("read", OperatorNode.Kind.SOURCE, parallelism),
+                OperatorNode.of("count", OperatorNode.Kind.TRANSFORM, parallelism),
+                OperatorNode.of("write", OperatorNode.Kind.SINK, parallelism)),
             List.of(
                 new Edge("read", "count", Edge.Partitioning.HASH),
                 new Edge("count", "write", Edge.Partitioning.FORWARD)),
@@ -64,8 +64,8 @@ public final class Samples {
         name,
         new JobGraph(
             List.of(
-                new OperatorNode("read", OperatorNode.Kind.SOURCE, parallelism),
-                new OperatorNode("write", OperatorNode.Kind.SINK, parallelism)),
+                OperatorNode.of("read", OperatorNode.Kind.SOURCE, parallelism),
+                OperatorNode.of("write", OperatorNode.Kind.SINK, parallelism)),
             List.of(new Edge("read", "write", Edge.Partitioning.FORWARD)),
             8),
         POLICY);
@@ -75,7 +75,7 @@ public final class Samples {
   public static JobSpec sourceOnly(String name) {
     return spec(
         name,
-        new JobGraph(List.of(new OperatorNode("read", OperatorNode.Kind.SOURCE, 1)), List.of(), 8),
+        new JobGraph(List.of(OperatorNode.of("read", OperatorNode.Kind.SOURCE, 1)), List.of(), 8),
         POLICY);
   }
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -16,8 +15,7 @@ import org.junit.jupiter.api.Test;
 class JobPlansTest {
   private static final AgentId ONE = new AgentId("a1");
   private static final AgentId OTHER = new AgentId("a2");
-  private static final JobPlans.Answer ANSWER =
-      new JobPlans.Answer(List.of("x.Job"), Optional.empty(), "");
+  private static final JobPlans.Answer ANSWER = new JobPlans.Answer(List.of("x.Job"), "", "");
 
   private final AtomicLong nanos = new AtomicLong();
   private final JobPlans plans = new JobPlans(nanos::get);

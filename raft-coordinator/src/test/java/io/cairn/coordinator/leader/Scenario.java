@@ -55,8 +55,8 @@ public final class Scenario {
         "job",
         new JobGraph(
             List.of(
-                new OperatorNode("in", OperatorNode.Kind.SOURCE, 2),
-                new OperatorNode("out", OperatorNode.Kind.SINK, 2)),
+                OperatorNode.of("in", OperatorNode.Kind.SOURCE, 2),
+                OperatorNode.of("out", OperatorNode.Kind.SINK, 2)),
             List.of(new Edge("in", "out", Edge.Partitioning.HASH)),
             128),
         "0".repeat(64),

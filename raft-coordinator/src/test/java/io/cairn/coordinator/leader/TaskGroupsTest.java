@@ -9,9 +9,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TaskGroupsTest {
-  private static final OperatorNode READ = new OperatorNode("read", OperatorNode.Kind.SOURCE, 2);
-  private static final OperatorNode MAP = new OperatorNode("map", OperatorNode.Kind.TRANSFORM, 2);
-  private static final OperatorNode WRITE = new OperatorNode("write", OperatorNode.Kind.SINK, 2);
+  private static final OperatorNode READ = OperatorNode.of("read", OperatorNode.Kind.SOURCE, 2);
+  private static final OperatorNode MAP = OperatorNode.of("map", OperatorNode.Kind.TRANSFORM, 2);
+  private static final OperatorNode WRITE = OperatorNode.of("write", OperatorNode.Kind.SINK, 2);
   private static final Edge READ_MAP = new Edge("read", "map", Edge.Partitioning.FORWARD);
   private static final Edge MAP_WRITE = new Edge("map", "write", Edge.Partitioning.FORWARD);
 

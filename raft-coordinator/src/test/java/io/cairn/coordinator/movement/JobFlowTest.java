@@ -17,10 +17,10 @@ class JobFlowTest {
   private static final JobGraph GRAPH =
       new JobGraph(
           List.of(
-              new OperatorNode("in", Kind.SOURCE, 1),
-              new OperatorNode("fast", Kind.TRANSFORM, 1),
-              new OperatorNode("slow", Kind.TRANSFORM, SLOW_TASKS),
-              new OperatorNode("out", Kind.SINK, 1)),
+              OperatorNode.of("in", Kind.SOURCE, 1),
+              OperatorNode.of("fast", Kind.TRANSFORM, 1),
+              OperatorNode.of("slow", Kind.TRANSFORM, SLOW_TASKS),
+              OperatorNode.of("out", Kind.SINK, 1)),
           List.of(
               new Edge("in", "fast", Partitioning.HASH),
               new Edge("in", "slow", Partitioning.HASH),

@@ -25,9 +25,9 @@ final class JobMovementTest {
   private static final JobGraph GRAPH =
       new JobGraph(
           List.of(
-              new OperatorNode("city", Kind.SOURCE, 1, false),
-              new OperatorNode("clean", Kind.TRANSFORM, 2, false),
-              new OperatorNode("out", Kind.SINK, 1, false)),
+              OperatorNode.of("city", Kind.SOURCE, 1),
+              OperatorNode.of("clean", Kind.TRANSFORM, 2),
+              OperatorNode.of("out", Kind.SINK, 1)),
           List.of(
               new Edge("city", "clean", Partitioning.HASH),
               new Edge("clean", "out", Partitioning.REBALANCE)),

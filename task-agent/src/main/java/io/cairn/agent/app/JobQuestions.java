@@ -1,13 +1,9 @@
 package io.cairn.agent.app;
 
+import io.cairn.agent.GraphJson;
 import io.cairn.agent.OneLine;
 import io.cairn.api.JobPlan;
 import io.cairn.process.Daemons;
-import io.cairn.protocol.v1.Edge;
-import io.cairn.protocol.v1.JobGraph;
-import io.cairn.protocol.v1.OperatorKind;
-import io.cairn.protocol.v1.OperatorNode;
-import io.cairn.protocol.v1.Partitioning;
 import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
 import java.io.IOException;
@@ -70,33 +66,11 @@ final class JobQuestions {
       }
       Map<String, String> arguments = question.getArgumentsMap();
       JobPlan plan = JobCode.plan(jar, question.getEntryClass(), arguments);
-      plan.nodes().stream()
-          .filter(JobPlan.Node::keepsParallelism)
-          .forEach(node -> answer.addFixed(node.id()));
-      return answer.setGraph(graph(plan));
+      return answer.setGraph(GraphJson.of(plan).toString());
     } catch (IOException | DeploymentException e) {
       return answer.setRefusal(String.valueOf(e.getMessage()));
     } catch (Throwable e) { // user code may throw anything at all
       return answer.setRefusal(OneLine.of(e));
     }
-  }
-
-  private static JobGraph graph(JobPlan plan) {
-    JobGraph.Builder graph = JobGraph.newBuilder().setKeyGroups(plan.keyGroups());
-    for (JobPlan.Node node : plan.nodes()) {
-      graph.addOperators(
-          OperatorNode.newBuilder()
-              .setId(node.id())
-              .setKind(OperatorKind.valueOf("OPERATOR_KIND_" + node.kind()))
-              .setParallelism(node.parallelism()));
-    }
-    for (JobPlan.Way<?> way : plan.ways()) {
-      graph.addEdges(
-          Edge.newBuilder()
-              .setFrom(plan.nodes().get(way.from()).id())
-              .setTo(plan.nodes().get(way.to()).id())
-              .setPartitioning(Partitioning.valueOf("PARTITIONING_" + way.partitioning())));
-    }
-    return graph.build();
   }
 }

@@ -125,7 +125,7 @@ final class ChainThread implements Runnable {
   private TaskLoad.@Nullable StreamClock clock(int stage) {
     ChainMachine machine = stepped;
     TaskIdentity first = tasks.first();
-    if (machine == null || !first.node().isTimed()) {
+    if (machine == null || !first.node().traits().isTimed()) {
       return null;
     }
     TimeReached reached = machine.timeReached();

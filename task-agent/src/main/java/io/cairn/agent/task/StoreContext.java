@@ -135,7 +135,7 @@ public final class StoreContext implements KeyedContext {
   }
 
   private void checkTimed(String what) {
-    if (!identity.node().isTimed()) {
+    if (!identity.node().traits().isTimed()) {
       throw new IllegalStateException(
           what.formatted(operatorId()) + ", and it has none: say timed of its source");
     }
@@ -272,7 +272,7 @@ public final class StoreContext implements KeyedContext {
 
   /** How the records of this source tell when they happened, if the job says so. */
   Optional<EventTime<?>> eventTime() {
-    return identity.node().time();
+    return identity.node().traits().time();
   }
 
   @Override

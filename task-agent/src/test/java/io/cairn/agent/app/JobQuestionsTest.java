@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.agent.app.testjob.TallyJob;
 import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
@@ -68,15 +70,16 @@ class JobQuestionsTest {
   }
 
   @Test
-  void theGraphIsThatOfTheDeployment() {
+  void theGraphIsThatOfTheDeployment() throws Exception {
     Map<String, String> arguments =
         Map.of("input", directory.toUri().toString(), "output", directory.toUri().toString());
     PlanAnswer answer = ask(jar, TallyJob.class.getName(), arguments);
     assertEquals("", answer.getRefusal());
+    JsonNode graph = new ObjectMapper().readTree(answer.getGraph());
     assertEquals(
         TallyDeployment.TASKS,
-        answer.getGraph().getOperatorsList().stream().mapToInt(o -> o.getParallelism()).sum());
-    assertFalse(answer.getGraph().getEdgesList().isEmpty());
+        graph.findValues("parallelism").stream().mapToInt(JsonNode::asInt).sum());
+    assertFalse(graph.path("edges").isEmpty());
   }
 
   @Test

@@ -1,14 +1,13 @@
 package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.agent.GraphJson;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.JobDefinitionException;
-import io.cairn.api.JobPlan;
 import io.cairn.process.security.SecretArguments;
 import java.io.IOException;
 import java.io.InputStream;
@@ -95,7 +94,7 @@ public record JobSubmission(
     request.put("name", name);
     request.put("entryClass", entryClass);
     arguments.forEach(request.putObject("arguments")::put);
-    request.set("graph", json(definition().plan()));
+    request.set("graph", GraphJson.of(definition().plan()));
     requireReferences();
     ObjectNode limits = request.putObject("policy");
     limits.put("intervalMillis", policy.intervalMillis());
@@ -170,7 +169,9 @@ public record JobSubmission(
     }
     return defined.withParallelism(
         defined.plan().nodes().stream()
-            .map(node -> node.keepsParallelism() ? node.parallelism() : Integer.valueOf(wanted))
+            .map(
+                node ->
+                    node.traits().keepsParallelism() ? node.parallelism() : Integer.valueOf(wanted))
             .toList());
   }
 
@@ -182,30 +183,5 @@ public record JobSubmission(
     } catch (JobDefinitionException e) {
       return true;
     }
-  }
-
-  private static ObjectNode json(JobPlan plan) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("keyGroups", plan.keyGroups());
-    ArrayNode operators = json.putArray("operators");
-    for (JobPlan.Node node : plan.nodes()) {
-      ObjectNode operator = operators.addObject();
-      operator
-          .put("id", node.id())
-          .put("kind", node.kind().name())
-          .put("parallelism", node.parallelism());
-      if (node.keepsParallelism()) {
-        operator.put("fixed", true);
-      }
-    }
-    ArrayNode edges = json.putArray("edges");
-    for (JobPlan.Way<?> way : plan.ways()) {
-      edges
-          .addObject()
-          .put("from", plan.nodes().get(way.from()).id())
-          .put("to", plan.nodes().get(way.to()).id())
-          .put("partitioning", way.told().name());
-    }
-    return json;
   }
 }

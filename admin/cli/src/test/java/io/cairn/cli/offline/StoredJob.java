@@ -113,8 +113,8 @@ final class StoredJob {
             "totals",
             new JobGraph(
                 List.of(
-                    new OperatorNode("in", OperatorNode.Kind.SOURCE, 1),
-                    new OperatorNode("count", OperatorNode.Kind.SINK, 2)),
+                    OperatorNode.of("in", OperatorNode.Kind.SOURCE, 1),
+                    OperatorNode.of("count", OperatorNode.Kind.SINK, 2)),
                 List.of(new Edge("in", "count", Edge.Partitioning.HASH)),
                 128),
             "0".repeat(64),

@@ -59,8 +59,7 @@ public record JobGraph(
     }
     List<OperatorNode> scaled = new ArrayList<>();
     for (int i = 0; i < wanted.size(); i++) {
-      OperatorNode node = operators.get(i);
-      scaled.add(new OperatorNode(node.id(), node.kind(), wanted.get(i), node.fixed()));
+      scaled.add(operators.get(i).withParallelism(wanted.get(i)));
     }
     return new JobGraph(scaled, edges, keyGroups);
   }
@@ -70,21 +69,23 @@ public record JobGraph(
    * or feeds it, instance by instance.
    */
   public Set<String> fixedOperators() {
-    Set<String> fixed = new HashSet<>();
-    operators.stream().filter(OperatorNode::fixed).forEach(node -> fixed.add(node.id()));
-    boolean more = !fixed.isEmpty();
-    while (more) {
-      more = false;
+    return inStepWith(
+        operators.stream().filter(OperatorNode::fixed).map(OperatorNode::id).toList());
+  }
+
+  /** These operators, and whoever has their parallelism as it feeds them or is fed by them. */
+  public Set<String> inStepWith(List<String> ids) {
+    Set<String> found = new HashSet<>(ids);
+    for (int before = 0; before < found.size(); ) {
+      before = found.size();
       for (Edge edge : edges) {
         if (edge.partitioning() == Edge.Partitioning.FORWARD
-            && fixed.contains(edge.from()) != fixed.contains(edge.to())) {
-          fixed.add(edge.from());
-          fixed.add(edge.to());
-          more = true;
+            && (found.contains(edge.from()) || found.contains(edge.to()))) {
+          found.addAll(List.of(edge.from(), edge.to()));
         }
       }
     }
-    return fixed;
+    return found;
   }
 
   /** Whether the index names a task. */

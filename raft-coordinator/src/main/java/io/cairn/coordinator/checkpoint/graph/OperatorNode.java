@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.graph;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
+import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.regex.Pattern;
@@ -13,8 +14,10 @@ import java.util.regex.Pattern;
  * @param parallelism number of its tasks, at least 1
  * @param fixed whether a rescale leaves it at that; from format level 5 on
  */
+@Editable
 public record OperatorNode(
-    @Field(1) String id, @Field(2) Kind kind, @Field(3) int parallelism, @Field(4) boolean fixed) {
+    @Field(1) String id, @Field(2) Kind kind, @Field(3) int parallelism, @Field(4) boolean fixed)
+    implements OperatorNodeEdit.With {
   /** From this format level on one can be {@link #fixed}. */
   public static final int FIXED_LEVEL = 5;
 
@@ -39,9 +42,9 @@ public record OperatorNode(
     checkParallelism(id, parallelism);
   }
 
-  /** One that can be rescaled. */
-  public OperatorNode(String id, Kind kind, int parallelism) {
-    this(id, kind, parallelism, false);
+  /** One of which nothing else is said. */
+  public static OperatorNode of(String id, Kind kind, int parallelism) {
+    return OperatorNodeEdit.builder().id(id).kind(kind).parallelism(parallelism).done();
   }
 
   public static void checkParallelism(String of, int parallelism) {
