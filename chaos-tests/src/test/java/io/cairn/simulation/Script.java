@@ -266,7 +266,7 @@ final class Script {
       requests++;
       people.propose(
           new Event.CheckpointRequest(
-              job.id(), CheckpointKind.MANUAL, "manual-" + requests, world.chance(0.3)));
+              job.id(), CheckpointKind.MANUAL, "manual-" + requests, world.chance(0.3), "", ""));
     }
   }
 

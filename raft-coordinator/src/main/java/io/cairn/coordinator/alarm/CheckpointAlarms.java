@@ -180,7 +180,7 @@ final class CheckpointAlarms {
     }
     JobGraph graph = job.graphOf(checkpoint);
     String where =
-        cause.hasTask() && graph.hasTask(cause.task()) ? shown(graph, cause.task()) + ", " : "";
+        cause.hasTask() && graph.hasTask(cause.task()) ? graph.taskName(cause.task()) + ", " : "";
     String told = cause.detail().contains(where.replace(", ", "")) ? "" : where;
     return told + cause.reason() + (cause.detail().isEmpty() ? "" : ": " + cause.detail());
   }
@@ -225,7 +225,7 @@ final class CheckpointAlarms {
             : least == SnapshotPhase.STARTED.code() ? "which takes its snapshot" : "which uploads";
     String more = waiting > 1 ? "; " + (waiting - 1) + " more are not done" : "";
     return "waits for "
-        + shown(job.graphOf(open), first)
+        + job.graphOf(open).taskName(first)
         + place(open, first)
         + ", "
         + doing
@@ -241,10 +241,6 @@ final class CheckpointAlarms {
     return known && attempt != null ? " on " + attempt.placement().get(task).agent() : "";
   }
 
-  private static String shown(JobGraph graph, int task) {
-    return graph.operatorOf(task).id() + "/" + graph.instanceOf(task);
-  }
-
   private Alarm paused() {
     Alarm alarm =
         Alarm.warning(AlarmKind.PAUSED, name, "its periodic checkpoints are paused")
@@ -252,9 +248,7 @@ final class CheckpointAlarms {
     for (SettingsChange change : state.settings().changes().descendingValues()) {
       boolean pauses =
           change.job().equals(job.id())
-              && change.differences().stream()
-                  .anyMatch(
-                      d -> d.setting() == io.cairn.coordinator.checkpoint.state.Setting.PAUSED);
+              && change.differences().stream().anyMatch(d -> d.setting() == Setting.PAUSED);
       if (pauses) {
         return alarm.because("by " + change.who()).since(change.wallMillis());
       }

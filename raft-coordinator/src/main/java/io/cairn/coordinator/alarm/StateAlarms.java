@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /**
  * What the replicated state says: of every job and every agent, however many. Pure.
@@ -42,7 +41,7 @@ public final class StateAlarms {
   private StateAlarms(ClusterState state, Ages ages) {
     this.state = state;
     this.ages = ages;
-    this.freeSlots = freeSlots(state);
+    this.freeSlots = Slots.free(state, Slots.used(state));
   }
 
   /**
@@ -59,17 +58,6 @@ public final class StateAlarms {
     }
     judged.newestOfName.values().forEach(judged::ofJob);
     return judged.alarms;
-  }
-
-  private static long freeSlots(ClusterState state) {
-    SortedMap<?, Integer> used = Slots.used(state);
-    long free = 0;
-    for (AgentState agent : state.agents().values()) {
-      if (agent.mayHostMore()) {
-        free += Math.max(0, agent.slots() - used.getOrDefault(agent.id(), 0));
-      }
-    }
-    return free;
   }
 
   private void ofAgent(AgentState agent) {

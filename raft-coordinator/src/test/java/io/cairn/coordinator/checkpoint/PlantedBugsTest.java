@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotPhase;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
+import io.cairn.coordinator.checkpoint.snapshot.TaskRows;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -98,7 +99,7 @@ class PlantedBugsTest {
                 job == null ? List.<CheckpointState>of() : job.unfinished()) {
               if (open.acks() > 0) {
                 CheckpointState without =
-                    open.withoutRows()
+                    open.withTasks(TaskRows.empty())
                         .withProgress(
                             open.status(),
                             open.tally(),

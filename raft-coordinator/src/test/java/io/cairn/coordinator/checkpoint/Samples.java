@@ -185,7 +185,8 @@ public final class Samples {
 
   /** A person requests a checkpoint without a base. */
   public static Event full(long job, String requestId) {
-    return new Event.CheckpointRequest(new JobId(job), CheckpointKind.MANUAL, requestId, true);
+    return new Event.CheckpointRequest(
+        new JobId(job), CheckpointKind.MANUAL, requestId, true, "", "");
   }
 
   /** A person wants a savepoint of a running job. */

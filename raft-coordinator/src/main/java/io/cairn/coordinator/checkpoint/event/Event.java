@@ -187,14 +187,9 @@ public sealed interface Event {
       }
     }
 
-    /** No savepoint. */
-    public CheckpointRequest(JobId job, CheckpointKind kind, String requestId, boolean full) {
-      this(job, kind, requestId, full, "", "");
-    }
-
-    /** An incremental one. */
+    /** An incremental one that is no savepoint. */
     public CheckpointRequest(JobId job, CheckpointKind kind, String requestId) {
-      this(job, kind, requestId, false);
+      this(job, kind, requestId, false, "", "");
     }
   }
 

@@ -40,34 +40,23 @@ public record MemberDirectory(
       new MemberDirectory(
           HashedMap.empty(), HashedMap.empty(), HashedMap.empty(), HashedMap.empty(), 1);
 
-  /** Begins a copy in which some values are others. */
-  MemberDirectoryEdit edit() {
-    return MemberDirectoryEdit.of(this);
-  }
-
   /** With a member; one that was removed from this Raft address is forgotten. */
   public MemberDirectory plus(MemberState member) {
     HashedMap<Long, RemovedMember> kept = removed;
     for (RemovedMember old : removed.values()) {
       kept = old.raft().equals(member.raft()) ? kept.minus(old.number()) : kept;
     }
-    return edit().present(present.plus(member.id(), member)).removed(kept).done();
+    return with().present(present.plus(member.id(), member)).removed(kept).done();
   }
 
   /** With one that was removed; the oldest goes when there are too many. */
   public MemberDirectory plus(RemovedMember member) {
-    HashedMap<Long, RemovedMember> grown = removed.plus(member.number(), member);
-    return edit()
-        .removed(grown.size() > MAX_REMOVED ? grown.minus(grown.entries().firstKey()) : grown)
-        .done();
+    return withRemoved(removed.plus(member.number(), member, MAX_REMOVED));
   }
 
   /** With one that leads; the oldest goes when there are too many. */
   public MemberDirectory plus(LeaderChange leader) {
-    HashedMap<Long, LeaderChange> grown = leaders.plus(leader.number(), leader);
-    return edit()
-        .leaders(grown.size() > MAX_LEADERS ? grown.minus(grown.entries().firstKey()) : grown)
-        .done();
+    return withLeaders(leaders.plus(leader.number(), leader, MAX_LEADERS));
   }
 
   /** The one that began to lead last, or null when the log tells of none. */
@@ -77,10 +66,7 @@ public record MemberDirectory(
 
   /** With a change that somebody has made; the oldest goes when there are too many. */
   public MemberDirectory plus(MemberChange change) {
-    HashedMap<Long, MemberChange> grown = changes.plus(change.number(), change);
-    return edit()
-        .changes(grown.size() > MAX_CHANGES ? grown.minus(grown.entries().firstKey()) : grown)
-        .done();
+    return withChanges(changes.plus(change.number(), change, MAX_CHANGES));
   }
 
   /** The number of the next change. */
@@ -89,7 +75,7 @@ public record MemberDirectory(
   }
 
   public MemberDirectory minus(String id) {
-    return edit().present(present.minus(id)).done();
+    return with().present(present.minus(id)).done();
   }
 
   /** The number of the next one that is removed. */

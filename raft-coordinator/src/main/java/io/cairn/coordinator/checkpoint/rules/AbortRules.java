@@ -7,7 +7,6 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +15,7 @@ final class AbortRules {
   private AbortRules() {}
 
   static Verdict abort(ClusterState state, Event.AbortCheckpoint event) {
-    JobState job = state.job(event.job());
-    if (job == null) {
-      return Verdict.rejected(state, Outcome.Code.NOT_FOUND, "no " + event.job());
-    }
+    JobState job = state.existing(event.job());
     CheckpointState open = job.checkpoint(event.checkpoint());
     if (open == null || !open.status().isUnfinished()) {
       return tooLate(state, event, open);
@@ -48,14 +44,10 @@ final class AbortRules {
       return Verdict.ignored(state, "checkpoint " + event.checkpoint() + " is not in progress");
     }
     return ended == null
-        ? Verdict.rejected(
-            state,
-            Outcome.Code.NOT_FOUND,
-            event.job() + " has no checkpoint " + event.checkpoint() + " (any more)")
-        : Verdict.rejected(
-            state,
-            Outcome.Code.CONFLICT,
-            "checkpoint " + ended.id() + " is not in progress, it is " + ended.status());
+        ? Verdict.notFound(
+            state, event.job() + " has no checkpoint " + event.checkpoint() + " (any more)")
+        : Verdict.conflict(
+            state, "checkpoint " + ended.id() + " is not in progress, it is " + ended.status());
   }
 
   /** A task is to blame for a timeout only if it lacks its ack; the proposer may be late. */
@@ -90,6 +82,6 @@ final class AbortRules {
   }
 
   private static Verdict notForProposers(ClusterState state, AbortReason reason) {
-    return Verdict.rejected(state, Outcome.Code.INVALID, reason + " is not for proposers to say");
+    return Verdict.invalid(state, reason + " is not for proposers to say");
   }
 }

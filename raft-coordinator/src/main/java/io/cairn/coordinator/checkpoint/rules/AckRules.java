@@ -14,7 +14,6 @@ import io.cairn.coordinator.checkpoint.state.CheckpointTally;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobFiles;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +76,7 @@ final class AckRules {
     if (ack.handle().segments() != held) {
       String strange = strangeSegment(attempt, ack);
       if (strange != null) {
-        return Verdict.rejected(state, Outcome.Code.INVALID, strange);
+        return Verdict.invalid(state, strange);
       }
       hold(ack.handle().segments());
     }

@@ -31,9 +31,8 @@ final class AgentRules {
 
   static Verdict register(ClusterState state, Event.RegisterAgent event) {
     if (event.dataPort() < 1 || event.dataPort() > MAX_PORT || event.dataHost().isEmpty()) {
-      return Verdict.rejected(
+      return Verdict.invalid(
           state,
-          Outcome.Code.INVALID,
           "agent "
               + event.agent()
               + " gives no data address: host '"
@@ -42,9 +41,8 @@ final class AgentRules {
               + event.dataPort());
     }
     if (event.slots() < 1 || event.slots() > MAX_SLOTS || event.nonce().isEmpty()) {
-      return Verdict.rejected(
+      return Verdict.invalid(
           state,
-          Outcome.Code.INVALID,
           "agent "
               + event.agent()
               + " needs a nonce and 1 to "
@@ -118,14 +116,12 @@ final class AgentRules {
   static Verdict remove(ClusterState state, Event.AgentRemoved event) {
     AgentState known = state.agent(event.agent());
     if (known == null) {
-      return Verdict.rejected(state, Outcome.Code.NOT_FOUND, "no agent " + event.agent());
+      return Verdict.notFound(state, "no agent " + event.agent());
     }
     return known.status() == AgentStatus.LOST
         ? Verdict.accepted(state.withAgents(state.agents().minus(known.id())))
-        : Verdict.rejected(
-            state,
-            Outcome.Code.CONFLICT,
-            "agent " + known.id() + " is here; drain it and end its process first");
+        : Verdict.conflict(
+            state, "agent " + known.id() + " is here; drain it and end its process first");
   }
 
   private static ClusterState failJobsOn(

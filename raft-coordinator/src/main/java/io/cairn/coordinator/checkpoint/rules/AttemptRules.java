@@ -20,6 +20,7 @@ import io.cairn.coordinator.checkpoint.value.Attempt;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** An attempt begins. */
@@ -27,22 +28,15 @@ public final class AttemptRules {
   private AttemptRules() {}
 
   static Verdict start(ClusterState state, Event.StartAttempt event) {
-    JobState job = state.job(event.job());
-    if (job == null) {
-      return Verdict.rejected(state, Outcome.Code.NOT_FOUND, "no " + event.job());
-    }
+    JobState job = state.existing(event.job());
     Verdict refusal = refuse(state, job, event);
     if (refusal != null) {
       return refusal;
     }
-    ClusterState cleared = state;
-    for (CheckpointState old : job.unfinished()) {
-      // A COMMITTING SAVEPOINT is durable already, and goes on beside the attempt.
-      if (old.kind().isProgress() || old.status().wantsAcks()) {
-        cleared =
-            Ending.abort(cleared, job.id(), old.id(), AbortCause.of(AbortReason.NEWER_ATTEMPT, ""));
-      }
-    }
+    // A COMMITTING SAVEPOINT is durable already, and goes on beside the attempt.
+    AbortCause cause = AbortCause.of(AbortReason.NEWER_ATTEMPT, "");
+    Predicate<CheckpointState> over = old -> old.kind().isProgress() || old.status().wantsAcks();
+    ClusterState cleared = Ending.abortAll(state, job, over, cause);
     JobState now = cleared.existing(job.id());
     boolean replacesLive = now.status().hasLiveAttempt();
     Attempt number = now.counters().lastAttempt().next();
@@ -82,12 +76,10 @@ public final class AttemptRules {
       return Verdict.rejected(state, Outcome.Code.STALE, job.id() + " has ended");
     }
     if (job.status() == JobStatus.HELD) {
-      return Verdict.rejected(
-          state, Outcome.Code.CONFLICT, job.id() + " is held until a person decides");
+      return Verdict.conflict(state, job.id() + " is held until a person decides");
     }
     if (job.status() == JobStatus.SALVAGING) {
-      return Verdict.rejected(
-          state, Outcome.Code.CONFLICT, job.id() + " waits for a checkpoint to be salvaged");
+      return Verdict.conflict(state, job.id() + " waits for a checkpoint to be salvaged");
     }
     if (!job.attemptNumber().equals(event.expectedAttempt())) {
       return Verdict.rejected(
@@ -111,14 +103,12 @@ public final class AttemptRules {
     }
     for (CheckpointState open : job.unfinished()) {
       if (open.status() == CheckpointStatus.COMMITTING && open.kind().isProgress()) {
-        return Verdict.rejected(
-            state,
-            Outcome.Code.CONFLICT,
-            "checkpoint " + open.id() + " is COMMITTING; the attempt waits for it");
+        return Verdict.conflict(
+            state, "checkpoint " + open.id() + " is COMMITTING; the attempt waits for it");
       }
     }
     String misplaced = misplaced(state, job, event.placement());
-    return misplaced == null ? null : Verdict.rejected(state, Outcome.Code.CONFLICT, misplaced);
+    return misplaced == null ? null : Verdict.conflict(state, misplaced);
   }
 
   private static @Nullable String misplaced(

@@ -21,7 +21,6 @@ import io.cairn.coordinator.checkpoint.state.CheckpointTally;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
@@ -39,15 +38,11 @@ public final class CheckpointRules {
   private CheckpointRules() {}
 
   static Verdict request(ClusterState state, Event.CheckpointRequest event) {
-    JobState job = state.job(event.job());
-    if (job == null) {
-      return Verdict.rejected(state, Outcome.Code.NOT_FOUND, "no " + event.job());
-    }
+    JobState job = state.existing(event.job());
     AttemptState attempt = job.attempt();
     String obstacle = obstacle(state, job, event.kind());
     if (attempt == null || obstacle != null) {
-      return Verdict.rejected(
-          state, Outcome.Code.CONFLICT, obstacle == null ? "no attempt yet" : obstacle);
+      return Verdict.conflict(state, obstacle == null ? "no attempt yet" : obstacle);
     }
     if (event.kind() == CheckpointKind.SAVEPOINT) {
       Verdict refusal = SavepointRules.refuse(state, job, event.name());

@@ -9,7 +9,10 @@ public final class Clocks {
   /** Elapsed time adds up, saturating; the wall clock never runs backwards. */
   public static ClusterState advance(ClusterState state, long elapsedMillis, long wallMillis) {
     long elapsed = state.elapsedMillis() + elapsedMillis;
-    return state.withTime(
-        elapsed < 0 ? Long.MAX_VALUE : elapsed, Math.max(state.wallMillis(), wallMillis));
+    return state
+        .with()
+        .elapsedMillis(elapsed < 0 ? Long.MAX_VALUE : elapsed)
+        .wallMillis(Math.max(state.wallMillis(), wallMillis))
+        .done();
   }
 }

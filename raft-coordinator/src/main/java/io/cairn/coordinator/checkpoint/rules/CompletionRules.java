@@ -8,8 +8,8 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RestartBudget;
+import java.util.function.Predicate;
 
 /** The metadata of a checkpoint is durable: it is decided. */
 final class CompletionRules {
@@ -22,7 +22,7 @@ final class CompletionRules {
       return Verdict.ignored(state, "checkpoint " + event.checkpoint() + " is not COMMITTING");
     }
     if (event.length() <= 0) {
-      return Verdict.rejected(state, Outcome.Code.INVALID, "the metadata is empty");
+      return Verdict.invalid(state, "the metadata is empty");
     }
     // COMMIT POINT: from the entry with this event on, it is decided, and unless it is a SAVEPOINT
     // sinks commit up to it.
@@ -39,17 +39,10 @@ final class CompletionRules {
             .withCounters(job.counters().plusCompleted())
             .withBudget(new RestartBudget(0, job.budget().notBeforeElapsedMillis()));
     ClusterState next = state.with(Retention.releaseIfUnpinned(decided, open.base()));
-    for (CheckpointState older : job.unfinished()) {
-      if (older.kind().isProgress() && older.id().compareTo(completed.id()) < 0) {
-        next =
-            Ending.abort(
-                next,
-                job.id(),
-                older.id(),
-                AbortCause.of(
-                    AbortReason.NEWER_COMPLETION, "checkpoint " + completed.id() + " completed"));
-      }
-    }
+    String why = "checkpoint " + completed.id() + " completed";
+    Predicate<CheckpointState> older =
+        other -> other.kind().isProgress() && other.id().compareTo(completed.id()) < 0;
+    next = Ending.abortAll(next, job, older, AbortCause.of(AbortReason.NEWER_COMPLETION, why));
     next = Retention.subsume(next, job.id());
     next = SinkRules.finalCompleted(next, job.id(), completed);
     next = DrainRules.completed(next, job.id(), completed);

@@ -17,7 +17,7 @@ public final class Dispatch {
   static {
     on(Event.RegisterAgent.class, AgentRules::register);
     on(Event.AgentLost.class, AgentRules::lost);
-    on(Event.StartAttempt.class, AttemptRules::start);
+    on(Event.StartAttempt.class, ofJob(AttemptRules::start));
     on(Event.TaskStatusUpdate.class, Dispatch::report);
     on(Event.CheckpointRequest.class, Dispatch::request);
     on(Event.CheckpointComplete.class, AckRules::acknowledge);
@@ -33,11 +33,11 @@ public final class Dispatch {
     on(Event.FormatRaised.class, MemberRules::raise);
     once(Event.SubmitJob.class, "submit", SubmitRules::submit);
     once(Event.RestoreJob.class, "restore", ForeignRules::restore);
-    once(Event.StopJob.class, "stop", JobRules::stop);
-    once(Event.RescaleJob.class, "rescale", RescaleRules::rescale);
-    once(Event.RestartJob.class, "restart", RescaleRules::restart);
-    once(Event.SettingsChanged.class, "settings", SettingsRules::change);
-    once(Event.SavepointDeleted.class, "savepoint-deletion", SavepointRules::delete);
+    once(Event.StopJob.class, "stop", ofJob(JobRules::stop));
+    once(Event.RescaleJob.class, "rescale", ofJob(RescaleRules::rescale));
+    once(Event.RestartJob.class, "restart", ofJob(RescaleRules::restart));
+    once(Event.SettingsChanged.class, "settings", ofJob(SettingsRules::change));
+    once(Event.SavepointDeleted.class, "savepoint-deletion", ofJob(SavepointRules::delete));
     once(Event.AgentDraining.class, "drain", DrainRules::change);
     once(Event.AgentRemoved.class, "agent-removal", AgentRules::remove);
     RULES.put(
@@ -73,6 +73,14 @@ public final class Dispatch {
             Requests.once(state, name, event.requestId(), () -> rule.apply(state, event)));
   }
 
+  /** For a rule that needs the event's job to be there. */
+  private static <E extends Event.OfJob> Rule<E> ofJob(Rule<E> rule) {
+    return (state, event) ->
+        state.job(event.job()) == null
+            ? Verdict.notFound(state, "no " + event.job())
+            : rule.apply(state, event);
+  }
+
   private static void checkThatAllHaveOne(Class<?> events) {
     for (Class<?> kind : events.getPermittedSubclasses()) {
       if (kind.isSealed()) {
@@ -85,7 +93,7 @@ public final class Dispatch {
 
   private static Verdict bootstrap(ClusterState state, Event.Bootstrap event) {
     return event.clusterId().isEmpty()
-        ? Verdict.rejected(state, Outcome.Code.INVALID, "the cluster id is empty")
+        ? Verdict.invalid(state, "the cluster id is empty")
         : Verdict.accepted(state.withClusterId(event.clusterId()));
   }
 
@@ -96,21 +104,20 @@ public final class Dispatch {
   }
 
   private static Verdict request(ClusterState state, Event.CheckpointRequest event) {
+    Rule<Event.CheckpointRequest> rule = ofJob(CheckpointRules::request);
     return switch (event.kind()) {
-      case MANUAL -> request(state, event, "checkpoint");
-      case SAVEPOINT -> request(state, event, "savepoint");
-      default -> CheckpointRules.request(state, event);
+      case MANUAL ->
+          Requests.once(state, "checkpoint", event.requestId(), () -> rule.apply(state, event));
+      case SAVEPOINT ->
+          Requests.once(state, "savepoint", event.requestId(), () -> rule.apply(state, event));
+      default -> rule.apply(state, event);
     };
   }
 
-  private static Verdict request(ClusterState state, Event.CheckpointRequest event, String name) {
-    return Requests.once(
-        state, name, event.requestId(), () -> CheckpointRules.request(state, event));
-  }
-
   private static Verdict abort(ClusterState state, Event.AbortCheckpoint event) {
+    Rule<Event.AbortCheckpoint> rule = ofJob(AbortRules::abort);
     return event.requestId().isEmpty()
-        ? AbortRules.abort(state, event)
-        : Requests.once(state, "abort", event.requestId(), () -> AbortRules.abort(state, event));
+        ? rule.apply(state, event)
+        : Requests.once(state, "abort", event.requestId(), () -> rule.apply(state, event));
   }
 }

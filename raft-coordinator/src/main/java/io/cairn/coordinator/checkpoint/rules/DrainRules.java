@@ -12,8 +12,6 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Drain;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.Outcome;
-import io.cairn.coordinator.checkpoint.state.RestartBudget;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import org.jspecify.annotations.Nullable;
 
@@ -29,10 +27,10 @@ public final class DrainRules {
   static Verdict change(ClusterState state, Event.AgentDraining event) {
     AgentState agent = state.agent(event.agent());
     if (agent == null) {
-      return Verdict.rejected(state, Outcome.Code.NOT_FOUND, "no agent " + event.agent());
+      return Verdict.notFound(state, "no agent " + event.agent());
     }
     if (event.draining() && event.who().isEmpty()) {
-      return Verdict.rejected(state, Outcome.Code.INVALID, "who wants it is empty");
+      return Verdict.invalid(state, "who wants it is empty");
     }
     if (event.draining() == (agent.drain() != null)) {
       return Verdict.accepted(state);
@@ -73,7 +71,7 @@ public final class DrainRules {
   static JobState requested(JobState job, CheckpointKind kind) {
     AttemptState attempt = job.attempt();
     return kind == CheckpointKind.RELOCATION && attempt != null
-        ? job.withAttempt(attempt.withRelocating())
+        ? job.withAttempt(attempt.withRelocating(true))
         : job;
   }
 
@@ -88,18 +86,7 @@ public final class DrainRules {
       return state;
     }
     AbortCause cause = AbortCause.of(AbortReason.NEWER_ATTEMPT, "the job is moved off an agent");
-    ClusterState next = state;
-    for (CheckpointState open : job.unfinished()) {
-      if (open.status().wantsAcks()) {
-        next = Ending.abort(next, id, open.id(), cause);
-      }
-    }
-    JobState moved =
-        next.existing(id)
-            .withStatus(JobStatus.RESTARTING)
-            .withReason(cause.detail())
-            .withAttempt(attempt.withStatus(AttemptStatus.ENDED))
-            .withBudget(new RestartBudget(0, state.elapsedMillis()));
-    return next.with(moved);
+    ClusterState next = RescaleRules.over(state, job, cause.detail(), cause);
+    return next.with(next.existing(id).withAttempt(attempt.withStatus(AttemptStatus.ENDED)));
   }
 }

@@ -1,11 +1,13 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import java.util.function.Predicate;
 
 /** What happens to files and history when a checkpoint is decided. */
 public final class Ending {
@@ -16,13 +18,24 @@ public final class Ending {
       ClusterState state, JobId jobId, CheckpointId id, AbortCause cause) {
     JobState job = state.existing(jobId);
     CheckpointState open = job.existing(id);
-    CheckpointState aborted = open.aborted(state.elapsedMillis(), cause).withoutSegments();
+    CheckpointState aborted =
+        open.aborted(state.elapsedMillis(), cause).withSegments(SegmentSet.EMPTY);
     JobState next =
         job.withFiles(job.files().minusHolders(open.segments()))
             .withCounters(job.counters().plusAborted())
             .with(aborted);
     next = Retention.releaseIfUnpinned(next, open.base());
     return remember(state.with(next), jobId, aborted);
+  }
+
+  /** The same for each of the job's unfinished checkpoints that is meant. */
+  static ClusterState abortAll(
+      ClusterState state, JobState job, Predicate<CheckpointState> meant, AbortCause cause) {
+    ClusterState next = state;
+    for (CheckpointState open : job.unfinished()) {
+      next = meant.test(open) ? abort(next, job.id(), open.id(), cause) : next;
+    }
+    return next;
   }
 
   /** A checkpoint became terminal: it enters the history, which is kept within its bounds. */

@@ -6,7 +6,6 @@ import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.value.JobId;
 
 /** A job goes on from a checkpoint of another cluster. */
@@ -20,9 +19,8 @@ final class ForeignRules {
   static Verdict restore(ClusterState state, Event.RestoreJob event) {
     ForeignCheckpoint from = event.from();
     if (from.handles().size() != event.spec().graph().taskCount()) {
-      return Verdict.rejected(
+      return Verdict.invalid(
           state,
-          Outcome.Code.INVALID,
           "the checkpoint has "
               + from.handles().size()
               + " handles for "
@@ -36,9 +34,8 @@ final class ForeignRules {
     for (JobState job : state.jobs().values()) {
       ForeignCheckpoint other = job.savepoints().foreign();
       if (other != null && isSameJob(other, from) && !job.status().isEnded()) {
-        return Verdict.rejected(
+        return Verdict.conflict(
             state,
-            Outcome.Code.CONFLICT,
             job.id()
                 + " was restored from checkpoint "
                 + other.checkpoint()
@@ -60,7 +57,7 @@ final class ForeignRules {
                     .counters()
                     .withLastCheckpoint(from.checkpoint())
                     .withLastAttempt(from.attempt()));
-    return Verdict.accepted(raised.withLastJob(id).with(begun), id.value());
+    return Verdict.accepted(raised.withLastJob(id.value()).with(begun), id.value());
   }
 
   private static boolean isSameJob(ForeignCheckpoint one, ForeignCheckpoint other) {

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
+import io.cairn.coordinator.checkpoint.snapshot.TaskRows;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.History;
@@ -31,7 +32,9 @@ final class HistoryRules {
     ClusterState next = state.withHistory(state.history().withoutRows(entry));
     JobState job = next.job(entry.job());
     CheckpointState checkpoint = job == null ? null : job.checkpoint(entry.checkpoint());
-    return job == null || checkpoint == null ? next : next.with(job.with(checkpoint.withoutRows()));
+    return job == null || checkpoint == null
+        ? next
+        : next.with(job.with(checkpoint.withTasks(TaskRows.empty())));
   }
 
   /**

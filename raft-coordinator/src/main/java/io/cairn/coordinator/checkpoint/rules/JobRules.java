@@ -6,11 +6,9 @@ import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.AttemptStatus;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
-import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RestartBudget;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
@@ -36,12 +34,7 @@ final class JobRules {
   /** Only in these parts of the job; none: in all. */
   static ClusterState failAttempt(
       ClusterState state, JobState job, AbortCause cause, Set<Integer> down) {
-    ClusterState next = state;
-    for (CheckpointState open : job.unfinished()) {
-      if (open.status().wantsAcks()) {
-        next = Ending.abort(next, job.id(), open.id(), cause);
-      }
-    }
+    ClusterState next = Ending.abortAll(state, job, open -> open.status().wantsAcks(), cause);
     ClusterState failed =
         failed(
             next,
@@ -113,11 +106,8 @@ final class JobRules {
 
   /** The job ends for good; whatever is undecided is aborted. */
   static ClusterState end(ClusterState state, JobState job, JobStatus how, String reason) {
-    ClusterState next = state;
     AbortCause cause = AbortCause.of(AbortReason.JOB_ENDED, reason);
-    for (CheckpointState open : job.unfinished()) {
-      next = Ending.abort(next, job.id(), open.id(), cause);
-    }
+    ClusterState next = Ending.abortAll(state, job, any -> true, cause);
     JobState now = next.existing(job.id());
     AttemptState attempt = now.attempt();
     JobState ended =
@@ -127,18 +117,14 @@ final class JobRules {
   }
 
   static Verdict stop(ClusterState state, Event.StopJob event) {
-    JobState job = state.job(event.job());
-    if (job == null) {
-      return Verdict.rejected(state, Outcome.Code.NOT_FOUND, "no " + event.job());
-    }
+    JobState job = state.existing(event.job());
     if (job.status() == JobStatus.FAILED
         && event.mode() == StopMode.CANCEL
         && state.members().format() >= SEEN_LEVEL) {
       return Verdict.accepted(state.with(job.withStatus(JobStatus.CANCELLED)));
     }
     if (job.status().isEnded()) {
-      return Verdict.rejected(
-          state, Outcome.Code.CONFLICT, job.id() + " has ended: " + job.status());
+      return Verdict.conflict(state, job.id() + " has ended: " + job.status());
     }
     if (event.mode() == StopMode.CANCEL) {
       return Verdict.accepted(end(state, job, JobStatus.CANCELLED, "cancelled by a person"));
@@ -150,9 +136,8 @@ final class JobRules {
       return StopRules.takeBack(state, job, event.who());
     }
     if (job.savepoints().stop() != null) {
-      return Verdict.rejected(
+      return Verdict.conflict(
           state,
-          Outcome.Code.CONFLICT,
           job.id() + " is stopping with a savepoint; wait for it, take it back, or cancel the job");
     }
     return Verdict.accepted(job.draining() ? state : state.with(job.withDraining(true)));

@@ -19,8 +19,7 @@ final class MemberRules {
         || member.raft().isEmpty()
         || member.session().isEmpty()
         || member.admin().isEmpty()) {
-      return Verdict.rejected(
-          state, Outcome.Code.INVALID, "a member has an id and three addresses: " + member);
+      return Verdict.invalid(state, "a member has an id and three addresses: " + member);
     }
     MemberDirectory members = state.members();
     MemberState known = members.present().get(member.id());
@@ -28,9 +27,8 @@ final class MemberRules {
       return Verdict.accepted(state);
     }
     if (known != null && !known.raft().equals(member.raft())) {
-      return Verdict.rejected(
+      return Verdict.conflict(
           state,
-          Outcome.Code.CONFLICT,
           "member "
               + member.id()
               + " has the raft address "
@@ -39,10 +37,8 @@ final class MemberRules {
     }
     MemberState there = members.at(member.raft());
     if (there != null && !there.id().equals(member.id())) {
-      return Verdict.rejected(
-          state,
-          Outcome.Code.CONFLICT,
-          "member " + there.id() + " has the raft address " + member.raft());
+      return Verdict.conflict(
+          state, "member " + there.id() + " has the raft address " + member.raft());
     }
     if (known == null && members.present().size() >= MemberDirectory.MAX_MEMBERS) {
       return Verdict.rejected(

@@ -10,7 +10,7 @@ public final class Requests {
 
   static Verdict once(ClusterState state, String kind, String requestId, Supplier<Verdict> rule) {
     if (requestId.isEmpty()) {
-      return Verdict.rejected(state, Outcome.Code.INVALID, "the request id is empty");
+      return Verdict.invalid(state, "the request id is empty");
     }
     String key = kind + ":" + requestId;
     Outcome known = state.requests().answerOf(key);

@@ -36,19 +36,16 @@ final class RescaleRules {
   private RescaleRules() {}
 
   static Verdict rescale(ClusterState state, Event.RescaleJob event) {
-    JobState job = state.job(event.job());
-    if (job == null) {
-      return Verdict.rejected(state, Outcome.Code.NOT_FOUND, "no " + event.job());
-    }
+    JobState job = state.existing(event.job());
     String obstacle = obstacle(job);
     if (obstacle != null) {
-      return Verdict.rejected(state, Outcome.Code.CONFLICT, obstacle);
+      return Verdict.conflict(state, obstacle);
     }
     JobGraph graph;
     try {
       graph = wanted(job.spec().graph(), event);
     } catch (IllegalArgumentException e) {
-      return Verdict.rejected(state, Outcome.Code.INVALID, String.valueOf(e.getMessage()));
+      return Verdict.invalid(state, String.valueOf(e.getMessage()));
     }
     long attempt = job.attemptNumber().value();
     if (graph.equals(job.spec().graph())) {
@@ -56,7 +53,7 @@ final class RescaleRules {
     }
     String lack = Slots.lack(state, job, graph.taskCount());
     if (lack != null) {
-      return Verdict.rejected(state, Outcome.Code.CONFLICT, lack);
+      return Verdict.conflict(state, lack);
     }
     JobState wishing =
         job.withScale(job.scale().withWish(new JobScale.Wish(graph.parallelism(), event.who())));
@@ -175,12 +172,7 @@ final class RescaleRules {
    * want acks cannot complete.
    */
   static ClusterState over(ClusterState state, JobState job, String reason, AbortCause cause) {
-    ClusterState next = state;
-    for (CheckpointState open : job.unfinished()) {
-      if (open.status().wantsAcks()) {
-        next = Ending.abort(next, job.id(), open.id(), cause);
-      }
-    }
+    ClusterState next = Ending.abortAll(state, job, open -> open.status().wantsAcks(), cause);
     JobState held =
         next.existing(job.id())
             .withStatus(JobStatus.RESTARTING)
@@ -219,15 +211,10 @@ final class RescaleRules {
   }
 
   static Verdict restart(ClusterState state, Event.RestartJob event) {
-    JobState job = state.job(event.job());
-    if (job == null) {
-      return Verdict.rejected(state, Outcome.Code.NOT_FOUND, "no " + event.job());
-    }
+    JobState job = state.existing(event.job());
     if (job.status().isEnded()) {
-      return Verdict.rejected(
-          state,
-          Outcome.Code.CONFLICT,
-          job.id() + " has ended: " + job.status() + "; submit it again, and it continues");
+      return Verdict.conflict(
+          state, job.id() + " has ended: " + job.status() + "; submit it again, and it continues");
     }
     CheckpointId from = event.from();
     Outcome.Rejected obstacle = from.isNone() ? null : HoldRules.obstacle(job, from);

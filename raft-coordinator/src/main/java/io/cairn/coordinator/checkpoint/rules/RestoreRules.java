@@ -15,6 +15,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,30 +173,16 @@ final class RestoreRules {
     return null;
   }
 
-  /** Whether a job that has not ended begins from a cut of this one. */
-  static boolean isOrigin(ClusterState state, JobId job) {
-    for (JobState other : state.jobs().values()) {
-      RestoreOrigin origin = other.savepoints().origin();
-      if (origin != null
-          && origin.job().equals(job)
-          && !other.status().isEnded()
-          && other.newestCompleted().isNone()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /**
-   * The job that still begins from the savepoint: while it has no completed checkpoint of its own,
-   * each of its attempts restores that. Null when there is none.
+   * The job that still begins from such a cut of this one: while it has no completed checkpoint of
+   * its own, each of its attempts restores that. Null when there is none.
    */
-  static @Nullable JobState user(ClusterState state, JobId job, CheckpointId savepoint) {
+  static @Nullable JobState user(ClusterState state, JobId job, Predicate<CheckpointId> cut) {
     for (JobState other : state.jobs().values()) {
       RestoreOrigin origin = other.savepoints().origin();
       if (origin != null
           && origin.job().equals(job)
-          && origin.savepoint().equals(savepoint)
+          && cut.test(origin.savepoint())
           && !other.status().isEnded()
           && other.newestCompleted().isNone()) {
         return other;

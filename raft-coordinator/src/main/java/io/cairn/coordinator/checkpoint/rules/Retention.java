@@ -41,7 +41,8 @@ final class Retention {
     if (base == null || base.status() != CheckpointStatus.SUBSUMED || isPinned(job, id)) {
       return job;
     }
-    return job.withFiles(job.files().minusHolders(base.segments())).with(base.withoutSegments());
+    return job.withFiles(job.files().minusHolders(base.segments()))
+        .with(base.withSegments(SegmentSet.EMPTY));
   }
 
   private static boolean isPinned(JobState job, CheckpointId id) {

@@ -43,7 +43,7 @@ final class SalvageRules {
       if (obstacle == null) {
         waits = true;
         JobState now = next.existing(job.id());
-        next = next.with(now.with(open.salvaged(cause.detail())));
+        next = next.with(now.with(open.withSalvage(cause.detail())));
       } else {
         String why = cause.detail() + "; it cannot be salvaged: " + obstacle;
         next = Ending.abort(next, job.id(), open.id(), cause.withDetail(why));

@@ -53,18 +53,14 @@ public final class SavepointRules {
   /** Why no further savepoint may be asked for under this name; null when it may. */
   static @Nullable Verdict refuse(ClusterState state, JobState job, String name) {
     if (SavepointName.isReserved(name)) {
-      return Verdict.rejected(
-          state,
-          Outcome.Code.INVALID,
-          "names like " + name + " are given to savepoints without one; choose another");
+      return Verdict.invalid(
+          state, "names like " + name + " are given to savepoints without one; choose another");
     }
     JobSavepoints.Stop stop = job.savepoints().stop();
     if (!name.isEmpty()
         && (named(job, name) != null || (stop != null && stop.name().equals(name)))) {
-      return Verdict.rejected(
-          state,
-          Outcome.Code.CONFLICT,
-          job.id() + " has a savepoint " + name + "; delete it or choose another name");
+      return Verdict.conflict(
+          state, job.id() + " has a savepoint " + name + "; delete it or choose another name");
     }
     int ofJob = stop == null ? 0 : 1;
     for (CheckpointState checkpoint : job.checkpoints().live().values()) {
@@ -124,7 +120,7 @@ public final class SavepointRules {
     }
     String obstacle = obstacle(job, known);
     if (obstacle != null) {
-      return Verdict.rejected(state, Outcome.Code.CONFLICT, obstacle);
+      return Verdict.conflict(state, obstacle);
     }
     Verdict refusal = refuse(state, job, event.name());
     if (refusal != null) {
@@ -162,20 +158,15 @@ public final class SavepointRules {
 
   /** A person does not want it any more: it is condemned, its metadata first. */
   static Verdict delete(ClusterState state, Event.SavepointDeleted event) {
-    JobState job = state.job(event.job());
-    if (job == null) {
-      return Verdict.rejected(state, Outcome.Code.NOT_FOUND, "no " + event.job());
-    }
+    JobState job = state.existing(event.job());
     CheckpointState savepoint = named(job, event.name());
     SavepointInfo info = savepoint == null ? null : savepoint.savepoint();
     if (savepoint == null || info == null) {
-      return Verdict.rejected(
-          state, Outcome.Code.NOT_FOUND, job.id() + " has no savepoint " + event.name());
+      return Verdict.notFound(state, job.id() + " has no savepoint " + event.name());
     }
     String use = inUse(state, job, savepoint);
     if (use != null) {
-      return Verdict.rejected(
-          state, Outcome.Code.CONFLICT, "savepoint " + event.name() + " " + use);
+      return Verdict.conflict(state, "savepoint " + event.name() + " " + use);
     }
     CheckpointState condemned =
         savepoint.withStatus(CheckpointStatus.SUBSUMED).withSavepoint(info.deletedBy(event.who()));
@@ -192,7 +183,7 @@ public final class SavepointRules {
     if (!job.status().isEnded() && savepoint.id().equals(job.newestCompleted())) {
       return "is what " + job.id() + " ends with, and " + job.id() + " has not ended";
     }
-    JobState user = RestoreRules.user(state, job.id(), savepoint.id());
+    JobState user = RestoreRules.user(state, job.id(), savepoint.id()::equals);
     return user == null
         ? null
         : "is what " + user.id() + " restores from until it has a completed checkpoint of its own";

@@ -4,7 +4,6 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.SettingsChange;
 import java.util.ArrayList;
@@ -17,22 +16,17 @@ final class SettingsRules {
   private SettingsRules() {}
 
   static Verdict change(ClusterState state, Event.SettingsChanged event) {
-    JobState job = state.job(event.job());
-    if (job == null) {
-      return Verdict.rejected(state, Outcome.Code.NOT_FOUND, "no " + event.job());
-    }
+    JobState job = state.existing(event.job());
     if (job.status().isEnded()) {
-      return Verdict.rejected(
-          state, Outcome.Code.CONFLICT, job.id() + " has ended: " + job.status());
+      return Verdict.conflict(state, job.id() + " has ended: " + job.status());
     }
     if (event.who().isEmpty() || event.values().isEmpty()) {
-      return Verdict.rejected(
-          state, Outcome.Code.INVALID, "a change of settings names who and at least one setting");
+      return Verdict.invalid(state, "a change of settings names who and at least one setting");
     }
     try {
       return change(state, job, event, job.schedule().with(event.values()));
     } catch (IllegalArgumentException outOfRange) {
-      return Verdict.rejected(state, Outcome.Code.INVALID, String.valueOf(outOfRange.getMessage()));
+      return Verdict.invalid(state, String.valueOf(outOfRange.getMessage()));
     }
   }
 

@@ -31,16 +31,21 @@ public final class Slots {
 
   /** Why so many tasks of the job cannot be placed now, and what to do; null when they can. */
   public static @Nullable String lack(ClusterState state, JobState job, int tasks) {
-    SortedMap<AgentId, Integer> used = usedExcept(state, job.id());
+    long free = free(state, usedExcept(state, job.id()));
+    return tasks <= free
+        ? null
+        : tasks + " slots are needed, " + free + " are there for it; start another agent first";
+  }
+
+  /** Of the agents that may get tasks, beside those that are used. */
+  public static long free(ClusterState state, SortedMap<AgentId, Integer> used) {
     long free = 0;
     for (AgentState agent : state.agents().values()) {
       if (agent.mayHostMore()) {
         free += Math.max(0, agent.slots() - used.getOrDefault(agent.id(), 0));
       }
     }
-    return tasks <= free
-        ? null
-        : tasks + " slots are needed, " + free + " are there for it; start another agent first";
+    return free;
   }
 
   private static SortedMap<AgentId, Integer> count(ClusterState state, @Nullable JobId except) {

@@ -10,7 +10,6 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
-import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.value.JobId;
 
 /**
@@ -61,22 +60,16 @@ public final class StopRules {
   /** A person wants the job to go on after all. */
   static Verdict takeBack(ClusterState state, JobState job, String who) {
     if (state.members().format() < LEVEL || job.savepoints().stop() == null) {
-      return Verdict.rejected(
-          state, Outcome.Code.CONFLICT, job.id() + " is not stopping with a savepoint");
+      return Verdict.conflict(state, job.id() + " is not stopping with a savepoint");
     }
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     if (newest != null && newest.kind() == CheckpointKind.FINAL_SAVEPOINT) {
-      return Verdict.rejected(
-          state, Outcome.Code.CONFLICT, "the savepoint is complete, and " + job.id() + " ends");
+      return Verdict.conflict(state, "the savepoint is complete, and " + job.id() + " ends");
     }
     String reason = "the stop was taken back" + (who.isEmpty() ? "" : " by " + who);
     AbortCause cause = new AbortCause(AbortReason.PERSON, reason, AbortCause.NO_TASK, who);
     ClusterState next = state.with(job.withSavepoints(job.savepoints().withStop(null)));
-    for (CheckpointState open : job.unfinished()) {
-      if (open.kind() == CheckpointKind.FINAL_SAVEPOINT) {
-        next = Ending.abort(next, job.id(), open.id(), cause);
-      }
-    }
+    next = Ending.abortAll(next, job, open -> open.kind() == CheckpointKind.FINAL_SAVEPOINT, cause);
     ClusterState on = goOn(next, next.existing(job.id()), reason);
     return Verdict.accepted(SalvageRules.settle(on, job.id()));
   }

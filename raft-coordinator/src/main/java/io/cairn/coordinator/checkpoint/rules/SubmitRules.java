@@ -7,7 +7,6 @@ import io.cairn.coordinator.checkpoint.state.JobSavepoints;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
-import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +22,11 @@ public final class SubmitRules {
     if (taken != null) {
       return taken;
     }
-    RestoreRules.Resolved from = restore(state, event);
-    if (from != null && from.isRefused()) {
+    RestoreRules.Resolved from =
+        event.restore() == null
+            ? RestoreRules.Resolved.EMPTY
+            : RestoreRules.resolve(state, event.spec(), event.restore());
+    if (from.isRefused()) {
       return Verdict.rejected(state, from.code(), from.why());
     }
     ClusterState room = makeRoom(state);
@@ -33,13 +35,8 @@ public final class SubmitRules {
     }
     JobId id = new JobId(room.lastJob() + 1);
     JobState submitted = JobState.submitted(id, event.spec());
-    return Verdict.accepted(
-        room.withLastJob(id)
-            .with(
-                from == null || from.origin() == null
-                    ? submitted
-                    : begun(room, submitted, from.origin())),
-        id.value());
+    JobState job = from.origin() == null ? submitted : begun(room, submitted, from.origin());
+    return Verdict.accepted(room.withLastJob(id.value()).with(job), id.value());
   }
 
   /** The refusal when a job of this name has not ended; else null. */
@@ -47,10 +44,7 @@ public final class SubmitRules {
     JobState sameName = state.jobNamed(name);
     return sameName == null || sameName.status().isEnded()
         ? null
-        : Verdict.rejected(
-            state,
-            Outcome.Code.CONFLICT,
-            sameName.id() + " is called " + name + " and has not ended");
+        : Verdict.conflict(state, sameName.id() + " is called " + name + " and has not ended");
   }
 
   static Verdict full(ClusterState state) {
@@ -61,12 +55,6 @@ public final class SubmitRules {
             + MAX_JOBS
             + " jobs that have not ended or have savepoints; end one of them, or delete its"
             + " savepoints, first");
-  }
-
-  private static RestoreRules.@Nullable Resolved restore(
-      ClusterState state, Event.SubmitJob event) {
-    RestoreWish wish = event.restore();
-    return wish == null ? null : RestoreRules.resolve(state, event.spec(), wish);
   }
 
   /** Its ids are above those of the job that took the cut: what user code saw only grows. */
@@ -94,22 +82,13 @@ public final class SubmitRules {
     for (JobState job : state.jobs().values()) {
       if (job.status().isEnded()
           && job.files().condemned().size() == 0
-          && !hasSavepoints(job)
-          && !RestoreRules.isOrigin(state, job.id())) {
+          && job.checkpoints().live().values().stream().noneMatch(SavepointRules::hasFiles)
+          && RestoreRules.user(state, job.id(), any -> true) == null) {
         return state
             .withJobs(state.jobs().minus(job.id()))
             .withHistory(state.history().minusJob(job));
       }
     }
     return state;
-  }
-
-  private static boolean hasSavepoints(JobState job) {
-    for (CheckpointState checkpoint : job.checkpoints().live().values()) {
-      if (SavepointRules.hasFiles(checkpoint)) {
-        return true;
-      }
-    }
-    return false;
   }
 }

@@ -21,4 +21,16 @@ public record Verdict(ClusterState next, Outcome outcome) {
   static Verdict rejected(ClusterState same, Outcome.Code code, String reason) {
     return new Verdict(same, new Outcome.Rejected(code, Text.reason(reason)));
   }
+
+  static Verdict invalid(ClusterState same, String reason) {
+    return rejected(same, Outcome.Code.INVALID, reason);
+  }
+
+  static Verdict notFound(ClusterState same, String reason) {
+    return rejected(same, Outcome.Code.NOT_FOUND, reason);
+  }
+
+  static Verdict conflict(ClusterState same, String reason) {
+    return rejected(same, Outcome.Code.CONFLICT, reason);
+  }
 }

@@ -60,18 +60,9 @@ public record AgentState(
     return status == AgentStatus.REGISTERED && drain != null ? AgentStatus.DRAINING : status;
   }
 
-  /** Begins a copy in which some values are others. */
-  AgentStateEdit edit() {
-    return AgentStateEdit.of(this);
-  }
-
   @Override
   public AgentState withStatus(AgentStatus to) {
-    return edit().status(to).sinceWallMillis(0).done();
-  }
-
-  AgentState withSince(long wallMillis) {
-    return edit().sinceWallMillis(wallMillis).done();
+    return with().status(to).sinceWallMillis(0).done();
   }
 
   @Override

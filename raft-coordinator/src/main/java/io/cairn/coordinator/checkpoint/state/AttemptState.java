@@ -81,7 +81,7 @@ public record AttemptState(
       Attempt next, CheckpointId restore, List<Placement> places, JobGraph graph) {
     AttemptState fresh = deploying(next, restore, places);
     return fresh
-        .edit()
+        .with()
         .tasks(tasks)
         .running(running)
         .sourcesAtEnd(countAtEnd(tasks, graph))
@@ -96,7 +96,7 @@ public record AttemptState(
     for (AttemptTask task : tasks.values()) {
       left = down.contains(all.of(task.task())) ? left.minus(task.task()) : left;
     }
-    return edit()
+    return with()
         .status(AttemptStatus.FAILED)
         .tasks(left)
         .running(left.size())
@@ -146,19 +146,14 @@ public record AttemptState(
     return placement.contains(new Placement(agent, incarnation));
   }
 
-  /** Begins a copy in which some values are others. */
-  AttemptStateEdit edit() {
-    return AttemptStateEdit.of(this);
-  }
-
   /** As a whole: what is over or failed goes on in no part. */
   @Override
   public AttemptState withStatus(AttemptStatus to) {
-    return edit().status(to).parts(to.isLive() ? parts : parts.over()).done();
+    return with().status(to).parts(to.isLive() ? parts : parts.over()).done();
   }
 
   public AttemptState withTask(AttemptTask task, int nowRunning, int nowAtEnd) {
-    return edit()
+    return with()
         .tasks(tasks.plus(task.task(), task))
         .running(nowRunning)
         .sourcesAtEnd(nowAtEnd)
@@ -166,14 +161,10 @@ public record AttemptState(
   }
 
   public AttemptState withCommit(AttemptTask task, boolean ofFinal) {
-    return edit()
+    return with()
         .tasks(tasks.plus(task.task(), task))
         .sinksDone(ofFinal ? sinksDone + 1 : sinksDone)
         .done();
-  }
-
-  public AttemptState withRelocating() {
-    return edit().relocating(true).done();
   }
 
   /** Adds nothing for what is not there. */

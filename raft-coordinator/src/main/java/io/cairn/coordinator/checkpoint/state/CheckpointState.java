@@ -98,11 +98,6 @@ public record CheckpointState(
     return metadata.length() > 0;
   }
 
-  /** Begins a copy in which some values are others. */
-  CheckpointStateEdit edit() {
-    return CheckpointStateEdit.of(this);
-  }
-
   public CheckpointState withProgress(
       CheckpointStatus to, CheckpointTally nowTally, TaskProgress row, SegmentSet nowSegments) {
     return withRows(to, nowTally, tasks.plus(row), nowSegments);
@@ -110,11 +105,11 @@ public record CheckpointState(
 
   public CheckpointState withRows(
       CheckpointStatus to, CheckpointTally nowTally, TaskRows nowTasks, SegmentSet nowSegments) {
-    return edit().status(to).tally(nowTally).tasks(nowTasks).segments(nowSegments).done();
+    return with().status(to).tally(nowTally).tasks(nowTasks).segments(nowSegments).done();
   }
 
   public CheckpointState completed(long elapsedMillis, MetadataStamp stamp) {
-    return edit()
+    return with()
         .status(CheckpointStatus.COMPLETED)
         .endedElapsedMillis(elapsedMillis)
         .metadata(stamp)
@@ -122,24 +117,11 @@ public record CheckpointState(
   }
 
   public CheckpointState aborted(long elapsedMillis, AbortCause why) {
-    return edit()
+    return with()
         .status(CheckpointStatus.ABORTED)
         .endedElapsedMillis(elapsedMillis)
         .cause(why)
         .done();
-  }
-
-  public CheckpointState withoutSegments() {
-    return edit().segments(SegmentSet.EMPTY).done();
-  }
-
-  /** Its attempt is over; its snapshots are all on disks, and it waits for their uploads. */
-  public CheckpointState salvaged(String why) {
-    return edit().salvage(why).done();
-  }
-
-  public CheckpointState withoutRows() {
-    return edit().tasks(TaskRows.empty()).done();
   }
 
   @Override

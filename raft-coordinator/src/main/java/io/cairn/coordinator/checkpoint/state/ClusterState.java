@@ -92,22 +92,9 @@ public record ClusterState(
     return !clusterId.isEmpty();
   }
 
-  /** Begins a copy in which some values are others. */
-  ClusterStateEdit edit() {
-    return ClusterStateEdit.of(this);
-  }
-
-  public ClusterState withTime(long elapsed, long wall) {
-    return edit().elapsedMillis(elapsed).wallMillis(wall).done();
-  }
-
-  public ClusterState withLastJob(JobId id) {
-    return edit().lastJob(id.value()).done();
-  }
-
   /** Raises the counters to those of another cluster, whose ids are not to be given again. */
   public ClusterState withFloors(CounterFloors floors) {
-    return edit()
+    return with()
         .lastJob(Math.max(lastJob, floors.job()))
         .lastIncarnation(Math.max(lastIncarnation, floors.incarnation()))
         .done();
@@ -122,9 +109,9 @@ public record ClusterState(
                 && before.incarnation().equals(agent.incarnation())
             ? before.sinceWallMillis()
             : wallMillis;
-    return edit()
+    return with()
         .lastIncarnation(Math.max(lastIncarnation, agent.incarnation().value()))
-        .agents(agents.plus(agent.id(), agent.withSince(since)))
+        .agents(agents.plus(agent.id(), agent.withSinceWallMillis(since)))
         .done();
   }
 

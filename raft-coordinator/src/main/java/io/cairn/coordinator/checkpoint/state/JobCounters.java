@@ -34,29 +34,20 @@ public record JobCounters(
   public static final JobCounters ZERO =
       new JobCounters(CheckpointId.NONE, Attempt.NONE, 0, 0, 0, Restores.NONE, FailureGap.NONE, 0);
 
-  /** Begins a copy in which some values are others. */
-  JobCountersEdit edit() {
-    return JobCountersEdit.of(this);
-  }
-
   public JobCounters plusCompleted() {
-    return edit().completed(completed + 1).done();
+    return with().completed(completed + 1).done();
   }
 
   public JobCounters plusAborted() {
-    return edit().aborted(aborted + 1).done();
+    return with().aborted(aborted + 1).done();
   }
 
   public JobCounters plusRestart(long elapsedMillis) {
-    return edit().restarts(restarts + 1).failures(failures.plus(elapsedMillis)).done();
+    return with().restarts(restarts + 1).failures(failures.plus(elapsedMillis)).done();
   }
 
   public JobCounters plusRestore(long wallMillis) {
-    return edit().restores(restores.plus(wallMillis)).done();
-  }
-
-  JobCounters withStatusSince(long wallMillis) {
-    return edit().statusSinceWallMillis(wallMillis).done();
+    return with().restores(restores.plus(wallMillis)).done();
   }
 
   void addTo(Hash64 hash) {

@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
+import io.cairn.coordinator.checkpoint.value.Editable;
 import org.pcollections.TreePMap;
 
 /**
@@ -13,8 +14,10 @@ import org.pcollections.TreePMap;
  * @param condemned to be deleted; irrevocable
  * @param missing live segments that the blob store has lost, as far as the leader has looked
  */
+@Editable
 public record JobFiles(
-    TreePMap<SegmentPath, Integer> holders, SegmentSet condemned, SegmentSet missing) {
+    TreePMap<SegmentPath, Integer> holders, SegmentSet condemned, SegmentSet missing)
+    implements JobFilesEdit.With {
   /** No files. */
   public static final JobFiles EMPTY =
       new JobFiles(TreePMap.empty(), SegmentSet.EMPTY, SegmentSet.EMPTY);
@@ -56,15 +59,6 @@ public record JobFiles(
       }
     }
     return new JobFiles(left, doomed, lost);
-  }
-
-  public JobFiles withCondemned(SegmentSet now) {
-    return new JobFiles(holders, now, missing);
-  }
-
-  /** With those that are missing now. */
-  public JobFiles withMissing(SegmentSet now) {
-    return new JobFiles(holders, condemned, now);
   }
 
   /** Whether some of these segments are missing. */

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.checkpoint.state;
 
+import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 import org.jspecify.annotations.Nullable;
@@ -12,11 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param scale the parallelism that it is to have, and those it had
  * @param foreign the checkpoint of another cluster that it began from; null: it began otherwise
  */
+@Editable
 public record JobSavepoints(
     @Field(17) @Nullable Stop stop,
     @Field(18) @Nullable RestoreOrigin origin,
     @Field(value = 22, sparse = true) JobScale scale,
-    @Field(28) @Nullable ForeignCheckpoint foreign) {
+    @Field(28) @Nullable ForeignCheckpoint foreign)
+    implements JobSavepointsEdit.With {
   /** Nothing. */
   public static final JobSavepoints NONE = new JobSavepoints(null, null, JobScale.NONE, null);
 
@@ -44,26 +47,14 @@ public record JobSavepoints(
     }
   }
 
-  public JobSavepoints withStop(@Nullable Stop wanted) {
-    return new JobSavepoints(wanted, origin, scale, foreign);
-  }
-
-  JobSavepoints withScale(JobScale now) {
-    return new JobSavepoints(stop, origin, now, foreign);
-  }
-
   /** When all tasks run: the job's code fits the state that it began from. */
   public JobSavepoints proven() {
-    return origin == null || !origin.unproven()
-        ? this
-        : new JobSavepoints(stop, origin.unproven(false), scale, foreign);
+    return origin == null || !origin.unproven() ? this : withOrigin(origin.unproven(false));
   }
 
   /** When the job has a completed checkpoint of its own: where the other's files lie is past. */
   public JobSavepoints withoutForeignHandles() {
-    return foreign == null
-        ? this
-        : new JobSavepoints(stop, origin, scale, foreign.withoutHandles());
+    return foreign == null ? this : withForeign(foreign.withoutHandles());
   }
 
   /** Adds nothing for what is not there. */

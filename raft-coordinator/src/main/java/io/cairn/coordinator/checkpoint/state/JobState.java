@@ -157,20 +157,15 @@ public record JobState(
     return withSavepoints(savepoints.withScale(now));
   }
 
-  /** Begins a copy in which some values are others. */
-  JobStateEdit edit() {
-    return JobStateEdit.of(this);
-  }
-
   @Override
   public JobState withSpec(JobSpec now) {
-    return edit().spec(now).specHash(now.computeHash()).done();
+    return with().spec(now).specHash(now.computeHash()).done();
   }
 
   JobState withStatusSince(long wallMillis) {
     return counters.statusSinceWallMillis() == wallMillis
         ? this
-        : withCounters(counters.withStatusSince(wallMillis));
+        : withCounters(counters.withStatusSinceWallMillis(wallMillis));
   }
 
   public JobState with(CheckpointState checkpoint) {

@@ -18,10 +18,8 @@ public record SettingsHistory(long last, HashedMap<Long, SettingsChange> changes
 
   /** With one more change; the oldest goes when there are too many. */
   public SettingsHistory plus(SettingsChange change) {
-    HashedMap<Long, SettingsChange> grown = changes.plus(change.number(), change);
     return new SettingsHistory(
-        Math.max(last, change.number()),
-        grown.size() > MAX_CHANGES ? grown.minus(grown.entries().firstKey()) : grown);
+        Math.max(last, change.number()), changes.plus(change.number(), change, MAX_CHANGES));
   }
 
   /** Adds nothing when there was no change. */

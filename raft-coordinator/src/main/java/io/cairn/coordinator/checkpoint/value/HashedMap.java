@@ -35,6 +35,12 @@ public record HashedMap<K extends Comparable<? super K>, V extends Hashed>(
     return new HashedMap<>(entries.plus(key, value), sum - less + value.stateHash());
   }
 
+  /** The same; the first key goes when there are more than so many. */
+  public HashedMap<K, V> plus(K key, V value, int most) {
+    HashedMap<K, V> grown = plus(key, value);
+    return grown.size() > most ? grown.minus(grown.entries.firstKey()) : grown;
+  }
+
   /** This map without the key. */
   public HashedMap<K, V> minus(K key) {
     V old = entries.get(key);

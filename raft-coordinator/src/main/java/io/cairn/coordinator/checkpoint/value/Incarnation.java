@@ -9,11 +9,6 @@ public record Incarnation(long value) implements Comparable<Incarnation> {
     }
   }
 
-  /** The id that is allocated after this one. */
-  public Incarnation next() {
-    return new Incarnation(value + 1);
-  }
-
   @Override
   public int compareTo(Incarnation other) {
     return Long.compare(value, other.value);

@@ -11,11 +11,6 @@ public record JobId(long value) implements Comparable<JobId> {
     }
   }
 
-  /** The id that is allocated after this one. */
-  public JobId next() {
-    return new JobId(value + 1);
-  }
-
   @Override
   public int compareTo(JobId other) {
     return Long.compare(value, other.value);
