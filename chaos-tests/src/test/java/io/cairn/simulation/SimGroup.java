@@ -101,7 +101,7 @@ final class SimGroup implements ReplicaGroup {
     return switch (why) {
       case "busy" -> new GroupChangeException(GroupChangeException.Reason.BUSY, why);
       case "unreachable" -> new GroupChangeException(GroupChangeException.Reason.UNREACHABLE, why);
-      default -> new NotLeaderException(why, Optional.empty());
+      default -> new NotLeaderException(why);
     };
   }
 
@@ -109,8 +109,7 @@ final class SimGroup implements ReplicaGroup {
   public CompletableFuture<Void> transferLeadership(Optional<HostPort> to) {
     return replica.transferLeadership()
         ? CompletableFuture.completedFuture(null)
-        : CompletableFuture.failedFuture(
-            new NotLeaderException("it leads no more", Optional.empty()));
+        : CompletableFuture.failedFuture(new NotLeaderException("it leads no more"));
   }
 
   @Override

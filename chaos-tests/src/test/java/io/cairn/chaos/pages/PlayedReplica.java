@@ -84,7 +84,7 @@ final class PlayedReplica implements ReplicatedState, ReplicaGroup {
   }
 
   private NotLeaderException nobodyLeads() {
-    return new NotLeaderException(id + " does not lead", log.leader());
+    return new NotLeaderException(id + " does not lead");
   }
 
   @Override

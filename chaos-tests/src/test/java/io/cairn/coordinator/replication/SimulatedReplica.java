@@ -91,7 +91,6 @@ public final class SimulatedReplica implements ReplicatedState {
         new LinearizableReads(
             (within, then) -> log.confirmRead(within, why -> then.accept(status(why))),
             new LinearizableReads.Threads(threads.answers(), threads.later()),
-            this::leadership,
             clocks.nanos());
     ReplicationSettings settings =
         new ReplicationSettings(

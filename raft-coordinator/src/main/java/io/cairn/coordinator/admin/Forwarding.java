@@ -9,7 +9,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -79,7 +78,7 @@ final class Forwarding {
   private CompletableFuture<Reply> reply(HttpResponse<String> response) {
     if (response.statusCode() == 503) { // it leads no more, or not yet: worth another try
       return CompletableFuture.failedFuture(
-          new NotLeaderException("the leader that was known is not ready", Optional.empty()));
+          new NotLeaderException("the leader that was known is not ready"));
     }
     if (response.statusCode() == 401) { // it is this coordinator that was refused
       return CompletableFuture.failedFuture(

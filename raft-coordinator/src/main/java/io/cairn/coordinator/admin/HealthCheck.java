@@ -10,7 +10,6 @@ import io.cairn.coordinator.replication.SharedRounds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -130,8 +129,7 @@ final class HealthCheck {
     if (gone > (answers.size() - 1) / 2) {
       read.completeExceptionally(
           new NotLeaderException(
-              "no majority: " + gone + " of " + answers.size() + " coordinators do not run",
-              Optional.empty()));
+              "no majority: " + gone + " of " + answers.size() + " coordinators do not run"));
     }
   }
 

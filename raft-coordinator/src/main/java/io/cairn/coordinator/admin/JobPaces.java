@@ -138,12 +138,7 @@ final class JobPaces {
       recent.add(now);
       return;
     }
-    replica
-        .leadership()
-        .leaderId()
-        .filter(id -> !id.equals(leader.members().selfId()))
-        .flatMap(leader.members()::member)
-        .ifPresent(this::learn);
+    leader.members().otherLeader(replica.leadership()).ifPresent(this::learn);
   }
 
   /** An older leader does not know the question; then there is nothing to remember. */

@@ -193,18 +193,13 @@ final class LeaderRoute {
     if (leadership.readyTerm().isPresent()) {
       return command.apply(leadership.readyTerm().get());
     }
-    Optional<ClusterMember> leader =
-        leadership
-            .leaderId()
-            .filter(id -> !id.equals(membership.selfId()))
-            .flatMap(membership::member);
+    Optional<ClusterMember> leader = membership.otherLeader(leadership);
     if (leader.isPresent() && !call.forwarded()) {
       return forwarding.send(leader.get().admin(), call, within);
     }
     return CompletableFuture.failedFuture(
         new NotLeaderException(
-            membership.selfId() + " does not lead, and knows no leader that is ready",
-            leadership.leaderId()));
+            membership.selfId() + " does not lead, and knows no leader that is ready"));
   }
 
   /** A leader that was asked and did not answer may have done it. */

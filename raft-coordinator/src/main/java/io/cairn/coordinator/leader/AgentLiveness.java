@@ -27,18 +27,22 @@ public final class AgentLiveness {
    */
   public record Heard(Incarnation incarnation, long nanos, boolean connected) {}
 
-  /** Tasks of a run whose user code does not end though their attempt is over. */
-  private record Stuck(Incarnation incarnation, int tasks) {}
-
-  private record Kept(Incarnation incarnation, KeptSnapshots snapshots) {}
+  /**
+   * What the last heartbeat of a run says of its agent.
+   *
+   * @param stuckTasks slots held by user code that does not end, though its attempt is over
+   * @param diskFull whether its disk is full, or was lately
+   * @param kept the snapshots on its disk
+   */
+  public record Said(int stuckTasks, boolean diskFull, KeptSnapshots kept) {
+    static final Said NOTHING = new Said(0, false, KeptSnapshots.NONE);
+  }
 
   /** What a run of an agent can read. */
   private record Known(Incarnation incarnation, int format) {}
 
   private final Map<AgentId, Known> formats = new ConcurrentHashMap<>();
-  private final Map<AgentId, Stuck> stuck = new ConcurrentHashMap<>();
-  private final Map<AgentId, Kept> kept = new ConcurrentHashMap<>();
-  private final Map<AgentId, Incarnation> full = new ConcurrentHashMap<>();
+  private final Map<AgentId, Map.Entry<Incarnation, Said>> words = new ConcurrentHashMap<>();
   private final LongSupplier nanoClock;
   private final Map<AgentId, Heard> rows = new ConcurrentHashMap<>();
 
@@ -70,50 +74,14 @@ public final class AgentLiveness {
     return TimeUnit.NANOSECONDS.toMillis(pauses.nanos(nanoClock.getAsLong()));
   }
 
-  /** The run says how many of its slots are held by user code that does not end. */
-  public void stuck(AgentId agent, Incarnation incarnation, int tasks) {
-    if (tasks == 0) {
-      stuck.remove(agent);
-    } else {
-      stuck.put(agent, new Stuck(incarnation, tasks));
-    }
+  /** A heartbeat of this run came. */
+  public void says(AgentId agent, Incarnation incarnation, Said said) {
+    words.put(agent, Map.entry(incarnation, said));
   }
 
-  /** What the run said last of such slots; 0 when it said nothing. */
-  public int stuck(AgentId agent, Incarnation incarnation) {
-    Stuck said = stuck.get(agent);
-    return said != null && said.incarnation().equals(incarnation) ? said.tasks() : 0;
-  }
-
-  /** The run says whether its disk is full, or was lately. */
-  public void diskFull(AgentId agent, Incarnation incarnation, boolean isFull) {
-    if (isFull) {
-      full.put(agent, incarnation);
-    } else {
-      full.remove(agent);
-    }
-  }
-
-  /** What the run said last of its disk. */
-  boolean diskFull(AgentId agent, Incarnation incarnation) {
-    return incarnation.equals(full.get(agent));
-  }
-
-  /** The run says which snapshots are on its disk. */
-  public void keeps(AgentId agent, Incarnation incarnation, KeptSnapshots snapshots) {
-    if (snapshots.jobs().isEmpty()) {
-      kept.remove(agent);
-    } else {
-      kept.put(agent, new Kept(incarnation, snapshots));
-    }
-  }
-
-  /** What the run said last of its snapshots. */
-  KeptSnapshots kept(AgentId agent, Incarnation incarnation) {
-    Kept said = kept.get(agent);
-    return said != null && said.incarnation().equals(incarnation)
-        ? said.snapshots()
-        : KeptSnapshots.NONE;
+  Said said(AgentId agent, Incarnation incarnation) {
+    Map.Entry<Incarnation, Said> last = words.get(agent);
+    return last != null && last.getKey().equals(incarnation) ? last.getValue() : Said.NOTHING;
   }
 
   /** The newest format level that the run knows, as it said when its session began. */

@@ -77,7 +77,7 @@ final class AttemptDuties {
       return TaskPlacement.place(job, present, taken, task -> view.keeper(job, present, task));
     }
     List<AgentState> roomy =
-        present.stream().filter(agent -> !view.seen(agent).diskFull()).toList();
+        present.stream().filter(agent -> !view.seen(agent).said().diskFull()).toList();
     return TaskPlacement.place(job, linked(view, roomy), taken, task -> null)
         .or(() -> TaskPlacement.place(job, linked(view, present), taken, task -> null))
         .or(() -> TaskPlacement.place(job, present, taken, task -> null));

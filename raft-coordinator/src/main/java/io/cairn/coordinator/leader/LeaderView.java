@@ -37,16 +37,13 @@ record LeaderView(
    *
    * @param connected whether it has a session
    * @param silentMillis since its last message or this leader's readiness, whichever is later
-   * @param stuckTasks slots held by user code that does not end
-   * @param diskFull whether tasks may lack room there
-   * @param kept snapshots on its disk
+   * @param said by its last heartbeat
    */
-  record Seen(
-      boolean connected, long silentMillis, int stuckTasks, boolean diskFull, KeptSnapshots kept) {
+  record Seen(boolean connected, long silentMillis, AgentLiveness.Said said) {
     static final Seen NEVER = new Seen(false, 0);
 
     Seen(boolean connected, long silentMillis) {
-      this(connected, silentMillis, 0, false, KeptSnapshots.NONE);
+      this(connected, silentMillis, AgentLiveness.Said.NOTHING);
     }
   }
 
@@ -68,8 +65,8 @@ record LeaderView(
     SortedMap<AgentId, Integer> taken = new TreeMap<>(Slots.usedExcept(state, job));
     agents.forEach(
         (agent, seen) -> {
-          if (seen.stuckTasks() > 0) {
-            taken.merge(agent, seen.stuckTasks(), Integer::sum);
+          if (seen.said().stuckTasks() > 0) {
+            taken.merge(agent, seen.said().stuckTasks(), Integer::sum);
           }
         });
     return taken;
@@ -77,13 +74,14 @@ record LeaderView(
 
   /** Whether some agent says that it has a snapshot of the job. */
   boolean isKept(JobState job) {
-    return agents.values().stream().anyMatch(seen -> seen.kept().jobs().containsKey(job.id()));
+    return agents.values().stream()
+        .anyMatch(seen -> seen.said().kept().jobs().containsKey(job.id()));
   }
 
   /** Whether this agent says that it has the task's state as of the newest completed checkpoint. */
   boolean keeps(JobState job, AgentId agent, int task) {
     Seen seen = agents.getOrDefault(agent, Seen.NEVER);
-    return seen.kept().has(job.id(), job.newestCompleted(), task);
+    return seen.said().kept().has(job.id(), job.newestCompleted(), task);
   }
 
   /** The first of them that has it; null: none. */

@@ -100,9 +100,7 @@ final class LeaderViewBuilder {
     return new Seen(
         heard.isPresent() && heard.get().connected(),
         millisSince(since),
-        liveness.stuck(agent.id(), agent.incarnation()),
-        liveness.diskFull(agent.id(), agent.incarnation()),
-        liveness.kept(agent.id(), agent.incarnation()));
+        liveness.said(agent.id(), agent.incarnation()));
   }
 
   /** Its registration is in the log before the sessions' thread has begun its session. */

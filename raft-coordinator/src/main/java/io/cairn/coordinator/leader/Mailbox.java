@@ -3,65 +3,42 @@ package io.cairn.coordinator.leader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What other threads have for the leader's thread. Letters are bounded by what is under way: one
  * per action and per change of leadership; any number of signals is one.
  */
 final class Mailbox {
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition filled = lock.newCondition();
   private final ArrayDeque<Runnable> letters = new ArrayDeque<>();
   private boolean signalled;
 
   /** To be run on the leader's thread. */
-  void post(Runnable letter) {
-    lock.lock();
-    try {
-      letters.add(letter);
-      filled.signal();
-    } finally {
-      lock.unlock();
-    }
+  synchronized void post(Runnable letter) {
+    letters.add(letter);
+    notifyAll();
   }
 
   /** Something has changed: look again. */
-  void signal() {
-    lock.lock();
-    try {
-      signalled = true;
-      filled.signal();
-    } finally {
-      lock.unlock();
-    }
+  synchronized void signal() {
+    signalled = true;
+    notifyAll();
   }
 
   /** Whether {@link #take} would not wait. */
-  boolean isFilled() {
-    lock.lock();
-    try {
-      return signalled || !letters.isEmpty();
-    } finally {
-      lock.unlock();
-    }
+  synchronized boolean isFilled() {
+    return signalled || !letters.isEmpty();
   }
 
   /** Waits for a letter or a signal, at most so long; takes all letters. */
-  List<Runnable> take(long waitNanos) throws InterruptedException {
-    lock.lock();
-    try {
-      long left = waitNanos;
-      while (letters.isEmpty() && !signalled && left > 0) {
-        left = filled.awaitNanos(left);
-      }
-      signalled = false;
-      List<Runnable> taken = new ArrayList<>(letters);
-      letters.clear();
-      return taken;
-    } finally {
-      lock.unlock();
+  synchronized List<Runnable> take(long waitNanos) throws InterruptedException {
+    long until = System.nanoTime() + waitNanos;
+    for (long left = waitNanos; !isFilled() && left > 0; left = until - System.nanoTime()) {
+      TimeUnit.NANOSECONDS.timedWait(this, left);
     }
+    signalled = false;
+    List<Runnable> taken = new ArrayList<>(letters);
+    letters.clear();
+    return taken;
   }
 }

@@ -54,6 +54,11 @@ public final class CurrentMembership {
     return members().stream().filter(member -> member.id().equals(id)).findFirst();
   }
 
+  /** Who leads, if that is known and not this replica. */
+  public Optional<ClusterMember> otherLeader(Leadership leadership) {
+    return leadership.leaderId().filter(id -> !id.equals(selfId())).flatMap(this::member);
+  }
+
   /** The member of that Raft address. */
   public Optional<ClusterMember> at(HostPort raft) {
     return members().stream().filter(member -> member.raft().equals(raft)).findFirst();

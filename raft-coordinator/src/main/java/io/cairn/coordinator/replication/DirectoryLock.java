@@ -4,7 +4,6 @@ import io.cairn.coordinator.replication.ReplicaStartException.Reason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,35 +38,27 @@ public final class DirectoryLock implements AutoCloseable {
       throw new ReplicaStartException(
           Reason.STORAGE, directory + " cannot be written: " + e.getMessage(), e);
     }
-    boolean taken = false;
+    DirectoryLock lock = new DirectoryLock(channel);
     try {
-      // Held by the channel: closing it gives the lock up.
-      FileLock lock = channel.tryLock();
-      taken = lock != null;
+      if (channel.tryLock() != null) {
+        return lock; // held by the channel: closing that gives it up
+      }
     } catch (OverlappingFileLockException e) {
-      taken = false; // another replica in this very process
+      // another replica in this very process has it
     } catch (IOException e) {
+      lock.close();
       throw new ReplicaStartException(
           Reason.STORAGE, directory + " cannot be locked: " + e.getMessage(), e);
-    } finally {
-      if (!taken) {
-        closeQuietly(channel);
-      }
     }
-    if (!taken) {
-      throw new ReplicaStartException(
-          Reason.DIRECTORY_IN_USE,
-          directory + " is in use by another process; stop that one, or name another directory");
-    }
-    return new DirectoryLock(channel);
+    lock.close();
+    throw new ReplicaStartException(
+        Reason.DIRECTORY_IN_USE,
+        directory + " is in use by another process; stop that one, or name another directory");
   }
 
   @Override
   public void close() {
-    closeQuietly(channel);
-  }
 
-  private static void closeQuietly(FileChannel channel) {
     try {
       channel.close();
     } catch (IOException e) {

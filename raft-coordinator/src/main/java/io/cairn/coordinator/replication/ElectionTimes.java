@@ -38,13 +38,13 @@ final class ElectionTimes {
   }
 
   Timer electionTimer(String name) {
-    SleepingTimer made = new SleepingTimer(name, new Following(), stopped -> {});
+    SleepingTimer made = new SleepingTimer(name, new Following());
     following = made;
     return made;
   }
 
   Timer voteTimer(String name) {
-    return new SleepingTimer(name, new Standing(), stopped -> {});
+    return new SleepingTimer(name, new Standing());
   }
 
   /** Something has changed that may make this node stand for election sooner. */

@@ -120,7 +120,7 @@ final class JraftGroup implements ReplicaGroup {
     Optional<HostPort> adding = change.adding();
     Node current = node.get();
     if (current == null || !current.isLeader()) {
-      answer.completeExceptionally(notLeader("this replica does not lead"));
+      answer.completeExceptionally(new NotLeaderException("this replica does not lead"));
       return;
     }
     try {
@@ -143,7 +143,7 @@ final class JraftGroup implements ReplicaGroup {
       adding.map(JraftAddresses::peer).ifPresent(wanted::addPeer);
       current.changePeers(wanted, status -> answers.execute(() -> end(status, change, answer)));
     } catch (IllegalStateException over) { // jraft's way to say that it leads no longer
-      answer.completeExceptionally(notLeader(String.valueOf(over.getMessage())));
+      answer.completeExceptionally(new NotLeaderException(String.valueOf(over.getMessage())));
     }
   }
 
@@ -169,7 +169,7 @@ final class JraftGroup implements ReplicaGroup {
                   + "; start it first (bootstrap: false, an empty directory), and look whether this"
                   + " address is the one it serves"));
     } else {
-      answer.completeExceptionally(notLeader(String.valueOf(status.getErrorMsg())));
+      answer.completeExceptionally(new NotLeaderException(String.valueOf(status.getErrorMsg())));
     }
   }
 
@@ -177,7 +177,7 @@ final class JraftGroup implements ReplicaGroup {
   public CompletableFuture<Void> transferLeadership(Optional<HostPort> raft) {
     Node current = node.get();
     if (current == null || !leadership.view().isReady()) {
-      return CompletableFuture.failedFuture(notLeader("this replica does not lead"));
+      return CompletableFuture.failedFuture(new NotLeaderException("this replica does not lead"));
     }
     Status status =
         current.transferLeadershipTo(raft.map(JraftAddresses::peer).orElse(PeerId.ANY_PEER));
@@ -187,7 +187,7 @@ final class JraftGroup implements ReplicaGroup {
     return CompletableFuture.failedFuture(
         switch (RaftError.forNumber(status.getCode())) {
           case EBUSY -> busy();
-          case EPERM -> notLeader("this replica does not lead");
+          case EPERM -> new NotLeaderException("this replica does not lead");
           default ->
               new GroupChangeException(
                   Reason.INVALID,
@@ -216,9 +216,5 @@ final class JraftGroup implements ReplicaGroup {
     return new GroupChangeException(
         Reason.BUSY,
         "another change of the members, or of the leader, is under way; try again when it is done");
-  }
-
-  private NotLeaderException notLeader(String why) {
-    return new NotLeaderException(why, leadership.view().leaderId());
   }
 }

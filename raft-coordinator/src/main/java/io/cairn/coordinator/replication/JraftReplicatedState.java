@@ -143,7 +143,6 @@ public final class JraftReplicatedState implements ReplicatedState {
           new LinearizableReads(
               (within, then) -> confirm(opened, within, then),
               LinearizableReads.Threads.on(answers),
-              this::leadership,
               System::nanoTime,
               this::readLimit);
       reads = confirmed;
@@ -272,8 +271,7 @@ public final class JraftReplicatedState implements ReplicatedState {
   public CompletableFuture<ClusterState> readLinearizable() {
     LinearizableReads current = reads;
     if (current == null) {
-      return CompletableFuture.failedFuture(
-          new NotLeaderException("this replica is not running", Optional.empty()));
+      return CompletableFuture.failedFuture(new NotLeaderException("this replica is not running"));
     }
     return current.read(this::state);
   }

@@ -36,7 +36,6 @@ final class LinearizableReads {
 
   private final ReadIndex log;
   private final Threads threads;
-  private final Supplier<Leadership> leadership;
   private final LongSupplier nanoClock;
   private final Supplier<Duration> limit;
   private final SharedRounds<Status> rounds;
@@ -69,22 +68,18 @@ final class LinearizableReads {
   }
 
   /** Reads of one replica; {@code nanoClock} is monotonic. */
-  LinearizableReads(
-      ReadIndex log, Threads threads, Supplier<Leadership> leadership, LongSupplier nanoClock) {
-    this(log, threads, leadership, nanoClock, () -> LIMIT);
+  LinearizableReads(ReadIndex log, Threads threads, LongSupplier nanoClock) {
+    this(log, threads, nanoClock, () -> LIMIT);
   }
 
   /** The same with another limit than {@link #LIMIT}, asked for each read. */
   LinearizableReads(
-      ReadIndex log,
-      Threads threads,
-      Supplier<Leadership> leadership,
-      LongSupplier nanoClock,
-      Supplier<Duration> limit) {
+      ReadIndex log, Threads threads, LongSupplier nanoClock, Supplier<Duration> limit) {
+
     this.limit = limit;
     this.log = log;
     this.threads = threads;
-    this.leadership = leadership;
+
     this.nanoClock = nanoClock;
     this.rounds = new SharedRounds<>(PACE, this::confirm, threads.later(), nanoClock);
   }
@@ -144,8 +139,7 @@ final class LinearizableReads {
     }
   }
 
-  private NotLeaderException unavailable(String why) {
-    return new NotLeaderException(
-        "no leader confirmed by a quorum: " + why, leadership.get().leaderId());
+  private static NotLeaderException unavailable(String why) {
+    return new NotLeaderException("no leader confirmed by a quorum: " + why);
   }
 }

@@ -142,8 +142,8 @@ final class LogStateMachine extends StateMachineAdapter {
   }
 
   private static Batch batch(Iterator entries) {
-    if (entries.done() instanceof Entry entry && entry.acks().isPresent()) {
-      return entry.acks().get();
+    if (entries.done() instanceof Entry entry && entry.isAcks()) {
+      return entry.batch();
     }
     ByteBuffer data = entries.getData();
     byte[] bytes = new byte[data.remaining()];

@@ -151,8 +151,7 @@ public final class MembershipChanges {
         .thenCompose(
             asked ->
                 CompletableFuture.failedFuture(
-                    new NotLeaderException(
-                        id + " hands leadership over before it is removed", Optional.empty())));
+                    new NotLeaderException(id + " hands leadership over before it is removed")));
   }
 
   /** The log names everyone from the first change on: those of the configuration, and the new. */

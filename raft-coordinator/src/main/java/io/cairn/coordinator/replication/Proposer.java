@@ -12,12 +12,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * idle log takes a single proposal at once.
  *
  * <p>{@link #run} is the loop of one thread, which alone appends, so that entries keep the order of
- * the queue. Everything else may be called by any thread; all state is guarded by one lock.
+ * the queue. Everything else may be called by any thread; all state is guarded by this object.
  */
 final class Proposer implements Runnable {
   /** More entries in flight only add latency (measured: see docs). */
@@ -58,8 +56,6 @@ final class Proposer implements Runnable {
   private final LongSupplier nanoClock;
   private final LongSupplier wallClock;
   private final ElapsedMeter meter;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
   private final ArrayDeque<Proposal> queue = new ArrayDeque<>();
   private int queuedEvents;
   private int entriesInFlight;
@@ -92,57 +88,41 @@ final class Proposer implements Runnable {
   }
 
   /** Leads from now on, but takes only the opening proposal until {@link #ready}. */
-  void begin(Term term, List<Event> opening) {
-    lock.lock();
-    try {
-      leading = term;
-      ready = false;
-      meter.restart();
-      enqueue(Proposal.opening(opening));
-    } finally {
-      lock.unlock();
-    }
+  synchronized void begin(Term term, List<Event> opening) {
+    leading = term;
+    ready = false;
+    meter.restart();
+    enqueue(Proposal.opening(opening));
   }
 
   /** The opening entry of the term is applied: takes proposals. False when it leads no more. */
-  boolean ready(Term term) {
-    lock.lock();
-    try {
-      if (!term.equals(leading)) {
-        return false;
-      }
-      meter.restart();
-      ready = true;
-      return true;
-    } finally {
-      lock.unlock();
+  synchronized boolean ready(Term term) {
+    if (!term.equals(leading)) {
+      return false;
     }
+    meter.restart();
+    ready = true;
+    return true;
   }
 
   /** Leads no more: what is queued surely does not happen; jraft ends what is in flight. */
   void end() {
     List<Proposal> dropped;
-    lock.lock();
-    try {
+    synchronized (this) {
       leading = null;
       ready = false;
       dropped = List.copyOf(queue);
       queue.clear();
       queuedEvents = 0;
-    } finally {
-      lock.unlock();
     }
-    fail(dropped, new NotLeaderException("leadership was lost", Optional.empty()));
+    fail(dropped, new NotLeaderException("leadership was lost"));
   }
 
   /** Ends the loop. */
   void stop() {
-    lock.lock();
-    try {
+    synchronized (this) {
       stopped = true;
-      changed.signalAll();
-    } finally {
-      lock.unlock();
+      notifyAll();
     }
     end();
   }
@@ -154,11 +134,10 @@ final class Proposer implements Runnable {
       throw new IllegalArgumentException(
           weight(proposal) + " events in one proposal; at most " + Batch.MAX_EVENTS);
     }
-    lock.lock();
-    try {
+    synchronized (this) {
       if (!ready || !term.equals(leading)) {
         return CompletableFuture.failedFuture(
-            new NotLeaderException("not the leader of term " + term, Optional.empty()));
+            new NotLeaderException("not the leader of term " + term));
       }
       if (queuedEvents + weight(proposal) > MAX_QUEUED_EVENTS) {
         return CompletableFuture.failedFuture(
@@ -166,8 +145,6 @@ final class Proposer implements Runnable {
       }
       enqueue(proposal);
       return proposal.answer();
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -175,8 +152,8 @@ final class Proposer implements Runnable {
   @Override
   public void run() {
     try {
-      while (awaitAndAppend()) {
-        // once more
+      while (awaitWork()) {
+        var unused = appendNow();
       }
     } catch (InterruptedException
         | RuntimeException
@@ -214,7 +191,7 @@ final class Proposer implements Runnable {
     if (busy) {
       why = new CommandRejectedException(what);
     } else if (refusedAtOnce(status)) {
-      why = new NotLeaderException(what, Optional.empty());
+      why = new NotLeaderException(what);
     } else {
       why = new OutcomeUnknownException(what);
     }
@@ -231,81 +208,54 @@ final class Proposer implements Runnable {
         && (text.startsWith("expected_term=") || text.equals("Is not leader."));
   }
 
-  private void backOff(Entry entry) {
-    lock.lock();
-    try {
-      if (entry.term().equals(leading)) {
-        meter.giveBack(entry.elapsedMillis());
-        busyUntilNanos = nanoClock.getAsLong() + BUSY_BACKOFF_NANOS;
-        if (entry.isOpening()) {
-          queue.addFirst(entry.proposals().get(0));
-          queuedEvents += weight(entry.proposals().get(0));
-        }
+  private synchronized void backOff(Entry entry) {
+    if (entry.term().equals(leading)) {
+      meter.giveBack(entry.batch().elapsedMillis());
+      busyUntilNanos = nanoClock.getAsLong() + BUSY_BACKOFF_NANOS;
+      if (entry.isOpening()) {
+        queue.addFirst(entry.proposals().get(0));
+        queuedEvents += weight(entry.proposals().get(0));
       }
-      changed.signalAll();
-    } finally {
-      lock.unlock();
     }
+    notifyAll();
   }
 
   /** Appends one entry if that needs no waiting; whether it did. */
-  boolean appendNow() {
-    lock.lock();
-    try {
-      boolean busy = busyUntilNanos - nanoClock.getAsLong() > 0;
-      if (stopped || leading == null || !isWorkThere() || busy) {
-        return false;
-      }
-      append(leading);
-      return true;
-    } finally {
-      lock.unlock();
+  synchronized boolean appendNow() {
+    boolean busy = busyUntilNanos - nanoClock.getAsLong() > 0;
+    if (stopped || leading == null || !isWorkThere() || busy) {
+      return false;
     }
-  }
-
-  private boolean awaitAndAppend() throws InterruptedException {
-    lock.lock();
-    try {
-      Term term = awaitWork();
-      if (term == null) {
-        return false;
-      }
-      append(term);
-      return true;
-    } finally {
-      lock.unlock();
-    }
+    append(leading);
+    return true;
   }
 
   private void append(Term term) {
     List<Proposal> taken = takeProposals();
     List<Event> events = new ArrayList<>();
     taken.forEach(proposal -> events.addAll(proposal.events()));
-    long elapsedMillis = meter.take();
-    Batch batch = new Batch(elapsedMillis, wallClock.getAsLong(), events);
+    Batch batch = new Batch(meter.take(), wallClock.getAsLong(), events);
     byte[] bytes = LogCodec.encode(batch);
-    Entry entry = new Entry(this, term, taken, batch, bytes.length);
+    Entry entry = new Entry(this, term, taken, batch, bytes.length, new AtomicBoolean());
     entriesInFlight++;
     bytesInFlight += bytes.length;
     Failpoint.BEFORE_APPEND.reachedIf(() -> CheckpointEntries.isOne(events));
     log.append(ByteBuffer.wrap(bytes), entry);
   }
 
-  /** Waits for something to append and room for it; the term, or null when stopped. */
-  private @Nullable Term awaitWork() throws InterruptedException {
+  /** Waits for something to append and room for it; false when stopped. */
+  private synchronized boolean awaitWork() throws InterruptedException {
     while (!stopped) {
       long busyNanos = busyUntilNanos - nanoClock.getAsLong();
-      if (!isWorkThere()) {
-        changed.await();
+      if (leading == null || !isWorkThere()) {
+        wait();
       } else if (busyNanos > 0) {
-        changed.awaitNanos(busyNanos);
-      } else if (leading != null) {
-        return leading;
+        TimeUnit.NANOSECONDS.timedWait(this, busyNanos);
       } else {
-        changed.await();
+        return true;
       }
     }
-    return null;
+    return false;
   }
 
   /** Something to append, and room for it. */
@@ -334,7 +284,7 @@ final class Proposer implements Runnable {
   private void enqueue(Proposal proposal) {
     queue.add(proposal);
     queuedEvents += weight(proposal);
-    changed.signalAll();
+    notifyAll();
   }
 
   /** A tick weighs as much as an event, so that the queue is bounded. */
@@ -342,15 +292,10 @@ final class Proposer implements Runnable {
     return Math.max(1, Batch.count(proposal.events()));
   }
 
-  private void release(Entry entry) {
-    lock.lock();
-    try {
-      entriesInFlight--;
-      bytesInFlight -= entry.bytes();
-      changed.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  private synchronized void release(Entry entry) {
+    entriesInFlight--;
+    bytesInFlight -= entry.bytes();
+    notifyAll();
   }
 
   private void fail(List<Proposal> proposals, Exception why) {

@@ -32,7 +32,7 @@ public final class RaftTimers extends DefaultRaftTimerFactory {
 
   @Override
   public Timer createTimer(String name) {
-    return new SleepingTimer(name, SleepingTimer.Pace.AS_ASKED, stopped -> {});
+    return new SleepingTimer(name, SleepingTimer.Pace.AS_ASKED);
   }
 
   @Override

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +23,6 @@ final class SleepingTimer implements Timer {
 
   private final ScheduledThreadPoolExecutor thread;
   private final Pace pace;
-  private final Consumer<SleepingTimer> onStop;
   private @Nullable Waiting newest;
 
   /** The thread that runs a task now. */
@@ -52,9 +50,9 @@ final class SleepingTimer implements Timer {
     default void late(long nanos) {}
   }
 
-  SleepingTimer(String name, Pace pace, Consumer<SleepingTimer> onStop) {
+  SleepingTimer(String name, Pace pace) {
     this.pace = pace;
-    this.onStop = onStop;
+
     this.thread = new ScheduledThreadPoolExecutor(1, Daemons.named(name));
     thread.setRemoveOnCancelPolicy(true);
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -80,7 +78,7 @@ final class SleepingTimer implements Timer {
   @Override
   public Set<Timeout> stop() {
     thread.shutdown();
-    onStop.accept(this);
+
     return Set.of();
   }
 

@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.codec.RecordCodec;
+import io.cairn.coordinator.leader.AgentLiveness;
 import io.cairn.coordinator.leader.FailedLinks;
 import io.cairn.coordinator.leader.JobLog;
 import io.cairn.coordinator.leader.JobPlans;
@@ -126,8 +127,7 @@ final class AgentSession {
     confirm();
   }
 
-  /** Which snapshots are on the agent's disk, as it says. */
-  static KeptSnapshots kept(AgentHeartbeat heartbeat) {
+  static AgentLiveness.Said said(AgentHeartbeat heartbeat) {
     Map<JobId, KeptSnapshots.Of> jobs = new HashMap<>();
     for (io.cairn.protocol.v1.KeptSnapshots kept : heartbeat.getKeptList()) {
       jobs.put(
@@ -135,7 +135,8 @@ final class AgentSession {
           new KeptSnapshots.Of(
               new CheckpointId(kept.getCheckpointId()), new HashSet<>(kept.getTasksList())));
     }
-    return new KeptSnapshots(jobs);
+    return new AgentLiveness.Said(
+        heartbeat.getStuckTasks(), heartbeat.getDiskFull(), new KeptSnapshots(jobs));
   }
 
   /** Answers a heartbeat and takes in what it says. */
@@ -145,6 +146,27 @@ final class AgentSession {
       ClusterState state,
       JobViewCache cache,
       List<Member> members) {
+    hear(heartbeat, progress);
+    Set<JobId> hosted = new HashSet<>();
+    for (HostedAttempt attempt : heartbeat.getHostedList()) {
+      hosted.add(new JobId(attempt.getJobId()));
+    }
+    push.hosts(hosted, state, cache);
+    if (connection.isWritable()) {
+      HeartbeatReply.Builder reply =
+          HeartbeatReply.newBuilder().setTerm(term.value()).setSequence(heartbeat.getSequence());
+      if (!members.equals(toldMembers)) {
+        reply.addAllMembers(members);
+        toldMembers = members;
+      }
+      for (JobPlans.Question asked : progress.plans().next(agent())) {
+        reply.addPlans(RecordCodec.encode(asked, PlanQuestion.parser()));
+      }
+      connection.send(CoordinatorMessage.newBuilder().setHeartbeatReply(reply).build());
+    }
+  }
+
+  private void hear(AgentHeartbeat heartbeat, LiveProgress progress) {
     for (UploadProgress upload : heartbeat.getProgressList()) {
       progress.put(
           new JobId(upload.getJobId()),
@@ -187,23 +209,6 @@ final class AgentSession {
     }
     for (PlanAnswer plan : heartbeat.getPlansList()) {
       progress.plans().answered(plan.getNumber(), RecordCodec.decode(JobPlans.Answer.class, plan));
-    }
-    Set<JobId> hosted = new HashSet<>();
-    for (HostedAttempt attempt : heartbeat.getHostedList()) {
-      hosted.add(new JobId(attempt.getJobId()));
-    }
-    push.hosts(hosted, state, cache);
-    if (connection.isWritable()) {
-      HeartbeatReply.Builder reply =
-          HeartbeatReply.newBuilder().setTerm(term.value()).setSequence(heartbeat.getSequence());
-      if (!members.equals(toldMembers)) {
-        reply.addAllMembers(members);
-        toldMembers = members;
-      }
-      for (JobPlans.Question asked : progress.plans().next(agent())) {
-        reply.addPlans(RecordCodec.encode(asked, PlanQuestion.parser()));
-      }
-      connection.send(CoordinatorMessage.newBuilder().setHeartbeatReply(reply).build());
     }
   }
 

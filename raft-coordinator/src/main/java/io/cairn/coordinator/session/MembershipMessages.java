@@ -38,12 +38,7 @@ final class MembershipMessages {
   /** Where the leader is, when this replica knows it and is not it. */
   CoordinatorMessage notLeader(Leadership leadership) {
     String leader =
-        leadership
-            .leaderId()
-            .filter(id -> !id.equals(membership.selfId()))
-            .flatMap(membership::member)
-            .map(member -> member.session().toString())
-            .orElse("");
+        membership.otherLeader(leadership).map(member -> member.session().toString()).orElse("");
     return CoordinatorMessage.newBuilder()
         .setNotLeader(
             NotLeader.newBuilder().setLeaderSessionAddress(leader).addAllMembers(members()))

@@ -146,9 +146,7 @@ final class Sessions {
       if (message.getMessageCase() == AgentMessage.MessageCase.HEARTBEAT) {
         AgentHeartbeat heartbeat = message.getHeartbeat();
         session.heartbeat(heartbeat, progress, replicated.state(), cache, membership.members());
-        liveness.stuck(session.agent(), session.incarnation(), heartbeat.getStuckTasks());
-        liveness.diskFull(session.agent(), session.incarnation(), heartbeat.getDiskFull());
-        liveness.keeps(session.agent(), session.incarnation(), AgentSession.kept(heartbeat));
+        liveness.says(session.agent(), session.incarnation(), AgentSession.said(heartbeat));
         if (heartbeat.getLeaving()) {
           reports.leaves(session);
         }

@@ -121,11 +121,14 @@ public final class Scenario {
   }
 
   void stuck(String id, int tasks) {
-    agents.put(new AgentId(id), new Seen(true, 0, tasks, false, KeptSnapshots.NONE));
+    agents.put(
+        new AgentId(id),
+        new Seen(true, 0, new AgentLiveness.Said(tasks, false, KeptSnapshots.NONE)));
   }
 
   void diskFull(String id) {
-    agents.put(new AgentId(id), new Seen(true, 0, 0, true, KeptSnapshots.NONE));
+    agents.put(
+        new AgentId(id), new Seen(true, 0, new AgentLiveness.Said(0, true, KeptSnapshots.NONE)));
   }
 
   /** The first cannot connect to the second. */
@@ -155,7 +158,9 @@ public final class Scenario {
   /** What is on the agent's disk. */
   void keeps(String id, long checkpoint, Integer... tasks) {
     KeptSnapshots.Of kept = new KeptSnapshots.Of(new CheckpointId(checkpoint), Set.of(tasks));
-    agents.put(new AgentId(id), new Seen(true, 0, 0, false, new KeptSnapshots(Map.of(JOB, kept))));
+    agents.put(
+        new AgentId(id),
+        new Seen(true, 0, new AgentLiveness.Said(0, false, new KeptSnapshots(Map.of(JOB, kept)))));
   }
 
   void phase(TaskPhase phase, int... tasks) {

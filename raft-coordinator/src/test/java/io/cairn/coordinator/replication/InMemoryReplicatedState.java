@@ -135,7 +135,7 @@ public final class InMemoryReplicatedState implements ReplicatedState {
   public synchronized CompletableFuture<List<Outcome>> propose(Term asked, List<Event> events) {
     if (!leading || !asked.equals(term)) {
       return CompletableFuture.failedFuture(
-          new NotLeaderException("term is " + term + ", not " + asked, Optional.empty()));
+          new NotLeaderException("term is " + term + ", not " + asked));
     }
     Pending proposal = new Pending(asked, List.copyOf(events), new CompletableFuture<>());
     pending.add(proposal);

@@ -31,7 +31,6 @@ final class LinearizableReadsTest {
             asked.add(then);
           },
           new LinearizableReads.Threads(Runnable::run, millis -> paused::add),
-          () -> Leadership.unknown(1),
           () -> nanos);
 
   private static Status no() {

@@ -131,7 +131,7 @@ class MembershipChangesTest {
   @Test
   void what_was_interrupted_after_any_step_is_done_by_asking_again() throws Exception {
     ClusterMember c4 = member("c4");
-    group.next = CompletableFuture.failedFuture(new NotLeaderException("lost", Optional.empty()));
+    group.next = CompletableFuture.failedFuture(new NotLeaderException("lost"));
     assertInstanceOf(NotLeaderException.class, failure(changes.add(order, c4)));
     assertEquals(List.of("c1", "c2", "c3", "c4"), ids());
     group.next = CompletableFuture.completedFuture(null);

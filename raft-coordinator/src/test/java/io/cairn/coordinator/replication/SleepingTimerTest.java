@@ -34,7 +34,7 @@ class SleepingTimerTest {
   }
 
   private final Hurried pace = new Hurried();
-  private final SleepingTimer timer = new SleepingTimer("timer", pace, stopped -> {});
+  private final SleepingTimer timer = new SleepingTimer("timer", pace);
 
   @Test
   void aTaskComesOnceAndThenIsExpired() throws Exception {
