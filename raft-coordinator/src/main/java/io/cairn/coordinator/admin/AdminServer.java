@@ -8,8 +8,6 @@ import io.cairn.process.Repeated;
 import io.cairn.process.security.Role;
 import io.cairn.process.tls.Tls;
 import io.cairn.storage.blob.BlobStore;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,30 +78,7 @@ public final class AdminServer implements AutoCloseable {
    */
   public record Entrance(HostPort address, Optional<Tls> tls, AdminAccess access) {}
 
-  /**
-   * Makes a server that is not started, without TLS.
-   *
-   * @param address where to listen; port 0 takes a free one
-   * @param blobs the cluster's own store
-   * @param stores opens those of other clusters
-   */
-  public AdminServer(
-      HostPort address,
-      Cluster cluster,
-      BlobStore blobs,
-      StoreOpener stores,
-      OrphanSweep orphans,
-      LiveProgress live) {
-    this(
-        new Entrance(address, Optional.empty(), AdminAccess.off()),
-        cluster,
-        new Stores(blobs, stores),
-        orphans,
-        live,
-        Observation.none());
-  }
-
-  /** As above. */
+  /** Makes a server that is not started. */
   public AdminServer(
       Entrance entrance,
       Cluster cluster,
@@ -167,14 +142,11 @@ public final class AdminServer implements AutoCloseable {
   }
 
   private AdminHandler.Pages pages(Observation observation) {
-    MeterRegistry meters = observation.metrics().registry();
-    Gauge.builder("cairn.http.streams", events, EventStream::size)
-        .description("Open streams of events")
-        .register(meters);
-    alarms.register(meters);
+    observation.metrics().gauge("http.streams", "Open streams of events", events::size);
+    alarms.register(observation.metrics());
     return new AdminHandler.Pages(
         texts,
-        new HttpMeters(meters),
+        new HttpMeters(observation.metrics().registry()),
         new AuditLog(
             cluster.members().selfId(), cluster.replica()::leadership, observation.auditLines()));
   }

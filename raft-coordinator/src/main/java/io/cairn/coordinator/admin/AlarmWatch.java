@@ -6,8 +6,7 @@ import io.cairn.coordinator.alarm.RankedAlarms;
 import io.cairn.coordinator.alarm.Severity;
 import io.cairn.coordinator.replication.Leadership;
 import io.cairn.process.Repeated;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
+import io.cairn.process.metrics.Metrics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +46,11 @@ final class AlarmWatch {
         .start("alarms", PAUSE_MILLIS, PAUSE_MILLIS);
   }
 
-  void register(MeterRegistry registry) {
-    Gauge.builder("cairn.verdict", this, watch -> watch.severity())
-        .description("0 when all is well, 1 when redundancy is lost, 2 when users lose something")
-        .register(registry);
+  void register(Metrics metrics) {
+    metrics.gauge(
+        "verdict",
+        "0 when all is well, 1 when redundancy is lost, 2 when users lose something",
+        this::severity);
   }
 
   private int severity() {

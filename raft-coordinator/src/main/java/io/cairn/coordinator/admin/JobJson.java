@@ -215,7 +215,6 @@ record JobJson(
   private static JobJson of(Parts parts) {
     JobState job = parts.job();
     ClusterState state = parts.state();
-    AttemptState attempt = job.attempt();
     Set<String> fixed = job.spec().graph().fixedOperators();
     long since = job.counters().statusSinceWallMillis();
     return new JobJson(
@@ -225,7 +224,7 @@ record JobJson(
         since == 0 ? null : since,
         job.attemptNumber().value(),
         job.spec().graph().taskCount(),
-        Slots.of(job).isEmpty() || attempt == null ? 0 : attempt.running(),
+        Slots.running(job),
         job.counters().restarts(),
         job.reason(),
         waitsFor(state, job),

@@ -1,8 +1,6 @@
 package io.cairn.coordinator.metrics;
 
 import io.cairn.coordinator.checkpoint.rules.Slots;
-import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
-import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -21,10 +19,16 @@ record JobFigure(String shown, String what, ToDoubleBiFunction<ClusterState, Job
   /** All of them. */
   static final List<JobFigure> ALL =
       List.of(
-          of("numberOfCompletedCheckpoints", "Checkpoints COMPLETED", job -> counts(job, 0)),
-          of("numberOfFailedCheckpoints", "Checkpoints ABORTED", job -> counts(job, 1)),
+          of(
+              "numberOfCompletedCheckpoints",
+              "Checkpoints COMPLETED",
+              job -> job.counters().completed()),
+          of("numberOfFailedCheckpoints", "Checkpoints ABORTED", job -> job.counters().aborted()),
           of("numberOfInProgressCheckpoints", "Unfinished ones", job -> job.unfinished().size()),
-          of("totalNumberOfCheckpoints", "Checkpoints requested", job -> counts(job, 2)),
+          of(
+              "totalNumberOfCheckpoints",
+              "Checkpoints requested",
+              job -> job.counters().lastCheckpoint().value()),
           of("lastCompletedCheckpointId", "Newest COMPLETED", ofLast(c -> c.id().value())),
           of(
               "lastCheckpointDuration",
@@ -41,15 +45,15 @@ record JobFigure(String shown, String what, ToDoubleBiFunction<ClusterState, Job
           of(
               "lastCheckpointAlignment",
               "Longest alignment of a task in the newest COMPLETED, in milliseconds",
-              ofLast(checkpoint -> slowest(checkpoint).alignMillis())),
+              ofLast(checkpoint -> checkpoint.tally().stats().alignMillis())),
           of(
               "lastCheckpointSync",
               "Longest local stage of a task in the newest COMPLETED, in milliseconds",
-              ofLast(checkpoint -> slowest(checkpoint).localMillis())),
+              ofLast(checkpoint -> checkpoint.tally().stats().localMillis())),
           of(
               "lastCheckpointAsync",
               "Longest upload of a task in the newest COMPLETED, in milliseconds",
-              ofLast(checkpoint -> slowest(checkpoint).uploadMillis())),
+              ofLast(checkpoint -> checkpoint.tally().stats().uploadMillis())),
           of(
               "lastCheckpointTimestamp",
               "When the newest COMPLETED was requested, in milliseconds since 1970",
@@ -75,7 +79,7 @@ record JobFigure(String shown, String what, ToDoubleBiFunction<ClusterState, Job
           of("numberOfRetainedCheckpoints", "Kept for a restore", job -> job.retained().size()),
           of("attempt", "Number of the newest attempt", job -> job.attemptNumber().value()),
           of("tasks", "Tasks of the job", job -> job.spec().graph().taskCount()),
-          of("runningTasks", "Tasks that have reported RUNNING", JobFigure::runningTasks),
+          of("runningTasks", "Tasks that have reported RUNNING", Slots::running),
           new JobFigure(
               "oldestInProgressCheckpointAge", "In milliseconds; -1: none", JobFigure::oldestAge),
           of("pendingAcks", "Acks that unfinished ones wait for", JobFigure::pendingAcks));
@@ -105,29 +109,11 @@ record JobFigure(String shown, String what, ToDoubleBiFunction<ClusterState, Job
     return value.applyAsDouble(state, job);
   }
 
-  /** Completed, aborted, requested. */
-  private static Number counts(JobState job, int which) {
-    return switch (which) {
-      case 0 -> job.counters().completed();
-      case 1 -> job.counters().aborted();
-      default -> job.counters().lastCheckpoint().value();
-    };
-  }
-
   private static Function<JobState, Number> ofLast(Function<CheckpointState, Number> figure) {
     return job -> {
       CheckpointState last = job.checkpoint(job.newestCompleted());
       return last == null ? -1 : figure.apply(last);
     };
-  }
-
-  private static SnapshotStats slowest(CheckpointState checkpoint) {
-    return checkpoint.tally().stats();
-  }
-
-  private static Number runningTasks(JobState job) {
-    AttemptState attempt = job.attempt();
-    return attempt != null && !Slots.of(job).isEmpty() ? attempt.running() : 0;
   }
 
   private static double oldestAge(ClusterState state, JobState job) {

@@ -6,7 +6,6 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.process.metrics.Metrics;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -16,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Figures of the jobs and agents, out of the replicated state: the same on every replica at the
@@ -35,8 +33,9 @@ public final class JobMeters {
   private final MultiGauge agents;
   private ClusterState state = ClusterState.empty();
 
-  private JobMeters(Supplier<ClusterState> states, MeterRegistry registry) {
+  private JobMeters(Supplier<ClusterState> states, Metrics metrics) {
     this.states = states;
+    MeterRegistry registry = metrics.registry();
     for (JobFigure figure : JobFigure.ALL) {
       figures.put(
           figure, MultiGauge.builder(figure.meter()).description(figure.what()).register(registry));
@@ -44,24 +43,20 @@ public final class JobMeters {
     jobs = MultiGauge.builder("cairn.jobs").description("Jobs by state").register(registry);
     agents = MultiGauge.builder("cairn.agents").description("Agents by state").register(registry);
     // The older name is also that of an agent's own slots: a sum over all processes counts twice.
-    for (String name : List.of("cairn.cluster.slots", "cairn.slots")) {
-      gauge(registry, name, "Slots of the REGISTERED agents", JobMeters::slots);
+    for (String name : List.of("cluster.slots", "slots")) {
+      metrics.gauge(name, "Slots of the REGISTERED agents", () -> slots(state));
     }
-    gauge(
-        registry,
-        "cairn.history.checkpoints",
+    metrics.gauge(
+        "history.checkpoints",
         "Ended checkpoints that are remembered",
-        now -> now.history().size());
-    gauge(
-        registry,
-        "cairn.history.rows",
-        "Rows of tasks that are remembered of them",
-        now -> now.history().rows());
+        () -> state.history().size());
+    metrics.gauge(
+        "history.rows", "Rows of tasks that are remembered of them", () -> state.history().rows());
   }
 
   /** Registers them. */
   public static void register(Metrics metrics, Supplier<ClusterState> states) {
-    JobMeters meters = new JobMeters(states, metrics.registry());
+    JobMeters meters = new JobMeters(states, metrics);
     metrics.source(meters::look);
   }
 
@@ -119,13 +114,5 @@ public final class JobMeters {
       slots += agent.status() == AgentStatus.REGISTERED ? agent.slots() : 0;
     }
     return slots;
-  }
-
-  private void gauge(
-      MeterRegistry registry, String name, String what, ToDoubleFunction<ClusterState> value) {
-    Gauge.builder(name, this, meters -> value.applyAsDouble(meters.state))
-        .description(what)
-        .strongReference(true)
-        .register(registry);
   }
 }

@@ -3,21 +3,16 @@ package io.cairn.coordinator.metrics;
 import io.cairn.coordinator.alarm.Ages;
 import io.cairn.coordinator.checkpoint.member.LeaderChange;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
-import io.cairn.coordinator.replication.Lateness;
 import io.cairn.coordinator.replication.Leadership;
 import io.cairn.coordinator.replication.ReplicaGroup;
 import io.cairn.coordinator.replication.ReplicaStatus;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.process.metrics.Metrics;
 import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Figures of one replica: what it knows of the leadership, how far its log is, what it takes on the
@@ -63,7 +58,7 @@ public final class ReplicaMeters {
       Function<ClusterState, Ages> ages) {
     ReplicaMeters meters = new ReplicaMeters(replica, group, directory, ages);
     metrics.source(meters::look);
-    meters.registerIn(metrics.registry());
+    meters.registerIn(metrics);
   }
 
   private void look() {
@@ -76,40 +71,45 @@ public final class ReplicaMeters {
     }
   }
 
-  private void registerIn(MeterRegistry registry) {
-    gauge(registry, "term", "Newest Raft term that this replica knows", m -> m.status.term());
-    gauge(registry, "leading", "1 while this replica leads", m -> m.leadership.isReady() ? 1 : 0);
-    gauge(
-        registry,
-        "led",
+  private void registerIn(Metrics metrics) {
+    metrics.gauge("raft.term", "Newest Raft term that this replica knows", () -> status.term());
+    metrics.gauge("raft.leading", "1 while this replica leads", () -> leadership.isReady() ? 1 : 0);
+    metrics.gauge(
+        "raft.led",
         "1 while this replica knows a leader",
-        m -> m.leadership.leaderId().isPresent() ? 1 : 0);
-    gauge(registry, "voters", "Replicas that vote", m -> m.status.voters().size());
-    gauge(registry, "last.index", "Last entry of this log", m -> m.status.lastLogIndex());
-    gauge(registry, "applied.index", "Last entry applied here", m -> m.status.appliedIndex());
-    gauge(
-        registry,
-        "apply.lag",
+        () -> leadership.leaderId().isPresent() ? 1 : 0);
+    metrics.gauge("raft.voters", "Replicas that vote", () -> status.voters().size());
+    metrics.gauge("raft.last.index", "Last entry of this log", () -> status.lastLogIndex());
+    metrics.gauge("raft.applied.index", "Last entry applied here", () -> status.appliedIndex());
+    metrics.gauge(
+        "raft.apply.lag",
         "Entries of this log that are not applied yet, committed or not",
-        m -> Math.max(0, m.status.lastLogIndex() - m.status.appliedIndex()));
-    gauge(
-        registry,
-        "leaders.lately",
+        () -> Math.max(0, status.lastLogIndex() - status.appliedIndex()));
+    metrics.gauge(
+        "raft.leaders.lately",
         "Leaders that began in the last minute",
-        m -> m.leadersWithin(LATELY));
-    seconds(registry, "patience", "How long the leader may be silent now", Lateness::patience);
-    seconds(registry, "latest", "Longest wait for another in the last minute", Lateness::latest);
-    bytes(registry, "log.size", "The Raft log on the disk", m -> m.disk.logBytes());
-    gauge(registry, "snapshot.index", "Index of the newest snapshot", m -> m.disk.snapshotIndex());
-    bytes(registry, "snapshot.size", "The newest snapshot", m -> m.disk.snapshotBytes());
-    gauge(
-        registry,
-        "snapshot.timestamp",
+        () -> leadersWithin(LATELY));
+    metrics.gauge(
+        "raft.patience",
+        "seconds",
+        "How long the leader may be silent now",
+        () -> replica.lateness().patience().toNanos() / 1e9);
+    metrics.gauge(
+        "raft.latest",
+        "seconds",
+        "Longest wait for another in the last minute",
+        () -> replica.lateness().latest().toNanos() / 1e9);
+    metrics.gauge("raft.log.size", "bytes", "The Raft log on the disk", () -> disk.logBytes());
+    metrics.gauge(
+        "raft.snapshot.index", "Index of the newest snapshot", () -> disk.snapshotIndex());
+    metrics.gauge("raft.snapshot.size", "bytes", "The newest snapshot", () -> disk.snapshotBytes());
+    metrics.gauge(
+        "raft.snapshot.timestamp",
         "When the newest snapshot was written, in milliseconds since 1970",
-        m -> m.disk.snapshotMillis());
+        () -> disk.snapshotMillis());
     FunctionCounter.builder("cairn.raft.leader.changes", replica, ReplicaMeters::changes)
         .description("How often a leader began, as the log tells")
-        .register(registry);
+        .register(metrics.registry());
   }
 
   private int leadersWithin(long millis) {
@@ -120,32 +120,5 @@ public final class ReplicaMeters {
   private static double changes(ReplicatedState replica) {
     LeaderChange last = replica.state().members().lastLeader();
     return last == null ? 0 : last.number();
-  }
-
-  private void gauge(
-      MeterRegistry registry, String name, String what, ToDoubleFunction<ReplicaMeters> value) {
-    Gauge.builder("cairn.raft." + name, this, value)
-        .description(what)
-        .strongReference(true)
-        .register(registry);
-  }
-
-  private void seconds(
-      MeterRegistry registry, String name, String what, Function<Lateness, Duration> value) {
-    Gauge.builder(
-            "cairn.raft." + name, this, m -> value.apply(m.replica.lateness()).toNanos() / 1e9)
-        .description(what)
-        .baseUnit("seconds")
-        .strongReference(true)
-        .register(registry);
-  }
-
-  private void bytes(
-      MeterRegistry registry, String name, String what, ToDoubleFunction<ReplicaMeters> value) {
-    Gauge.builder("cairn.raft." + name, this, value)
-        .description(what)
-        .baseUnit("bytes")
-        .strongReference(true)
-        .register(registry);
   }
 }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 /**
  * A replica whose proposals and reads are timed, from the call to the answer. The time is taken on
@@ -22,19 +23,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class TimedProposals implements ReplicatedState {
   /** From what a commit takes when the disk is fast to what only an election takes. */
-  private static final Duration[] BOUNDS = {
-    Duration.ofMillis(1),
-    Duration.ofMillis(2),
-    Duration.ofMillis(5),
-    Duration.ofMillis(10),
-    Duration.ofMillis(20),
-    Duration.ofMillis(50),
-    Duration.ofMillis(100),
-    Duration.ofMillis(200),
-    Duration.ofMillis(500),
-    Duration.ofSeconds(1),
-    Duration.ofSeconds(5)
-  };
+  private static final Duration[] BOUNDS =
+      LongStream.of(1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 5_000)
+          .mapToObj(Duration::ofMillis)
+          .toArray(Duration[]::new);
 
   private final ReplicatedState replica;
   private final Timer commit;

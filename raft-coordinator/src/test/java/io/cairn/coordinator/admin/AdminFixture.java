@@ -21,6 +21,7 @@ import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.process.HostPort;
 import io.cairn.process.metrics.Metrics;
+import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
 import java.net.URI;
@@ -91,6 +92,17 @@ public final class AdminFixture implements AutoCloseable {
     replica.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
     replica.applyAsOther(List.of(new Event.LeaderStarted(1, "c1")));
     replica.takeLeadership();
+  }
+
+  /** A server that asks nobody who they are; not started. */
+  static AdminServer open(HostPort at, Cluster cluster, BlobStore blobs, OrphanSweep orphans) {
+    return new AdminServer(
+        new AdminServer.Entrance(at, Optional.empty(), AdminAccess.off()),
+        cluster,
+        new AdminServer.Stores(blobs, root -> blobs),
+        orphans,
+        new LiveProgress(),
+        Observation.none());
   }
 
   private static HostPort port(int port) {

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
-import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.OrphanSweep;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;
@@ -54,7 +53,7 @@ class DashboardTest {
     Cluster cluster =
         new Cluster(
             replica, new SilentGroup(replica), new CurrentMembership(membership, replica::state));
-    server = new AdminServer(any, cluster, blobs, root -> blobs, orphans, new LiveProgress());
+    server = AdminFixture.open(any, cluster, blobs, orphans);
     server.start();
     replica.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
     replica.takeLeadership();

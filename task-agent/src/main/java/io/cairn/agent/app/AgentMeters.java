@@ -9,7 +9,6 @@ import io.cairn.storage.snapshot.SegmentUploader;
 import io.cairn.storage.state.StateFigures;
 import io.cairn.storage.state.StateResources;
 import io.micrometer.core.instrument.Counter;
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -23,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,17 +33,12 @@ import org.jspecify.annotations.Nullable;
  * most as many as the agent has slots.
  */
 final class AgentMeters {
-  private static final Duration[] BOUNDS = {
-    Duration.ofMillis(1),
-    Duration.ofMillis(10),
-    Duration.ofMillis(50),
-    Duration.ofMillis(200),
-    Duration.ofSeconds(1),
-    Duration.ofSeconds(5),
-    Duration.ofSeconds(30),
-    Duration.ofMinutes(2)
-  };
+  private static final Duration[] BOUNDS =
+      LongStream.of(1, 10, 50, 200, 1_000, 5_000, 30_000, 120_000)
+          .mapToObj(Duration::ofMillis)
+          .toArray(Duration[]::new);
 
+  private final Metrics metrics;
   private final MeterRegistry registry;
   private final JobFigures ofJobs = new JobFigures();
   private final Set<AttemptRuntime> running = ConcurrentHashMap.newKeySet();
@@ -82,6 +77,7 @@ final class AgentMeters {
   }
 
   AgentMeters(Metrics metrics) {
+    this.metrics = metrics;
     registry = metrics.registry();
     align = timer("checkpoint.align", "From a task's first barrier to its last");
     local =
@@ -96,12 +92,9 @@ final class AgentMeters {
     declined = counter("snapshots.declined", "Snapshots that could not be taken or uploaded");
     commits = counter("sink.commits", "Commits of sink tasks");
     sessions = counter("session.begun", "Sessions with a leader that began");
-    Gauge.builder("cairn.session.connected", this, meters -> meters.connected ? 1 : 0)
-        .description("1 while there is a session with the leader")
-        .register(registry);
-    Gauge.builder("cairn.attempts", running, AgentMeters::attempts)
-        .description("Attempts of jobs with tasks here")
-        .register(registry);
+    metrics.gauge(
+        "session.connected", "1 while there is a session with the leader", () -> connected ? 1 : 0);
+    metrics.gauge("attempts", "Attempts of jobs with tasks here", () -> attempts(running));
     tasks("accumulateBusyTimeMs", "Processing", shown -> millis(shown.load().busyNanos()));
     tasks(
         "accumulateBackPressuredTimeMs",
@@ -145,17 +138,18 @@ final class AgentMeters {
 
   /** Registers what these say of themselves. They are to be closed after the metrics. */
   void watch(StateResources memory, SegmentUploader uploader, int slots) {
-    memory("budget", "For the keyed state of all tasks", memory, StateResources::budgetBytes);
-    memory("used", "In use of it", memory, StateResources::usedBytes);
-    memory("pinned", "Write buffers, of what is in use", memory, StateResources::pinnedBytes);
-    Gauge.builder("cairn.uploads.unfinished", uploader, SegmentUploader::unfinished)
-        .description("Snapshots that wait for their upload or are being uploaded")
-        .register(registry);
+    metrics.gauge(
+        "state.memory.budget", "bytes", "For the keyed state of all tasks", memory::budgetBytes);
+    metrics.gauge("state.memory.used", "bytes", "In use of it", memory::usedBytes);
+    metrics.gauge(
+        "state.memory.pinned", "bytes", "Write buffers, of what is in use", memory::pinnedBytes);
+    metrics.gauge(
+        "uploads.unfinished",
+        "Snapshots that wait for their upload or are being uploaded",
+        uploader::unfinished);
     // The older name is also that of all slots of the cluster, on a coordinator.
-    for (String name : List.of("cairn.agent.slots", "cairn.slots")) {
-      Gauge.builder(name, () -> slots)
-          .description("How many tasks may run here")
-          .register(registry);
+    for (String name : List.of("agent.slots", "slots")) {
+      metrics.gauge(name, "How many tasks may run here", () -> slots);
     }
   }
 
@@ -235,14 +229,6 @@ final class AgentMeters {
   private void tasks(String name, String what, ToDoubleFunction<Shown> value) {
     perTask.put(
         MultiGauge.builder("cairn.task." + name).description(what).register(registry), value);
-  }
-
-  private void memory(
-      String name, String what, StateResources memory, ToDoubleFunction<StateResources> value) {
-    Gauge.builder("cairn.state.memory." + name, memory, value)
-        .description(what)
-        .baseUnit("bytes")
-        .register(registry);
   }
 
   private Timer timer(String name, String what) {

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The meters of one process. Any thread; a page is made under this object's lock, one at a time.
@@ -68,14 +69,16 @@ public final class Metrics implements AutoCloseable {
     new UptimeMetrics().bindTo(metrics.registry);
     new FileDescriptorMetrics().bindTo(metrics.registry);
     metrics.collections.bindTo(metrics.registry);
-    Gauge.builder("cairn.clock", () -> System.currentTimeMillis() / 1e3)
-        .description("This process's clock, since 1970: whoever scrapes several sees which differs")
-        .baseUnit("seconds")
-        .register(metrics.registry);
-    Gauge.builder("cairn.certificate.end", metrics, Metrics::certificateEndSeconds)
-        .description("When this process's certificate ends, since 1970; +Inf without TLS")
-        .baseUnit("seconds")
-        .register(metrics.registry);
+    metrics.gauge(
+        "clock",
+        "seconds",
+        "This process's clock, since 1970: whoever scrapes several sees which differs",
+        () -> System.currentTimeMillis() / 1e3);
+    metrics.gauge(
+        "certificate.end",
+        "seconds",
+        "When this process's certificate ends, since 1970; +Inf without TLS",
+        metrics::certificateEndSeconds);
     return metrics;
   }
 
@@ -92,6 +95,16 @@ public final class Metrics implements AutoCloseable {
   /** Where meters are registered. */
   public MeterRegistry registry() {
     return registry;
+  }
+
+  /** Adds the figure {@code cairn.NAME}, which is asked for each page. */
+  public void gauge(String name, String what, Supplier<Number> value) {
+    gauge(name, null, what, value);
+  }
+
+  /** The same with a unit, {@code bytes} or {@code seconds}, which ends its name. */
+  public void gauge(String name, @Nullable String unit, String what, Supplier<Number> value) {
+    Gauge.builder("cairn." + name, value).description(what).baseUnit(unit).register(registry);
   }
 
   /** Adds a source; it runs on the thread that asks for a page and must be quick. */

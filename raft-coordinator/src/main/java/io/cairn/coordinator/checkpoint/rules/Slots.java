@@ -70,7 +70,12 @@ public final class Slots {
     return of(job.spec().graph(), job.attempt());
   }
 
-  /** The same, of a job with this graph and newest attempt. */
+  /** How many tasks of a job have said that they run, and still do. */
+  public static int running(JobState job) {
+    return job.attempt() == null || of(job).isEmpty() ? 0 : job.attempt().running();
+  }
+
+  /** As {@link #of(JobState)}, of a job with this graph and newest attempt. */
   public static List<Placement> of(JobGraph graph, @Nullable AttemptState attempt) {
     if (attempt == null || attempt.status().isLive()) {
       return attempt == null ? List.of() : attempt.placement();
