@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -167,7 +166,7 @@ final class AdminHandler extends Handler.Abstract {
     return request.getLength() > 0 && request.getLength() <= Limits.MAX_JSON_BYTES;
   }
 
-  private static void requireRead(String method) {
+  static void requireRead(String method) {
     if (!method.equals("GET") && !method.equals("HEAD")) {
       throw ProblemException.of(405, "method-not-allowed", method + " is not served on this path");
     }
@@ -212,12 +211,6 @@ final class AdminHandler extends Handler.Abstract {
   private void write(Request request, Response response, Reply reply, Callback callback) {
     long nanos = System.nanoTime() - request.getBeginNanoTime();
     pages.meters().answered(request.getMethod(), reply.status(), nanos);
-    response.setStatus(reply.status());
-    response.getHeaders().put(HttpHeader.CONTENT_TYPE, reply.contentType());
-    response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
-    if (reply.status() == 401) {
-      response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, "Bearer realm=\"cairn\"");
-    }
-    response.write(true, reply.content(), callback);
+    reply.write(response, callback);
   }
 }

@@ -231,7 +231,7 @@ public final class AdminServer implements AutoCloseable {
     sights.put("diskTrouble", () -> disk.map(Probe::trouble).orElse(null));
     sights.put("standstills", movements::standstills);
     sights.put("failedLinks", links::failed);
-    sights.put("refusedAgents", () -> Refusals.RefusalJson.of(live.refusals(), cluster.replica()));
+    sights.put("refusedAgents", () -> live.refusals().of(cluster.replica().state()));
     sights.put(
         "uploadTroubles", () -> UploadTroubles.TroubleJson.of(live, cluster.replica().state()));
     sights.put("expiredPeers", () -> Certificates.ExpiredJson.of(entrance.tls()));

@@ -1,7 +1,6 @@
 package io.cairn.coordinator.admin;
 
 import io.cairn.protocol.channel.Complaints;
-import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.ErrorHandler;
@@ -30,11 +29,7 @@ final class BadHttp extends ErrorHandler {
         request.getConnectionMetaData().getRemoteSocketAddress(),
         "it does not speak HTTP as it should: " + why);
     int status = statusOf(response.getStatus());
-    Reply reply = Reply.of(Problem.of(status, code(status), String.valueOf(why)));
-    response.setStatus(status);
-    response.getHeaders().put(HttpHeader.CONTENT_TYPE, reply.contentType());
-    response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
-    response.write(true, reply.content(), callback);
+    Reply.of(Problem.of(status, code(status), String.valueOf(why))).write(response, callback);
     return true;
   }
 

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.coordinator.admin.ReplicaComparison.Answer;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.process.tls.PeerName;
@@ -30,15 +30,10 @@ final class Certificates {
   }
 
   /** The same alarms; those of such processes say so. */
-  static List<Alarm> explained(List<ReplicaComparison.Answer> answers, List<Alarm> alarms) {
+  static List<Alarm> explained(List<Answer> answers, List<Alarm> alarms) {
     Map<PeerName, String> ends = new HashMap<>();
-    for (ReplicaComparison.Answer answer : answers) {
-      JsonNode status = answer.status();
-      for (JsonNode peer : status == null ? List.<JsonNode>of() : status.path("expiredPeers")) {
-        ends.put(
-            new PeerName(peer.path("kind").asText(), peer.path("id").asText()),
-            peer.path("end").asText());
-      }
+    for (ExpiredJson peer : Answer.rows(answers, "expiredPeers", ExpiredJson.class)) {
+      ends.put(new PeerName(peer.kind(), peer.id()), peer.end());
     }
     return alarms.stream().map(alarm -> explained(alarm, ends)).toList();
   }

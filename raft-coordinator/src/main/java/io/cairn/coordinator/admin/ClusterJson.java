@@ -107,7 +107,7 @@ record ClusterJson(
             .orElse(null),
         leadership.currentTerm(),
         index,
-        "%016x".formatted(state.stateHash()),
+        ReplicaRoute.hex(state.stateHash()),
         state.members().format(),
         FormatLevel.NEWEST,
         churn,

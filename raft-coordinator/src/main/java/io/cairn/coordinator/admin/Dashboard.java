@@ -70,10 +70,7 @@ final class Dashboard {
       throw ProblemException.of(
           404, "no-such-path", "the dashboard is at /, everything else is below /api/v1/");
     }
-    if (!request.getMethod().equals("GET") && !request.getMethod().equals("HEAD")) {
-      throw ProblemException.of(
-          405, "method-not-allowed", request.getMethod() + " is not served on this path");
-    }
+    AdminHandler.requireRead(request.getMethod());
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, file.type());
     response.getHeaders().put(HttpHeader.ETAG, file.tag());
     response

@@ -6,11 +6,10 @@ import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.leader.StorePaths;
+import io.cairn.coordinator.leader.WholeFiles;
 import io.cairn.storage.blob.BlobInfo;
-import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * which nothing is done twice, whatever was decided about it.
  */
 final class ForeignReader {
-  private static final long MAX_METADATA_BYTES = 256L << 20;
 
   /** Directories of a job that are looked at: as many as a job can keep, many times over. */
   private static final int MAX_DIRECTORIES = 10_000;
@@ -129,9 +127,9 @@ final class ForeignReader {
   }
 
   private @Nullable Found readIfThere(String directory) throws IOException {
-    byte[] file = bytes(StorePaths.metadata(directory));
+    byte[] file = WholeFiles.read(store, StorePaths.metadata(directory));
     if (file == null) {
-      file = bytes(StorePaths.pending(directory));
+      file = WholeFiles.read(store, StorePaths.pending(directory));
     }
     if (file == null) {
       return null;
@@ -146,19 +144,6 @@ final class ForeignReader {
               + ": "
               + e.getMessage()
               + "; to restore an older one, name it and say that an older one is meant");
-    }
-  }
-
-  private byte @Nullable [] bytes(String path) throws IOException {
-    try (BlobInput in = store.open(path)) {
-      if (in.length() > MAX_METADATA_BYTES) {
-        throw ProblemException.of(422, "damaged", path + " is too long for metadata");
-      }
-      byte[] bytes = new byte[(int) in.length()];
-      in.readFully(0, bytes, 0, bytes.length);
-      return bytes;
-    } catch (NoSuchFileException e) {
-      return null;
     }
   }
 

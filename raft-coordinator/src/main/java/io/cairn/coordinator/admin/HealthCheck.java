@@ -2,6 +2,7 @@ package io.cairn.coordinator.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.coordinator.admin.ReplicaComparison.Answer;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.NotLeaderException;
@@ -122,8 +123,7 @@ final class HealthCheck {
     return read;
   }
 
-  private void requireMajority(
-      List<ReplicaComparison.Answer> answers, CompletableFuture<ClusterState> read) {
+  private void requireMajority(List<Answer> answers, CompletableFuture<ClusterState> read) {
     long gone =
         answers.stream().filter(each -> each.failure().startsWith(Failures.REFUSED)).count();
     if (gone > (answers.size() - 1) / 2) {
@@ -138,14 +138,13 @@ final class HealthCheck {
     return most.compareTo(SHORTEST) < 0 ? SHORTEST : most;
   }
 
-  private CompletableFuture<List<ReplicaComparison.Answer>> askAll(
-      ReplicaStatus status, Duration timeout) {
+  private CompletableFuture<List<Answer>> askAll(ReplicaStatus status, Duration timeout) {
     long wait = Math.max(1, timeout.toMillis() - SHORTEST.toMillis());
     String path =
         status.appliedIndex() == 0
             ? "replica"
             : "replica?index=" + status.appliedIndex() + "&waitMillis=" + wait;
-    List<CompletableFuture<ReplicaComparison.Answer>> asked = new ArrayList<>();
+    List<CompletableFuture<Answer>> asked = new ArrayList<>();
     for (ClusterMember member : cluster.members().members()) {
       if (member.id().equals(cluster.members().selfId())) {
         asked.add(CompletableFuture.completedFuture(itself(member, status)));
@@ -162,20 +161,20 @@ final class HealthCheck {
         .thenApply(done -> asked.stream().map(CompletableFuture::join).toList());
   }
 
-  private ReplicaComparison.Answer itself(ClusterMember member, ReplicaStatus status) {
+  private Answer itself(ClusterMember member, ReplicaStatus status) {
     JsonNode view = JSON.valueToTree(self.view(status, status.appliedIndex()));
-    return new ReplicaComparison.Answer(member, view, "");
+    return new Answer(member, view, "");
   }
 
-  private static ReplicaComparison.Answer answer(
+  private static Answer answer(
       ClusterMember member, @Nullable JsonNode status, @Nullable Throwable failure) {
     if (failure == null && status != null) {
       long now = System.currentTimeMillis();
       long theirs = status.path("wallMillis").asLong(now); // an older release does not say it
-      return new ReplicaComparison.Answer(member, status, "", theirs - now);
+      return new Answer(member, status, "", theirs - now);
     }
     String why =
         (failure == null ? "no answer" : Failures.inShort(failure)) + " at " + member.admin();
-    return new ReplicaComparison.Answer(member, null, why);
+    return new Answer(member, null, why);
   }
 }

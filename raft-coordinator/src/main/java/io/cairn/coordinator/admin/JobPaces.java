@@ -205,7 +205,7 @@ final class JobPaces {
     return new JobPaceJson(
         id.value(),
         MovementWords.of(job),
-        rate.isPresent() ? FlowJson.rounded(rate.getAsDouble()) : null,
+        rate.isPresent() ? TaskPace.rounded(rate.getAsDouble()) : null,
         pace == null ? null : job.graph().taskName(busiest),
         pace == null ? null : busyPercent(pace),
         input == null ? null : input.left(),

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.cfg.MutableConfigOverride;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.movement.JobFlow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -25,6 +26,8 @@ final class Json implements JsonSerializable {
   private static final ObjectMapper WRITER =
       JsonMapper.builder()
           .withConfigOverride(OperatorNode.class, without(Include.NON_DEFAULT))
+          .withConfigOverride(JobFlow.OperatorPace.class, without(Include.NON_NULL))
+          .withConfigOverride(JobFlow.EdgePace.class, without(Include.NON_NULL))
           .build();
 
   private final byte[] octets;

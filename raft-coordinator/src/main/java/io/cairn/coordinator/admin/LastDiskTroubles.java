@@ -1,6 +1,7 @@
 package io.cairn.coordinator.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.coordinator.admin.ReplicaComparison.Answer;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import java.util.List;
@@ -15,8 +16,8 @@ final class LastDiskTroubles {
   private final Map<String, String> rows = new ConcurrentHashMap<>();
 
   /** Takes in what they say now. */
-  void heard(List<ReplicaComparison.Answer> answers) {
-    for (ReplicaComparison.Answer answer : answers) {
+  void heard(List<Answer> answers) {
+    for (Answer answer : answers) {
       JsonNode status = answer.status();
       if (status != null) {
         String why = status.path("diskTrouble").path("why").asText("");
@@ -30,7 +31,7 @@ final class LastDiskTroubles {
   }
 
   /** The same alarms; those of who is silent since say so. */
-  List<Alarm> explained(List<ReplicaComparison.Answer> answers, List<Alarm> alarms) {
+  List<Alarm> explained(List<Answer> answers, List<Alarm> alarms) {
     return alarms.stream()
         .map(
             alarm -> {

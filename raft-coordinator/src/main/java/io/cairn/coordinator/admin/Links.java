@@ -1,6 +1,6 @@
 package io.cairn.coordinator.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.coordinator.admin.ReplicaComparison.Answer;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -55,21 +55,16 @@ final class Links {
    * @param answers of all coordinators
    * @param now in milliseconds since 1970, by the clock of the log
    */
-  static List<Alarm> alarms(List<ReplicaComparison.Answer> answers, long now) {
+  static List<Alarm> alarms(List<Answer> answers, long now) {
     List<Alarm> alarms = new ArrayList<>();
     Set<Set<String>> pairs = new HashSet<>();
-    for (ReplicaComparison.Answer answer : answers) {
-      JsonNode status = answer.status();
-      for (JsonNode link : status == null ? List.<JsonNode>of() : status.path("failedLinks")) {
-        String from = link.path("from").asText();
-        String to = link.path("to").asText();
-        if (pairs.add(Set.of(from, to))) {
-          alarms.add(
-              Alarm.warning(AlarmKind.LINK, from, "does not reach agent " + to)
-                  .because(link.path("why").asText())
-                  .since(now - link.path("forMillis").asLong())
-                  .next("open " + link.path("address").asText() + " to " + from));
-        }
+    for (LinkJson link : Answer.rows(answers, "failedLinks", LinkJson.class)) {
+      if (pairs.add(Set.of(link.from(), link.to()))) {
+        alarms.add(
+            Alarm.warning(AlarmKind.LINK, link.from(), "does not reach agent " + link.to())
+                .because(link.why())
+                .since(now - link.forMillis())
+                .next("open " + link.address() + " to " + link.from()));
       }
     }
     return alarms;

@@ -38,7 +38,7 @@ record MovementJson(
     @Nullable Long caughtUpInMillis,
     @Nullable String time,
     @Nullable Double recordsPerSecond,
-    FlowJson flow,
+    JobFlow flow,
     RecentJson recent,
     List<TaskJson> tasks) {
 
@@ -76,8 +76,8 @@ record MovementJson(
           graph.instanceOf(task),
           now.read(),
           now.emitted(),
-          FlowJson.rounded(lately.readPerSecond()),
-          FlowJson.rounded(lately.emittedPerSecond()),
+          TaskPace.rounded(lately.readPerSecond()),
+          TaskPace.rounded(lately.emittedPerSecond()),
           lately.busyPercent(),
           lately.blockedPercent(),
           pace.idlePercent(),
@@ -109,8 +109,8 @@ record MovementJson(
         job.input(),
         job.caughtUpInMillis().isPresent() ? job.caughtUpInMillis().getAsLong() : null,
         time.isEmpty() ? null : time,
-        rate.isPresent() ? FlowJson.rounded(rate.getAsDouble()) : null,
-        FlowJson.of(JobFlow.of(job)),
+        rate.isPresent() ? TaskPace.rounded(rate.getAsDouble()) : null,
+        JobFlow.of(job),
         recent,
         tasks);
   }

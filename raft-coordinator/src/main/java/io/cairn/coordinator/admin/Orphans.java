@@ -1,10 +1,10 @@
 package io.cairn.coordinator.admin;
 
 import io.cairn.coordinator.leader.OrphanPlan;
+import io.cairn.coordinator.leader.OrphanPlan.Kept;
+import io.cairn.coordinator.leader.OrphanPlan.Orphan;
 import io.cairn.coordinator.leader.OrphanSweep;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** The plan for orphans, and its execution. The leader does both, on the sweep's own thread. */
@@ -26,64 +26,29 @@ final class Orphans {
     return route.workOnLeader(call, term -> sweep.run().thenApply(swept -> Reply.ok(view(swept))));
   }
 
-  private static Map<String, Object> view(OrphanPlan plan) {
-    Map<String, Object> view = new LinkedHashMap<>();
-    view.put("count", plan.delete().size());
-    view.put("bytes", plan.bytes());
-    view.put("delete", orphans(plan.delete()));
-    view.put("keep", kept(plan.keep()));
-    view.put(
-        "space",
+  private record PlanJson(
+      int count, long bytes, List<Orphan> delete, List<Kept> keep, List<SpaceJson> space) {}
+
+  private record SpaceJson(long jobId, long liveBytes, long stateBytes, double amplification) {}
+
+  private record RunJson(int count, long bytes, int left, List<Orphan> deleted, List<Kept> keep) {}
+
+  private static PlanJson view(OrphanPlan plan) {
+    List<SpaceJson> space =
         plan.space().stream()
-            .map(
-                job -> {
-                  Map<String, Object> row = new LinkedHashMap<>();
-                  row.put("jobId", job.job());
-                  row.put("liveBytes", job.liveBytes());
-                  row.put("stateBytes", job.stateBytes());
-                  row.put("amplification", job.amplification());
-                  return row;
-                })
-            .toList());
-    return view;
+            .map(of -> new SpaceJson(of.job(), of.liveBytes(), of.stateBytes(), of.amplification()))
+            .toList();
+    return new PlanJson(
+        plan.delete().size(), plan.bytes(), first(plan.delete()), first(plan.keep()), space);
   }
 
-  private static Map<String, Object> view(OrphanSweep.Swept swept) {
-    Map<String, Object> view = new LinkedHashMap<>();
-    view.put("count", swept.deleted().size());
-    view.put("bytes", swept.deleted().stream().mapToLong(OrphanPlan.Orphan::bytes).sum());
-    view.put("left", swept.left());
-    view.put("deleted", orphans(swept.deleted()));
-    view.put("keep", kept(swept.kept()));
-    return view;
+  private static RunJson view(OrphanSweep.Swept run) {
+    long bytes = run.deleted().stream().mapToLong(Orphan::bytes).sum();
+    return new RunJson(
+        run.deleted().size(), bytes, run.left(), first(run.deleted()), first(run.kept()));
   }
 
-  private static List<Map<String, Object>> orphans(List<OrphanPlan.Orphan> orphans) {
-    return orphans.stream()
-        .limit(Limits.MAX_ROWS)
-        .map(
-            orphan -> {
-              Map<String, Object> row = new LinkedHashMap<>();
-              row.put("path", orphan.path());
-              row.put("why", orphan.why().name());
-              row.put("bytes", orphan.bytes());
-              row.put("detail", orphan.detail());
-              return row;
-            })
-        .toList();
-  }
-
-  private static List<Map<String, Object>> kept(List<OrphanPlan.Kept> kept) {
-    return kept.stream()
-        .limit(Limits.MAX_ROWS)
-        .map(
-            file -> {
-              Map<String, Object> row = new LinkedHashMap<>();
-              row.put("path", file.path());
-              row.put("bytes", file.bytes());
-              row.put("reason", file.reason());
-              return row;
-            })
-        .toList();
+  private static <T> List<T> first(List<T> rows) {
+    return rows.stream().limit(Limits.MAX_ROWS).toList();
   }
 }

@@ -1,5 +1,7 @@
 package io.cairn.coordinator.admin;
 
+import org.eclipse.jetty.http.HttpStatus;
+
 /**
  * An error as RFC 9457 wants it.
  *
@@ -16,21 +18,9 @@ record Problem(String type, String title, int status, String detail, String code
 
   private static String title(int status) {
     return switch (status) {
-      case 400 -> "Bad Request";
-      case 401 -> "Unauthorized";
-      case 403 -> "Forbidden";
-      case 404 -> "Not Found";
-      case 405 -> "Method Not Allowed";
-      case 408 -> "Request Timeout";
-      case 409 -> "Conflict";
-      case 413 -> "Content Too Large";
-      case 414 -> "URI Too Long";
-      case 415 -> "Unsupported Media Type";
-      case 431 -> "Request Header Fields Too Large";
-      case 429 -> "Too Many Requests";
-      case 502 -> "Bad Gateway";
-      case 503 -> "Service Unavailable";
-      default -> "Internal Server Error";
+      case 413 -> "Content Too Large"; // Jetty has older names for these two
+      case 500 -> "Internal Server Error";
+      default -> HttpStatus.getMessage(status);
     };
   }
 }

@@ -1,10 +1,9 @@
 package io.cairn.coordinator.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.coordinator.admin.ReplicaComparison.Answer;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
-import io.cairn.coordinator.leader.RefusedAgents;
-import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.coordinator.leader.RefusedAgents.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,38 +11,25 @@ import java.util.List;
 final class Refusals {
   private Refusals() {}
 
-  /** For the other coordinators. */
-  record RefusalJson(String agent, long forMillis, String why) {
-    static List<RefusalJson> of(RefusedAgents refused, ReplicatedState replica) {
-      return refused.of(replica.state()).stream()
-          .map(each -> new RefusalJson(each.agent().value(), each.forMillis(), each.why()))
-          .toList();
-    }
-  }
-
   /**
    * The same alarms; those of such agents say so, and who was never there has one too.
    *
    * @param now in milliseconds since 1970, by the clock of the log
    */
-  static List<Alarm> explained(
-      List<ReplicaComparison.Answer> answers, List<Alarm> alarms, long now) {
+  static List<Alarm> explained(List<Answer> answers, List<Alarm> alarms, long now) {
     List<Alarm> explained = new ArrayList<>(alarms);
-    for (ReplicaComparison.Answer answer : answers) {
-      JsonNode status = answer.status();
-      for (JsonNode refusal : status == null ? List.<JsonNode>of() : status.path("refusedAgents")) {
-        String id = refusal.path("agent").asText();
-        explained.removeIf(
-            alarm -> alarm.kind() == AlarmKind.AGENT_LOST && alarm.subject().equals(id));
-        // What helps is after the last colon.
-        String why = refusal.path("why").asText();
-        int colon = why.lastIndexOf(": ");
-        explained.add(
-            Alarm.warning(AlarmKind.AGENT_LOST, id, "agent is refused")
-                .because(colon < 0 ? why : why.substring(0, colon))
-                .since(now - refusal.path("forMillis").asLong())
-                .next(colon < 0 ? "look at its log" : why.substring(colon + 2)));
-      }
+    for (Refusal refusal : Answer.rows(answers, "refusedAgents", Refusal.class)) {
+      String id = refusal.agent();
+      explained.removeIf(
+          alarm -> alarm.kind() == AlarmKind.AGENT_LOST && alarm.subject().equals(id));
+      // What helps is after the last colon.
+      String why = refusal.why();
+      int colon = why.lastIndexOf(": ");
+      explained.add(
+          Alarm.warning(AlarmKind.AGENT_LOST, id, "agent is refused")
+              .because(colon < 0 ? why : why.substring(0, colon))
+              .since(now - refusal.forMillis())
+              .next(colon < 0 ? "look at its log" : why.substring(colon + 2)));
     }
     return explained;
   }

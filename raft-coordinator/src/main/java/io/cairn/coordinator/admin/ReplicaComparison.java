@@ -1,9 +1,12 @@
 package io.cairn.coordinator.admin;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.ReplicaStatus;
 import io.cairn.process.HostPort;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Judges the other replicas against this one at a common index. Pure but for the group's hashes.
  */
 final class ReplicaComparison {
+  private static final ObjectMapper LENIENT =
+      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
   /** What a replica looks like from here. */
   enum Verdict {
     /** Its state is equal at a common index. */
@@ -61,6 +67,19 @@ final class ReplicaComparison {
       ClusterMember member, @Nullable JsonNode status, String failure, long clockAheadMillis) {
     Answer(ClusterMember member, @Nullable JsonNode status, String failure) {
       this(member, status, failure, 0);
+    }
+
+    /**
+     * The rows of a list in all answers. An older release lacks lists, a newer one has more fields.
+     */
+    static <R> List<R> rows(List<Answer> answers, String list, Class<R> type) {
+      List<R> rows = new ArrayList<>();
+      for (Answer answer : answers) {
+        if (answer.status != null) {
+          answer.status.path(list).forEach(row -> rows.add(LENIENT.convertValue(row, type)));
+        }
+      }
+      return rows;
     }
   }
 

@@ -3,6 +3,9 @@ package io.cairn.coordinator.admin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
 
 /**
  * An answer, ready to be written.
@@ -44,5 +47,16 @@ record Reply(int status, String contentType, ByteBuffer content) {
 
   static Reply of(Problem problem) {
     return new Reply(problem.status(), "application/problem+json", Json.of(problem).octets());
+  }
+
+  /** Sends it; nobody is to keep it. */
+  void write(Response response, Callback callback) {
+    response.setStatus(status);
+    response.getHeaders().put(HttpHeader.CONTENT_TYPE, contentType);
+    response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
+    if (status == 401) {
+      response.getHeaders().put(HttpHeader.WWW_AUTHENTICATE, "Bearer realm=\"cairn\"");
+    }
+    response.write(true, content(), callback);
   }
 }

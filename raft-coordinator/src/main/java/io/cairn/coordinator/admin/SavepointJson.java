@@ -4,7 +4,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
-import io.cairn.coordinator.checkpoint.state.SavepointName;
+import io.cairn.coordinator.leader.StorePaths;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -57,7 +57,7 @@ record SavepointJson(
         checkpoint.acks(),
         checkpoint.taskCount(),
         checkpoint.tally().stateBytes(),
-        "jobs/" + job.id().value() + "/" + SavepointName.directory(info.name(), checkpoint.id()),
+        StorePaths.checkpoint(job.id(), checkpoint),
         info.who());
   }
 }

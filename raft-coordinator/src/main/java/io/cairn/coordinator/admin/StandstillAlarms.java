@@ -1,6 +1,7 @@
 package io.cairn.coordinator.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.coordinator.admin.Movements.StandstillJson;
+import io.cairn.coordinator.admin.ReplicaComparison.Answer;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.alarm.Severity;
@@ -22,7 +23,7 @@ final class StandstillAlarms {
    * @param alarms of the jobs
    * @param now in milliseconds since 1970, by the clock of the log
    */
-  static List<Alarm> with(List<ReplicaComparison.Answer> answers, List<Alarm> alarms, long now) {
+  static List<Alarm> with(List<Answer> answers, List<Alarm> alarms, long now) {
     Set<String> worse = new HashSet<>();
     for (Alarm alarm : alarms) {
       if (alarm.severity() == Severity.CRITICAL && alarm.kind() != AlarmKind.NO_CHECKPOINT) {
@@ -31,17 +32,14 @@ final class StandstillAlarms {
     }
     Set<String> stand = new HashSet<>();
     List<Alarm> all = new ArrayList<>();
-    for (ReplicaComparison.Answer answer : answers) {
-      JsonNode status = answer.status();
-      for (JsonNode still : status == null ? List.<JsonNode>of() : status.path("standstills")) {
-        String job = still.path("job").asText();
-        if (!worse.contains(job) && stand.add(job)) {
-          all.add(
-              Alarm.critical(AlarmKind.JOB_STANDS_STILL, job, "stands still")
-                  .because(still.path("why").asText())
-                  .since(now - still.path("forMillis").asLong())
-                  .next("cairn job show " + job));
-        }
+    for (StandstillJson still : Answer.rows(answers, "standstills", StandstillJson.class)) {
+      String job = still.job();
+      if (!worse.contains(job) && stand.add(job)) {
+        all.add(
+            Alarm.critical(AlarmKind.JOB_STANDS_STILL, job, "stands still")
+                .because(still.why())
+                .since(now - still.forMillis())
+                .next("cairn job show " + job));
       }
     }
     alarms.stream()

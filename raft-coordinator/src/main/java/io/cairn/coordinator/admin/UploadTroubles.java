@@ -1,6 +1,6 @@
 package io.cairn.coordinator.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.coordinator.admin.ReplicaComparison.Answer;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -53,14 +53,10 @@ final class UploadTroubles {
   }
 
   /** The same alarms; those of jobs that wait for such an upload say so. */
-  static List<Alarm> explained(List<ReplicaComparison.Answer> answers, List<Alarm> alarms) {
+  static List<Alarm> explained(List<Answer> answers, List<Alarm> alarms) {
     Map<String, String> causes = new HashMap<>();
-    for (ReplicaComparison.Answer answer : answers) {
-      JsonNode status = answer.status();
-      for (JsonNode each : status == null ? List.<JsonNode>of() : status.path("uploadTroubles")) {
-        causes.put(each.path("job").asText(), each.path("why").asText());
-      }
-    }
+    Answer.rows(answers, "uploadTroubles", TroubleJson.class)
+        .forEach(each -> causes.put(each.job(), each.why()));
     return alarms.stream()
         .map(
             alarm -> {

@@ -84,17 +84,11 @@ final class SnapshotRecords {
 
   /** One of the records above. */
   static Object read(InputStream in) throws IOException {
-    int length = 0;
-    for (int shift = 0; ; shift += 7) {
-      int next = in.read();
-      if (next < 0 || shift > 28) {
-        throw new IOException("the snapshot is cut off or damaged");
-      }
-      length |= (next & 0x7f) << shift;
-      if (next < 0x80) {
-        break;
-      }
+    int first = in.read();
+    if (first < 0) {
+      throw new IOException("the snapshot is cut off");
     }
+    int length = CodedInputStream.readRawVarint32(first, in);
     if (length < 0 || length > MAX_BYTES) {
       throw new IOException("the snapshot is damaged: a record of " + length + " bytes");
     }

@@ -1,6 +1,5 @@
 package io.cairn.coordinator.leader;
 
-import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.StoreOwner;
 import java.io.IOException;
@@ -83,14 +82,7 @@ public final class BlobOwnership {
   /** Written aside and published without replacing, so that it is never seen in part. */
   private void claim(String clusterId) throws IOException {
     String aside = PATH + "-" + UUID.randomUUID();
-    BlobOutput out = store.create(aside);
-    try {
-      out.write(clusterId.getBytes(StandardCharsets.US_ASCII));
-      out.close();
-    } catch (IOException e) {
-      out.abort();
-      throw e;
-    }
+    WholeFiles.write(store, aside, clusterId.getBytes(StandardCharsets.US_ASCII));
     try {
       store.publish(aside, PATH);
     } catch (FileAlreadyExistsException e) {

@@ -2,8 +2,6 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.codec.MetadataCodec;
-import io.cairn.storage.blob.BlobInput;
-import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -12,7 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The blob store's side of a checkpoint's end: pending metadata, its publication, and deletion.
@@ -49,14 +46,14 @@ public final class MetadataFiles {
     String path = StorePaths.pending(checkpointDirectory);
     for (int attempt = 0; attempt < WRITE_ATTEMPTS; attempt++) {
       try {
-        write(path, bytes);
+        WholeFiles.write(store, path, bytes);
         if (written.size() >= MAX_WRITTEN) {
           written.clear();
         }
         written.put(path, MetadataCodec.stampOf(bytes));
         return;
       } catch (FileAlreadyExistsException e) {
-        if (holds(path, bytes)) {
+        if (Arrays.equals(WholeFiles.read(store, path), bytes)) {
           return;
         }
         store.delete(path);
@@ -126,41 +123,11 @@ public final class MetadataFiles {
     }
   }
 
-  private void write(String path, byte[] bytes) throws IOException {
-    BlobOutput out = store.create(path);
-    try {
-      out.write(bytes, 0, bytes.length);
-      out.close();
-    } catch (IOException e) {
-      out.abort();
-      throw e;
-    }
-  }
-
-  private boolean holds(String path, byte[] bytes) throws IOException {
-    byte[] found = read(path, bytes.length);
-    return found != null && Arrays.equals(found, bytes);
-  }
-
   private boolean matches(String path, MetadataStamp stamp) throws IOException {
-    byte[] found = read(path, stamp.length());
+    byte[] found = WholeFiles.read(store, path);
     // The log's checksum is of all but the file's own copy of it.
     return found != null
         && stamp.equals(MetadataCodec.stampOf(found))
         && MetadataCodec.endsWithItsChecksum(found);
-  }
-
-  /** The file, or null when it is missing or of another length. */
-  private byte @Nullable [] read(String path, long length) throws IOException {
-    try (BlobInput in = store.open(path)) {
-      if (in.length() != length) {
-        return null;
-      }
-      byte[] bytes = new byte[Math.toIntExact(length)];
-      in.readFully(0, bytes, 0, bytes.length);
-      return bytes;
-    } catch (NoSuchFileException e) {
-      return null;
-    }
   }
 }

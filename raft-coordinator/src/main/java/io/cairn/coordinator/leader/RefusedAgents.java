@@ -31,7 +31,7 @@ public final class RefusedAgents {
    *
    * @param why it was refused, and after a colon what helps
    */
-  public record Refusal(AgentId agent, long forMillis, String why) {}
+  public record Refusal(String agent, long forMillis, String why) {}
 
   RefusedAgents(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
@@ -66,7 +66,7 @@ public final class RefusedAgents {
                   : known.status() == AgentStatus.LOST;
           if (missed) {
             long forMillis = TimeUnit.NANOSECONDS.toMillis(now - row.firstNanos());
-            refused.add(new Refusal(id, forMillis, row.why()));
+            refused.add(new Refusal(id.value(), forMillis, row.why()));
           }
         });
     return refused;

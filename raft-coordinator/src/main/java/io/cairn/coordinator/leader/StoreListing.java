@@ -4,10 +4,8 @@ import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.codec.MetadataCodec;
 import io.cairn.storage.blob.BlobInfo;
-import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,8 +17,6 @@ import java.util.TreeSet;
  * @param jobs by directory
  */
 record StoreListing(List<JobFolder> jobs) {
-  /** Far more than the metadata of 10,000 tasks has. */
-  private static final long MAX_METADATA_BYTES = 256L << 20;
 
   private static final String JOBS = "jobs";
 
@@ -104,13 +100,11 @@ record StoreListing(List<JobFolder> jobs) {
       return;
     }
     String path = StorePaths.metadata(entry.path());
-    try (BlobInput in = store.open(path)) {
-      if (in.length() > MAX_METADATA_BYTES) {
-        unreadable.add(path);
-        return;
+    try {
+      byte[] file = WholeFiles.read(store, path);
+      if (file == null) {
+        return; // not published, or gone since: it refers to nothing that could be restored
       }
-      byte[] file = new byte[(int) in.length()];
-      in.readFully(0, file, 0, file.length);
       Set<String> segments = new TreeSet<>();
       for (SnapshotHandle handle : MetadataCodec.decode(file).handles()) {
         for (SegmentPath segment : handle.segments()) {
@@ -118,9 +112,6 @@ record StoreListing(List<JobFolder> jobs) {
         }
       }
       referred.add(new Reference(entry.path(), segments));
-    } catch (NoSuchFileException e) {
-      // Not published, or gone since: it refers to nothing that could be restored.
-      return;
     } catch (IOException | RuntimeException e) {
       unreadable.add(path);
     }

@@ -91,7 +91,14 @@ public record JobFlow(List<OperatorPace> operators, List<EdgePace> edges) {
       shown.add(percent);
     }
     return new OperatorPace(
-        node.id(), read, emitted, busiest, blocked, queued / tasks.size(), shown, time);
+        node.id(),
+        TaskPace.rounded(read),
+        TaskPace.rounded(emitted),
+        busiest,
+        blocked,
+        queued / tasks.size(),
+        shown,
+        time);
   }
 
   /**
@@ -107,7 +114,7 @@ public record JobFlow(List<OperatorPace> operators, List<EdgePace> edges) {
       for (Edge edge : graph.edges()) {
         Double rate = known.containsKey(edge) ? null : rateOf(edge, graph, paces, known);
         if (rate != null) {
-          known.put(edge, rate);
+          known.put(edge, TaskPace.rounded(rate));
           more = true;
         }
       }

@@ -55,4 +55,9 @@ public record TaskPace(TaskFigures now, Lately lately) {
   public int idlePercent() {
     return Math.max(0, 100 - lately.busyPercent() - lately.blockedPercent());
   }
+
+  /** For people: more than a decimal is noise. */
+  public static double rounded(double perSecond) {
+    return Math.round(perSecond * 10) / 10.0;
+  }
 }

@@ -13,10 +13,10 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
-import io.cairn.coordinator.checkpoint.state.SavepointName;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.codec.RecordCodec;
+import io.cairn.coordinator.leader.StorePaths;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.OperatorRestore;
 import io.cairn.protocol.v1.TaskRestore;
@@ -67,7 +67,7 @@ final class TaskRestores {
     }
     SavepointInfo info = cut.savepoint();
     if (info != null) {
-      deploy.setRestoreRoot(root(job) + "/" + SavepointName.directory(info.name(), cut.id()));
+      deploy.setRestoreRoot(StorePaths.checkpoint(job.id(), cut));
     }
     return new TaskRestores(job, attempt, job.graphOf(cut), cut)
         .addShare(deploy, to, Collections.emptySortedSet());
@@ -107,15 +107,9 @@ final class TaskRestores {
         .setNewCode(origin.unproven())
         .addAllDroppedStates(origin.droppedStates())
         .setRestoreRoot(
-            info == null
-                ? root(source)
-                : root(source) + "/" + SavepointName.directory(info.name(), cut.id()));
+            info == null ? StorePaths.job(source.id()) : StorePaths.checkpoint(source.id(), cut));
     return new TaskRestores(job, attempt, source.graphOf(cut), cut)
         .addShare(deploy, to, origin.dropped());
-  }
-
-  private static String root(JobState job) {
-    return "jobs/" + job.id().value();
   }
 
   /** By operator and instance, for the tasks of two graphs are not numbered alike. */
