@@ -33,6 +33,7 @@
     <module>connectors/connect</module>
     <module>examples</module>
     <module>admin/cli</module>
+    <module>admin/dev-cluster</module>
     <module>admin/kafka-demo</module>
     <module>build/distribution</module>
     <module>chaos-tests</module>
@@ -217,6 +218,11 @@
       <dependency>
         <groupId>io.cairn</groupId>
         <artifactId>cairn-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cairn</groupId>
+        <artifactId>cairn-dev-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <!-- Families -->

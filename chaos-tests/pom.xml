@@ -40,7 +40,7 @@
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
-      <artifactId>cairn-cli</artifactId>
+      <artifactId>cairn-dev-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>

@@ -12,7 +12,7 @@
   </parent>
   <artifactId>cairn-cli</artifactId>
   <name>Cairn: cli</name>
-  <description>The cairn command: admin client, offline inspection, launcher of the mains, demo.</description>
+  <description>The cairn command: admin client, offline inspection, launcher of the mains.</description>
 
   <dependencies>
     <dependency>
@@ -30,6 +30,7 @@
     <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-examples</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
@@ -42,10 +43,6 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.hadoop</groupId>
-      <artifactId>hadoop-client-minicluster</artifactId>
     </dependency>
     <dependency>
       <!-- S3, for which the storage module leaves the choice to others. -->
@@ -96,28 +93,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <!-- So that java -cp 'cli/target/lib/*:cli/target/*' runs after mvn package. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>lib</id>
-            <phase>package</phase>
-            <goals>
-              <goal>copy-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/lib</outputDirectory>
-              <overWriteSnapshots>true</overWriteSnapshots>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>io.cairn</groupId>
-      <artifactId>cairn-cli</artifactId>
+      <artifactId>cairn-dev-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>

@@ -23,7 +23,7 @@
   <dependencies>
     <dependency>
       <groupId>io.cairn</groupId>
-      <artifactId>cairn-cli</artifactId>
+      <artifactId>cairn-dev-cluster</artifactId>
     </dependency>
     <!-- The types of Kubernetes' API, for the manifests in deploy. -->
     <dependency>

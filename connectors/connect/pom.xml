@@ -62,7 +62,7 @@
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
-      <artifactId>cairn-cli</artifactId>
+      <artifactId>cairn-dev-cluster</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

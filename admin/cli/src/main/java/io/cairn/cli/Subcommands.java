@@ -6,18 +6,17 @@ import io.cairn.cli.admin.JobCommand;
 import io.cairn.cli.admin.LeaderCommand;
 import io.cairn.cli.admin.MemberCommand;
 import io.cairn.cli.admin.SavepointCommand;
-import io.cairn.cli.chaos.ChaosCommand;
 import io.cairn.cli.checkpoint.CheckpointCommand;
 import io.cairn.cli.classes.PrepareCommand;
 import io.cairn.cli.completion.CompletionCommand;
-import io.cairn.cli.demo.DemoCommand;
-import io.cairn.cli.dev.DevCommand;
 import io.cairn.cli.file.FileCommand;
 import io.cairn.cli.operations.ClusterCommand;
 import io.cairn.cli.status.StatusCommand;
 import io.cairn.cli.tls.TlsCommand;
 import io.cairn.cli.token.TokenCommand;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -55,11 +54,20 @@ final class Subcommands {
           "prepare",
           COMPLETION);
 
+  private static final Map<String, String> OF_DEV_CLUSTER =
+      Map.of(
+          "demo",
+          "io.cairn.cli.demo.DemoCommand",
+          "dev",
+          "io.cairn.cli.dev.DevCommand",
+          "chaos",
+          "io.cairn.cli.chaos.ChaosCommand");
+
   private Subcommands() {}
 
   /** Adds all. */
   static void addAll(CommandLine line) {
-    NAMES.forEach(name -> line.addSubcommand(name, of(name)));
+    NAMES.forEach(name -> of(name).ifPresent(type -> line.addSubcommand(name, type)));
   }
 
   /**
@@ -78,19 +86,26 @@ final class Subcommands {
   /** Adds what the first word needs: that command, or all when it is none. */
   static void addFor(String typed, CommandLine line) {
     if (NAMES.contains(typed) && !typed.equals(COMPLETION)) {
-      line.addSubcommand(typed, of(typed));
+      of(typed).ifPresentOrElse(type -> line.addSubcommand(typed, type), () -> addAll(line));
     } else if (!VERSION.contains(typed)) {
       addAll(line);
     }
     acceptYes(line);
   }
 
+  /** Empty for a command of the module dev-cluster, where its jar is not installed. */
+  private static Optional<Class<?>> of(String name) {
+    String other = OF_DEV_CLUSTER.get(name);
+    try {
+      return Optional.of(other == null ? own(name) : Class.forName(other));
+    } catch (ClassNotFoundException notInstalled) {
+      return Optional.empty();
+    }
+  }
+
   /** A class is not loaded before its line is reached. */
-  private static Class<?> of(String name) {
+  private static Class<?> own(String name) {
     return switch (name) {
-      case "demo" -> DemoCommand.class;
-      case "dev" -> DevCommand.class;
-      case "chaos" -> ChaosCommand.class;
       case "status" -> StatusCommand.class;
       case "health" -> HealthCommand.class;
       case "member" -> MemberCommand.class;

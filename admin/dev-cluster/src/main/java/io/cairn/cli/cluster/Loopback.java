@@ -1,5 +1,6 @@
 package io.cairn.cli.cluster;
 
+import io.cairn.cli.cluster.Surroundings.Address;
 import io.cairn.process.FreePorts;
 import io.cairn.process.HostPort;
 import java.io.IOException;

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The second half of docs/cli.md is what the commands say of themselves. To write it anew: {@code
- * mvn -pl :cairn-cli test -Dtest=CliReferenceTest -Dcairn.reference=write}.
+ * mvn -pl :cairn-dev-cluster test -Dtest=CliReferenceTest -Dcairn.reference=write}.
  */
 final class CliReferenceTest {
   private static final Path PAGE = Path.of("..", "..", "docs", "cli.md");
   private static final String BEGIN = "<!-- From here on written by CliReferenceTest. -->\n";
   private static final String HOW =
-      "run: mvn -pl :cairn-cli test -Dtest=CliReferenceTest -Dcairn.reference=write";
+      "run: mvn -pl :cairn-dev-cluster test -Dtest=CliReferenceTest -Dcairn.reference=write";
 
   @Test
   void theReferenceIsWhatTheCommandsSay() throws IOException {

@@ -125,7 +125,12 @@ final class DocumentedCommandsTest {
   void everyCommandThatAMessageNamesExists() throws IOException {
     List<String> wrong = new ArrayList<>();
     for (Path file :
-        files(".java", "raft-coordinator/src/main", "task-agent/src/main", "admin/cli/src/main")) {
+        files(
+            ".java",
+            "raft-coordinator/src/main",
+            "task-agent/src/main",
+            "admin/cli/src/main",
+            "admin/dev-cluster/src/main")) {
       for (MatchResult named : IN_CODE.matcher(Files.readString(file)).results().toList()) {
         CommandLine group = main.getSubcommands().get(named.group(1));
         if (group != null
