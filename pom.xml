@@ -111,8 +111,8 @@
     <!-- Side by side, as most tests wait most of the time. -->
     <cairn.test.forks>2</cairn.test.forks>
     <cairn.test.heap>512m</cairn.test.heap>
-    <!-- Short tests are over before the optimising compiler pays for the time that it takes. -->
-    <cairn.test.compiler>-XX:TieredStopAtLevel=1</cairn.test.compiler>
+    <!-- Short tests are over before the optimising compiler, or G1, pays for the time it takes. -->
+    <cairn.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</cairn.test.compiler>
     <cairn.test.args/>
     <!-- Where processes of tests find an archive of classes; empty: they start without. -->
     <cairn.test.classes/>

@@ -22,6 +22,7 @@ class NoFalseAlarmIT {
   @TempDir Path directory;
 
   @TestFactory
+  @Tag("slow")
   Stream<DynamicTest> theExamplesAreExactWhenTheirTasksDie() throws IOException {
     return DynamicTest.stream(
         Case.examples(directory).stream(),
