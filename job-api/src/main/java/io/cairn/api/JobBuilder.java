@@ -137,7 +137,8 @@ public final class JobBuilder {
           new JobPlan.Traits(
               fixed.contains(node.id()),
               Optional.ofNullable(times.get(node.id())),
-              timed.contains(i));
+              timed.contains(i),
+              allApart);
       whole.add(new JobPlan.Node(node.id(), node.kind(), node.parallelism(), node.code(), traits));
     }
     return whole;

@@ -39,7 +39,8 @@ public record JobPlan(
    * @param time how the records of a source tell when they happened
    * @param isTimed whether what it reads, or a source emits, has a time
    */
-  public record Traits(boolean keepsParallelism, Optional<EventTime<?>> time, boolean isTimed) {}
+  public record Traits(
+      boolean keepsParallelism, Optional<EventTime<?>> time, boolean isTimed, boolean apart) {}
 
   /**
    * How records go from one operator to another.

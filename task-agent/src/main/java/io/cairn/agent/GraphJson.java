@@ -26,6 +26,9 @@ public final class GraphJson {
       if (node.traits().keepsParallelism()) {
         operator.put("fixed", true);
       }
+      if (node.traits().apart()) {
+        operator.put("apart", true);
+      }
     }
     ArrayNode edges = json.putArray("edges");
     for (JobPlan.Way<?> way : plan.ways()) {

@@ -13,7 +13,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
-import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
@@ -73,10 +72,7 @@ class RescaleTest {
     return JOB.withGraph(
         new JobGraph(
             graph.operators().stream()
-                .map(
-                    node ->
-                        new OperatorNode(
-                            node.id(), node.kind(), node.parallelism(), node.id().equals(operator)))
+                .map(node -> node.withFixed(node.id().equals(operator)))
                 .toList(),
             List.of(
                 new Edge("read", "count", Edge.Partitioning.HASH),
