@@ -1142,7 +1142,6 @@ components:
               kind: {type: string}
               parallelism: {type: integer, minimum: 1}
               fixed: {type: boolean, description: Whether a rescale leaves it as it is; absent when not}
-              apart: {type: boolean}
         placement:
           type: array
           description: In the answer about one job
@@ -1184,7 +1183,6 @@ components:
         alignmentTimeoutMillis: {type: integer, minimum: -1}
         recoveryGoalMillis: {$ref: "#/components/schemas/Millis"}
         overheadPercent: {type: integer, minimum: 0, maximum: 100}
-        spareMillis: {type: integer, minimum: 0}
     Graph:
       type: object
       required: [operators, edges]
@@ -1200,7 +1198,6 @@ components:
               kind: {type: string, enum: [source, transform, sink, SOURCE, TRANSFORM, SINK]}
               parallelism: {type: integer, minimum: 1}
               fixed: {type: boolean, default: false, description: Whether a rescale leaves it as it is}
-              apart: {type: boolean}
         edges:
           type: array
           items:
@@ -1507,7 +1504,6 @@ components:
         alignmentTimeoutMillis: {type: integer, minimum: -1}
         recoveryGoalMillis: {$ref: "#/components/schemas/Millis"}
         overheadPercent: {type: integer, minimum: 0, maximum: 100}
-        spareMillis: {type: integer, minimum: 0}
     Orphan:
       type: object
       required: [path, why, bytes, detail]

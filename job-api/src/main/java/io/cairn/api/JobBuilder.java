@@ -137,8 +137,7 @@ public final class JobBuilder {
           new JobPlan.Traits(
               fixed.contains(node.id()),
               Optional.ofNullable(times.get(node.id())),
-              timed.contains(i),
-              allApart);
+              timed.contains(i));
       whole.add(new JobPlan.Node(node.id(), node.kind(), node.parallelism(), node.code(), traits));
     }
     return whole;

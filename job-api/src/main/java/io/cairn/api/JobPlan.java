@@ -39,8 +39,7 @@ public record JobPlan(
    * @param time how the records of a source tell when they happened
    * @param isTimed whether what it reads, or a source emits, has a time
    */
-  public record Traits(
-      boolean keepsParallelism, Optional<EventTime<?>> time, boolean isTimed, boolean apart) {}
+  public record Traits(boolean keepsParallelism, Optional<EventTime<?>> time, boolean isTimed) {}
 
   /**
    * How records go from one operator to another.

@@ -26,9 +26,6 @@ public final class GraphJson {
       if (node.traits().keepsParallelism()) {
         operator.put("fixed", true);
       }
-      if (node.traits().apart()) {
-        operator.put("apart", true);
-      }
     }
     ArrayNode edges = json.putArray("edges");
     for (JobPlan.Way<?> way : plan.ways()) {

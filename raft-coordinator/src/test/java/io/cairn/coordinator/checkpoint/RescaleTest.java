@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
@@ -72,7 +73,10 @@ class RescaleTest {
     return JOB.withGraph(
         new JobGraph(
             graph.operators().stream()
-                .map(node -> node.withFixed(node.id().equals(operator)))
+                .map(
+                    node ->
+                        new OperatorNode(
+                            node.id(), node.kind(), node.parallelism(), node.id().equals(operator)))
                 .toList(),
             List.of(
                 new Edge("read", "count", Edge.Partitioning.HASH),

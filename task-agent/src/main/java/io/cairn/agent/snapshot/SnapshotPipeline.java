@@ -422,7 +422,6 @@ public final class SnapshotPipeline {
             .setLocalMillis(upload.snapshot.localMillis())
             .setUploadMillis(took.toMillis())
             .setUploadedBytes(stored.uploadedBytes())
-            .setFiles(upload.snapshot.local().files().size())
             .setCostMicros(upload.snapshot.cost().micros(uploader.nanosFor(stored.uploadedBytes())))
             .build();
     reports.complete(ack(id, SnapshotHandles.toWire(stored), stats));

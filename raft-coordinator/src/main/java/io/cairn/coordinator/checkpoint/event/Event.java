@@ -59,10 +59,6 @@ public sealed interface Event {
     List<Ack> acks();
   }
 
-  /** Nothing happens to a job. */
-  @Field(34)
-  record JobSeen(@Field(1) JobId job) implements OfJob {}
-
   /** The first event of a cluster's life. */
   @Field(1)
   record Bootstrap(@Field(1) String clusterId) implements Event {

@@ -16,11 +16,7 @@ import java.util.regex.Pattern;
  */
 @Editable
 public record OperatorNode(
-    @Field(1) String id,
-    @Field(2) Kind kind,
-    @Field(3) int parallelism,
-    @Field(4) boolean fixed,
-    @Field(5) boolean apart)
+    @Field(1) String id, @Field(2) Kind kind, @Field(3) int parallelism, @Field(4) boolean fixed)
     implements OperatorNodeEdit.With {
   /** From this format level on one can be {@link #fixed}. */
   public static final int FIXED_LEVEL = 5;

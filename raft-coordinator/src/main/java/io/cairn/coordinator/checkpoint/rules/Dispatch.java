@@ -24,7 +24,6 @@ public final class Dispatch {
     on(Event.AckRun.class, AckRules::acknowledge);
     on(Event.MetadataDurable.class, CompletionRules::durable);
     on(Event.AbortCheckpoint.class, Dispatch::abort);
-    on(Event.JobSeen.class, ofJob((state, event) -> Verdict.accepted(state)));
     on(Event.SinkCommitted.class, SinkRules::committed);
     on(Event.FilesDeleted.class, Retention::deleted);
     on(Event.FilesMissing.class, MissingRules::found);

@@ -20,8 +20,7 @@ public record SnapshotStats(
     @Field(3) long uploadMillis,
     @Field(4) long uploadedBytes,
     @Field(5) long overtakenBytes,
-    @Field(6) long costMicros,
-    @Field(7) long files) {
+    @Field(6) long costMicros) {
   /** How many figures there are. */
   public static final int COUNT = SnapshotStats.class.getRecordComponents().length;
 

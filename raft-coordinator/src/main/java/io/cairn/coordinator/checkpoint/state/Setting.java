@@ -44,9 +44,7 @@ public enum Setting implements Coded {
    */
   RECOVERY_GOAL_MILLIS("recoveryGoalMillis", 5, 0, Long.MAX_VALUE, 0),
   /** Checkpoints cost at most so much of the job's time; 0: no such goal. */
-  OVERHEAD_PERCENT("overheadPercent", 5, 0, 100, 0),
-  /** Has no effect. */
-  SPARE_MILLIS("spareMillis", 6, 0, Long.MAX_VALUE, 0);
+  OVERHEAD_PERCENT("overheadPercent", 5, 0, 100, 0);
 
   private final String shown;
   private final int level;
