@@ -79,4 +79,23 @@ final class Movement {
     }
     return "";
   }
+
+  /**
+   * How many more records wait than channels hold. A task that waits for a barrier takes in what
+   * stands before it, up to 8 MiB if the sender has not heard of the checkpoint. Its sources then
+   * rest until it has read all that.
+   */
+  long piledUp(JobId job) {
+    long piled = 0;
+    for (List<SimAttempt> part : parts(job)) {
+      List<SimTask> tasks = part.stream().flatMap(attempt -> attempt.tasks().stream()).toList();
+      for (SimTask reader : tasks) {
+        for (SimTask sender : tasks) {
+          boolean feeds = part.get(0).graph().outputs(sender.task).contains(reader.task);
+          piled += feeds ? Math.max(0, reader.behind(sender) - Load.UNDER_WAY) : 0;
+        }
+      }
+    }
+    return piled;
+  }
 }

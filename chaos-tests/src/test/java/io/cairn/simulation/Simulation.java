@@ -14,6 +14,7 @@ public final class Simulation {
   private final World world;
   private final Cluster cluster;
   private final Script script;
+  private final Movement movement;
 
   /**
    * What came of a run.
@@ -31,6 +32,7 @@ public final class Simulation {
     this.world = new World(seed, tracing);
     this.cluster = new Cluster(world, 3, 2 + world.random.nextInt(2));
     this.script = new Script(cluster, FAULTS_UNTIL, often);
+    this.movement = new Movement(cluster);
   }
 
   /** Runs it; a violation is a result, not an exception. */
@@ -70,7 +72,7 @@ public final class Simulation {
   private void run() {
     cluster.start();
     script.start();
-    Movement movement = new Movement(cluster);
+
     movement.watch();
     advance(FAULTS_UNTIL);
     script.end();
@@ -96,7 +98,9 @@ public final class Simulation {
     }
   }
 
+  /** The time for it begins anew as long as records that have piled up become fewer. */
   private void until(Supplier<String> missing) {
+    long piled = piledUp();
     long deadline = world.micros() + MILLIS_TO_RECOVER * World.MILLI;
     for (String what = missing.get(); !what.isEmpty(); what = missing.get()) {
       Violation.unless(
@@ -105,6 +109,16 @@ public final class Simulation {
           MILLIS_TO_RECOVER / 1_000,
           what);
       advance(world.micros() + 100 * World.MILLI);
+      if (piled > 0 && piledUp() < piled) {
+        piled = piledUp();
+        deadline = world.micros() + MILLIS_TO_RECOVER * World.MILLI;
+      }
     }
+  }
+
+  private long piledUp() {
+    return cluster.ledger().state().jobs().entries().keySet().stream()
+        .mapToLong(movement::piledUp)
+        .sum();
   }
 }

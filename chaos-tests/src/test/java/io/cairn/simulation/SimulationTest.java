@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Whole clusters in one thread and virtual time; see docs/testing.md. */
 class SimulationTest {
@@ -32,11 +34,17 @@ class SimulationTest {
 
   @Test
   @Tag("slow")
+  @Timeout(value = 60, unit = TimeUnit.MINUTES) // it shares the processors with other slow tests
   void every_invariant_holds_whatever_coordinators_and_agents_and_the_store_do()
       throws InterruptedException {
     long seeds = Boolean.getBoolean("cairn.full") ? 20_000 : 2_000;
     assertEquals(
         List.of(), Reached.missed(holding(seeds).counts()), "never reached in " + seeds + " seeds");
+  }
+
+  @Test
+  void a_job_that_works_off_what_piled_up_before_a_barrier_does_not_stand_still() {
+    assertNull(Simulation.run(7942, false).violation());
   }
 
   private static Simulate.Summary holding(long seeds) throws InterruptedException {
