@@ -5,6 +5,7 @@ import io.cairn.agent.session.Report;
 import io.cairn.agent.session.SessionClient;
 import io.cairn.agent.session.SessionClientSettings;
 import io.cairn.agent.session.SessionListener;
+import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.AgentHello;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.Deploy;
@@ -52,6 +53,7 @@ final class LoadAgent implements SessionListener, AutoCloseable {
     AgentHello hello =
         AgentHello.newBuilder()
             .setProtocolVersion(SessionClientSettings.PROTOCOL_VERSION)
+            .setFormatLevel(FormatLevel.NEWEST)
             .setAgentId(id)
             .setNonce(UUID.randomUUID().toString())
             .setDataHost("127.0.0.1")
