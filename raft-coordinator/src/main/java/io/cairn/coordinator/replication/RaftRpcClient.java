@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Bolt's client, which measures how late the others answer, and remembers for a moment who could
- * not be reached.
+ * not be reached. Its callers never make a connection themselves; see {@link Pings}.
  *
  * <p>In an election jraft connects to each coordinator three times, one after the other: for the
  * pre-vote, for the vote, and to begin to lead. Each time it waits for the dead one, up to the
@@ -40,6 +40,10 @@ final class RaftRpcClient extends BoltRpcClient {
    */
   private static final long ANSWER_MILLIS = Patience.LONGEST.toMillis() / 2;
 
+  /** For a connection and the answer to its ping; then the next attempt may begin. */
+  private static final long PING_MILLIS = 1_000;
+
+  private final Pings pings = new Pings(this::ping);
   private final LongSupplier nanoClock;
   private @Nullable ReplicaOptions options;
   private final Map<Endpoint, Long> unreachableSince = new ConcurrentHashMap<>();
@@ -65,13 +69,34 @@ final class RaftRpcClient extends BoltRpcClient {
       throw new RemotingException(endpoint + " could not be reached a moment ago");
     }
     try {
-      Object answer = super.invokeSync(endpoint, request, context, timeoutMillis);
+      Object answer = pings.await(endpoint, timeoutMillis);
       unreachableSince.remove(endpoint);
       return answer;
     } catch (RemotingException e) {
       unreachableSince.put(endpoint, nanoClock.getAsLong());
       throw e;
     }
+  }
+
+  private Object ping(Endpoint endpoint) throws InterruptedException, RemotingException {
+    PingRequest ping =
+        PingRequest.newBuilder().setSendTimestamp(System.currentTimeMillis()).build();
+    return super.invokeSync(endpoint, ping, null, PING_MILLIS);
+  }
+
+  @Override
+  public boolean checkConnection(Endpoint endpoint, boolean createIfAbsent) {
+    boolean connected = checkConnection(endpoint);
+    if (!connected && createIfAbsent) {
+      pings.begin(endpoint);
+    }
+    return connected;
+  }
+
+  @Override
+  public void shutdown() {
+    pings.close();
+    super.shutdown();
   }
 
   @Override
@@ -88,6 +113,9 @@ final class RaftRpcClient extends BoltRpcClient {
       InvokeCallback callback,
       long timeoutMillis)
       throws InterruptedException, RemotingException {
+    if (!checkConnection(endpoint, true)) {
+      throw new RemotingException("there is no connection to " + endpoint + " yet");
+    }
     ReplicaOptions replica = options;
     Patience timed =
         request instanceof AppendEntriesRequest && replica != null ? replica.patience() : null;
