@@ -174,11 +174,13 @@ public final class AdminServer implements AutoCloseable {
 
   /**
    * Asks itself something as it asks the others: the first request of a young process takes a
-   * quarter of a second, and the next one may be a command that waits for a new leader.
+   * quarter of a second, and the next one may be a command that waits for a new leader. Only a
+   * leader reads commands, so that is tried out too.
    */
   private void rehearse() {
     HostPort own = cluster.members().self().admin();
     var unused = peers.get(own, "replica", Limits.CONSENSUS).exceptionally(failure -> null);
+    Daemons.of("rehearsal", Body::rehearse).start();
   }
 
   /**

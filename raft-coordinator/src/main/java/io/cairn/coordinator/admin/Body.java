@@ -29,6 +29,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,8 @@ final class Body {
 
   private record Sender(@MayLack String requestId, @MayLack String who) {}
 
+  private record Sample(String text, int number, boolean flag, Map<String, Long> numbers) {}
+
   private final ObjectNode own;
   private final Sender sender;
   private final Principal principal;
@@ -78,6 +81,12 @@ final class Body {
 
   static Body of(Call call) {
     return new Body(call.body(), call.caller().principal());
+  }
+
+  /** Reads and writes one that nobody has sent: Jackson takes 50 ms for its first record. */
+  static void rehearse() {
+    ObjectNode sample = object("{\"text\": \"a\", \"number\": 1, \"numbers\": {\"a\": 1}}");
+    var unused = new Body(sample.toString(), Principal.ANYBODY).as(Sample.class);
   }
 
   private static ObjectNode object(String text) {
