@@ -97,6 +97,8 @@ public final class AckRunCodec {
   private static List<Ack> acks(AckRun run) throws IOException {
     int count = checkedCount(run);
     List<SegmentPath> paths = run.getPathsList().stream().map(SegmentPath::new).toList();
+    List<Optional<SegmentPath>> segments = new ArrayList<>(List.of(Optional.empty()));
+    paths.forEach(path -> segments.add(Optional.of(path)));
     List<List<SegmentPath>> lists = new ArrayList<>();
     for (int at = 0; at < run.getListsCount(); at += 1 + run.getLists(at)) {
       List<Integer> places = run.getListsList().subList(at + 1, at + 1 + run.getLists(at));
@@ -114,9 +116,7 @@ public final class AckRunCodec {
       }
       SnapshotHandle handle =
           new SnapshotHandle(
-              run.getSegments(i) == 0
-                  ? Optional.empty()
-                  : Optional.of(paths.get(run.getSegments(i) - 1)),
+              segments.get(run.getSegments(i)),
               run.getIndexOffsets(i),
               run.getIndexLengths(i),
               run.getIndexCrc32C(i),

@@ -2,7 +2,6 @@ package io.cairn.coordinator.codec;
 
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
-import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
@@ -12,7 +11,6 @@ import io.cairn.encoding.format.NewerFormat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
@@ -74,20 +72,12 @@ public final class MetadataCodec {
     Octets out = new Octets(metadata.handles().size() * EXPECTED_BYTES_EACH);
     out.raw(MAGIC);
     RecordFormat.of(StoredMetadata.class).write(out, metadata);
-    byte[] content = out.toArray();
-    return ByteBuffer.allocate(content.length + Integer.BYTES)
-        .put(content)
-        .putInt(crc(content, content.length))
-        .array();
+    out.fixed(Integer.reverseBytes(out.crc32c()), Integer.BYTES);
+    return out.toArray();
   }
 
   private static List<SnapshotHandle> handles(CheckpointState checkpoint) {
-    List<SnapshotHandle> handles = new ArrayList<>(checkpoint.taskCount());
-    for (TaskProgress row : checkpoint.tasks().values()) {
-      if (row.handle() != null) {
-        handles.add(row.handle());
-      }
-    }
+    List<SnapshotHandle> handles = checkpoint.tasks().handles();
     if (handles.size() != checkpoint.taskCount()) {
       throw new IllegalArgumentException(
           "checkpoint "

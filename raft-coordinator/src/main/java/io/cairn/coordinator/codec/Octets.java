@@ -2,6 +2,7 @@ package io.cairn.coordinator.codec;
 
 import com.google.protobuf.WireFormat;
 import java.util.Arrays;
+import java.util.zip.CRC32C;
 
 /** Octets as protobuf lays them out, in an array that grows. Of one writer, on one thread. */
 final class Octets {
@@ -20,6 +21,13 @@ final class Octets {
 
   byte[] toArray() {
     return Arrays.copyOf(bytes, size);
+  }
+
+  /** The checksum of what is written so far. */
+  int crc32c() {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes, 0, size);
+    return (int) crc.getValue();
   }
 
   void varint(long value) {

@@ -28,8 +28,25 @@ final class RecordFormat {
       };
 
   /** A component that is a field, or several kinds of one. */
-  private record Leaf(
-      int field, int slot, List<Function<Object, Object>> path, ValueFormat format) {}
+  private record Leaf(int field, int slot, Getter getter, ValueFormat format) {}
+
+  /** Takes a component from the record of the message; null: it is not there. */
+  private interface Getter {
+    @Nullable Object of(Object message);
+
+    /** One step after the other, through records that have no message of their own. */
+    static Getter along(List<Function<Object, Object>> path) {
+      Function<Object, Object> last = path.get(path.size() - 1);
+      if (path.size() == 1) {
+        return last::apply;
+      }
+      Getter outer = along(path.subList(0, path.size() - 1));
+      return message -> {
+        Object value = outer.of(message);
+        return value == null ? null : last.apply(value);
+      };
+    }
+  }
 
   /** How a component gets its value from what was read; null: its fields were not there. */
   private interface Part {
@@ -37,7 +54,7 @@ final class RecordFormat {
   }
 
   /** In the order in which they are written. */
-  private final List<Leaf> leaves;
+  private final Leaf[] leaves;
 
   private final @Nullable Leaf[] byField;
   private final Part whole;
@@ -46,7 +63,7 @@ final class RecordFormat {
     TreeMap<Integer, Leaf> fields = new TreeMap<>();
     List<Leaf> found = new ArrayList<>();
     this.whole = new Parts(found, fields).group(type, List.of(), new int[0], false);
-    this.leaves = fields.values().stream().distinct().toList();
+    this.leaves = fields.values().stream().distinct().toArray(Leaf[]::new);
     this.byField = new @Nullable Leaf[fields.isEmpty() ? 0 : fields.lastKey() + 1];
     fields.forEach((field, leaf) -> byField[field] = leaf);
   }
@@ -57,10 +74,7 @@ final class RecordFormat {
 
   void write(Octets out, Object message) {
     for (Leaf leaf : leaves) {
-      Object value = message;
-      for (int i = 0; i < leaf.path.size() && value != null; i++) {
-        value = leaf.path.get(i).apply(value);
-      }
+      Object value = leaf.getter.of(message);
       if (value != null) {
         leaf.format.write(out, leaf.field, value, false);
       }
@@ -69,7 +83,7 @@ final class RecordFormat {
 
   /** Reads to the end, or to the limit that is set. Fields that nobody knows are passed over. */
   Object read(CodedInputStream in) throws IOException {
-    @Nullable Object[] read = new @Nullable Object[leaves.size()];
+    @Nullable Object[] read = new @Nullable Object[leaves.length];
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       int field = WireFormat.getTagFieldNumber(tag);
       Leaf leaf = field < byField.length ? byField[field] : null;
@@ -84,7 +98,7 @@ final class RecordFormat {
 
   /** What a message says that has no field. */
   Object empty() {
-    return built(new @Nullable Object[leaves.size()]);
+    return built(new @Nullable Object[leaves.length]);
   }
 
   private Object built(@Nullable Object[] read) {
@@ -167,7 +181,7 @@ final class RecordFormat {
       int slot = found.size();
       Iterable<Integer> all =
           format instanceof OneOfFormat oneOf ? oneOf.fields() : List.of(numbers[0]);
-      Leaf leaf = new Leaf(all.iterator().next(), slot, List.copyOf(path), format);
+      Leaf leaf = new Leaf(all.iterator().next(), slot, Getter.along(path), format);
       found.add(leaf);
       for (int field : all) {
         if (fields.put(field, leaf) != null) {

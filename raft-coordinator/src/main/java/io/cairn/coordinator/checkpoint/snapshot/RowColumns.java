@@ -95,7 +95,8 @@ final class RowColumns {
     return numbers[place * NUMBERS] / 2 == SnapshotPhase.ACKED.code();
   }
 
-  private @Nullable SnapshotHandle handle(int place) {
+  /** Of the row at a place; null before its ack. */
+  @Nullable SnapshotHandle handle(int place) {
     Where where = places[place];
     int at = place * NUMBERS;
     return where == null

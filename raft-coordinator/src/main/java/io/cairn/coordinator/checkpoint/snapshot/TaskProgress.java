@@ -25,6 +25,9 @@ public record TaskProgress(
     @Field(5) SnapshotStats stats,
     @Field(40) long sinceWallMillis)
     implements Hashed {
+  /** Only ever copied. Every replica hashes a row for every ack. */
+  private static final Hash64 KIND = Hash64.of("progress");
+
   /** Checks that a handle is there exactly when ACKED. */
   public TaskProgress {
     if ((phase == SnapshotPhase.ACKED) != (handle != null)) {
@@ -49,7 +52,7 @@ public record TaskProgress(
 
   @Override
   public long stateHash() {
-    Hash64 hash = Hash64.of("progress").add(task).add(phase.code()).add(localLogged);
+    Hash64 hash = KIND.copy().add(task).add(phase.code()).add(localLogged);
     hash.add(stats.alignMillis()).add(stats.localMillis());
     hash.add(stats.uploadMillis()).add(stats.uploadedBytes()).add(handle != null);
     if (handle != null) {

@@ -103,6 +103,21 @@ public final class TaskRows {
     return all;
   }
 
+  /** The handles of those that have acknowledged, in their order, without making their rows. */
+  public List<SnapshotHandle> handles() {
+    List<SnapshotHandle> all = new ArrayList<>(size);
+    for (Chunk chunk : chunks) {
+      for (int i = 0; i < CHUNK; i++) {
+        RowColumns of = chunk.columns[i];
+        SnapshotHandle handle = of == null ? null : of.handle(chunk.places[i]);
+        if (handle != null) {
+          all.add(handle);
+        }
+      }
+    }
+    return all;
+  }
+
   /** These rows with one more, or with another in its place. */
   public TaskRows plus(TaskProgress row) {
     Edit edit = edit(1);

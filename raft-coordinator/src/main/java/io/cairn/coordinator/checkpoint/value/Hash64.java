@@ -18,6 +18,11 @@ public final class Hash64 {
     return new Hash64(STEP).add(kind);
   }
 
+  /** One that goes on from here, while this stays as it is: for a beginning that many share. */
+  public Hash64 copy() {
+    return new Hash64(state);
+  }
+
   /** Adds a number. */
   public Hash64 add(long value) {
     state = mix(state + STEP ^ mix(value));
