@@ -128,7 +128,6 @@ public final class AdminServer implements AutoCloseable {
                     cluster.replica(), stores.own(), stores.others(), restoreThreads, toLeader)));
     this.server = AdminPort.server();
     this.connector = AdminPort.connector(server, entrance.address(), entrance.tls());
-
     this.events = new EventStream(cluster.replica());
     this.texts = new TextPages(observation.metrics());
     AdminHandler.Pages pages = pages(observation);

@@ -32,7 +32,6 @@ final class AlarmWatch {
 
   private final HealthCheck health;
   private final Supplier<Leadership> leadership;
-
   private volatile RankedAlarms last = RankedAlarms.of(List.of());
   private Map<String, Alarm> told = Map.of();
 

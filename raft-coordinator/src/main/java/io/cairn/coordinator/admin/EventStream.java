@@ -36,7 +36,6 @@ final class EventStream implements AutoCloseable {
 
   private final ReplicatedState replica;
   private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
-
   private int looks;
 
   EventStream(ReplicatedState replica) {
@@ -82,7 +81,6 @@ final class EventStream implements AutoCloseable {
 
   @Override
   public void close() {
-
     subscribers.forEach(Subscriber::end);
     subscribers.clear();
   }

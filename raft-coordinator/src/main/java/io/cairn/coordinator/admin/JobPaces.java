@@ -46,7 +46,6 @@ final class JobPaces {
   private final Leading leader;
   private final LongSupplier nanoClock;
   private final RecentPaces recent;
-
   private final Kept plain = new Kept(false);
   private final Kept withRecent = new Kept(true);
 

@@ -51,7 +51,6 @@ final class RestoreCommands {
     this.blobs = blobs;
     this.stores = stores;
     this.blocking = blocking;
-
     this.route = route;
   }
 

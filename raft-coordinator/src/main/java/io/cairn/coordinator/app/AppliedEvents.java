@@ -34,7 +34,6 @@ final class AppliedEvents {
   static List<HistoryLine> of(Applied applied) {
     AppliedEvents events = new AppliedEvents(applied);
     applied.step().changes().forEach(events::add);
-
     return events.lines;
   }
 

@@ -46,7 +46,6 @@ final class MembershipWatch {
   private final Cluster cluster;
   private final Membership configured;
   private final Consumer<String> removed;
-
   private final PeerClient peers;
   private final boolean mayFound;
   private boolean founded;

@@ -20,7 +20,6 @@ public final class StoreClaim {
 
   private final ReplicatedState replica;
   private final BlobStore store;
-
   private volatile long seenNanos;
   private volatile boolean seen;
 

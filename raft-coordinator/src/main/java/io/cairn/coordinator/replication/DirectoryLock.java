@@ -58,7 +58,6 @@ public final class DirectoryLock implements AutoCloseable {
 
   @Override
   public void close() {
-
     try {
       channel.close();
     } catch (IOException e) {

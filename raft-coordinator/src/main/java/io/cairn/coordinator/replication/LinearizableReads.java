@@ -75,11 +75,9 @@ final class LinearizableReads {
   /** The same with another limit than {@link #LIMIT}, asked for each read. */
   LinearizableReads(
       ReadIndex log, Threads threads, LongSupplier nanoClock, Supplier<Duration> limit) {
-
     this.limit = limit;
     this.log = log;
     this.threads = threads;
-
     this.nanoClock = nanoClock;
     this.rounds = new SharedRounds<>(PACE, this::confirm, threads.later(), nanoClock);
   }

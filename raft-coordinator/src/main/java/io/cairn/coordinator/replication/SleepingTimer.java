@@ -52,7 +52,6 @@ final class SleepingTimer implements Timer {
 
   SleepingTimer(String name, Pace pace) {
     this.pace = pace;
-
     this.thread = new ScheduledThreadPoolExecutor(1, Daemons.named(name));
     thread.setRemoveOnCancelPolicy(true);
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -78,7 +77,6 @@ final class SleepingTimer implements Timer {
   @Override
   public Set<Timeout> stop() {
     thread.shutdown();
-
     return Set.of();
   }
 

@@ -17,7 +17,6 @@ public record Change(Event event, Outcome outcome, ClusterState before, ClusterS
    * its status: then nobody has anything to do that was not to be done before.
    */
   public boolean isProgress() {
-
     if (event instanceof Event.Acked ack) {
       return isSame(ack.job(), ack.checkpoint());
     }
