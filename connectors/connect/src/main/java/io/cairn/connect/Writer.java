@@ -164,11 +164,13 @@ final class Writer {
   /** Whether all that it was given is where others see it. */
   boolean flush() throws IOException {
     Map<TopicPartition, OffsetAndMetadata> written = task.preCommit(new HashMap<>(given));
+    // Some write only when they are given more. Others tell only then that they have failed, as
+    // Debezium's for JDBC does, and what they have just answered is wrong.
+    task.put(List.of());
     check();
     for (Map.Entry<TopicPartition, OffsetAndMetadata> one : given.entrySet()) {
       OffsetAndMetadata upTo = written == null ? null : written.get(one.getKey());
       if (upTo == null || upTo.offset() < one.getValue().offset()) {
-        task.put(List.of()); // some write only then
         return false;
       }
     }

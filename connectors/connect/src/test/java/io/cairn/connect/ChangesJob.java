@@ -32,19 +32,21 @@ public final class ChangesJob implements Job {
             .set("slot.retry.delay.ms", "1000")
             .set("transforms", "row")
             .set("transforms.row.type", "io.debezium.transforms.ExtractNewRecordState");
-    Connector copies =
-        Connector.of("io.debezium.connector.jdbc.JdbcSinkConnector")
-            .set("connection.url", database)
-            .set("connection.username", "cairn")
-            .set("connection.password", "none")
-            .set("insert.mode", "upsert")
-            .set("primary.key.mode", "record_key");
     Stream<Order> orders =
         job.source("orders", 1, changes.source(Order.class), Serializers.records(Order.class));
-    orders.sink("copies", 1, copies.sink(Order.class, "copies", "id"));
+    orders.sink("copies", 1, copies(database).sink(Order.class, "copies", "id"));
     orders.sink(
         "lines",
         1,
         () -> new TransactionalFileSink<>(arguments.location("output"), order -> "" + order.id()));
+  }
+
+  static Connector copies(String database) {
+    return Connector.of("io.debezium.connector.jdbc.JdbcSinkConnector")
+        .set("connection.url", database)
+        .set("connection.username", "cairn")
+        .set("connection.password", "none")
+        .set("insert.mode", "upsert")
+        .set("primary.key.mode", "record_key");
   }
 }

@@ -1,12 +1,15 @@
 package io.cairn.connect;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.cli.demo.JobJar;
+import io.cairn.connect.ChangesJob.Order;
 import io.cairn.servers.PostgresServer;
 import java.io.File;
 import java.io.IOException;
@@ -28,6 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.apache.kafka.connect.errors.ConnectException;
+import org.apache.kafka.connect.sink.SinkRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +95,37 @@ class DebeziumIT {
       until(cluster, () -> sql("select id from copies").contains(written));
       assertEquals(all, sql("select id from copies natural join orders order by id"));
     }
+  }
+
+  /** The connector keeps such a failure for its next records, and says that these are written. */
+  @Test
+  void whatTheDatabaseHasNotTakenDoesNotCountAsWritten() throws Exception {
+    assumeTrue(PostgresServer.possible(), "PostgreSQL is not installed");
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+    try (PostgresServer server = PostgresServer.start(directory)) {
+      database = server;
+      sql("create table copies (id int primary key check (id < 2), article text)");
+      Connector copies = ChangesJob.copies(server.url());
+      Map<String, String> settings = copies.settings("copies");
+      settings.put("topics", "copies");
+      Writer writer = Writer.start(copies, settings, 0, 1);
+      try {
+        writer.put(List.of(order(1)));
+        assertTrue(writer.flush());
+        writer.put(List.of(order(2)));
+        assertThrows(ConnectException.class, writer::flush);
+      } finally {
+        writer.stop();
+      }
+      assertEquals(List.of(1), sql("select id from copies"));
+    }
+  }
+
+  private static SinkRecord order(int id) {
+    StructForm<Order> form = StructForm.of(Order.class, List.of("id"));
+    Order order = new Order(id, "a");
+    return new SinkRecord(
+        "copies", 0, form.key(), form.keyOf(order), form.schema(), form.value(order), id);
   }
 
   private Path jar() throws IOException {
