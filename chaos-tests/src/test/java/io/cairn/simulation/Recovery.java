@@ -4,8 +4,11 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.state.StopMode;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** What must be well again in bounded time after the last fault; begins when that has ceased. */
@@ -17,6 +20,9 @@ final class Recovery {
 
   /** Since when each job has completed two checkpoints more. */
   private final Map<JobId, Long> wellSince = new HashMap<>();
+
+  /** Each running job when all else was first well with it. */
+  private final Map<JobId, JobState> whenWell = new HashMap<>();
 
   Recovery(Cluster cluster, Jobs jobs, Movement movement) {
     this.cluster = cluster;
@@ -72,16 +78,25 @@ final class Recovery {
     return still.isEmpty() ? unclean(job) : still;
   }
 
-  /** What is retained is published, what is condemned is gone. */
+  /**
+   * What is retained is published, what is condemned is gone. Of a running job, what was condemned
+   * at one moment: with checkpoints without a pause, the entry that says so condemns the next.
+   */
   private String unclean(JobState job) {
     for (CheckpointState checkpoint : job.completed()) {
       if (!cluster.ledger().stored().isPublished(job, checkpoint)) {
         return "checkpoint " + checkpoint.id() + " is published";
       }
     }
-    return job.files().condemned().size() == 0 && job.discardable().isEmpty()
-        ? ""
-        : "what is condemned is deleted";
+    JobState then = job.status().isEnded() ? job : whenWell.computeIfAbsent(job.id(), id -> job);
+    boolean gone =
+        Collections.disjoint(then.files().condemned().all(), job.files().condemned().all())
+            && Collections.disjoint(discardable(then), discardable(job));
+    return gone ? "" : "what is condemned is deleted";
+  }
+
+  private static List<CheckpointId> discardable(JobState job) {
+    return job.discardable().stream().map(CheckpointState::id).toList();
   }
 
   /** Jobs are asked to end; the first that has not. */
