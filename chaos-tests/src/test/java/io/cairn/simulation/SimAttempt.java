@@ -6,6 +6,9 @@ import io.cairn.agent.channel.ChannelBuffer;
 import io.cairn.agent.runtime.Orders;
 import io.cairn.agent.session.Report;
 import io.cairn.agent.snapshot.JobPaths;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RunningCheckpoint;
@@ -101,6 +104,13 @@ final class SimAttempt implements HostedJobs.Host {
   /** Whether it began from what another job has left. */
   boolean isOfAnotherJob() {
     return deploy.getRestoreOtherJob();
+  }
+
+  /** Whether the job began from another one's cut without this task's state, in any attempt. */
+  boolean wasDropped(int task) {
+    JobState job = cluster.ledger().state().job(new JobId(jobId()));
+    RestoreOrigin origin = job == null ? null : job.savepoints().origin();
+    return origin != null && origin.dropped().contains(graph.operator(task));
   }
 
   long restoredFrom() {

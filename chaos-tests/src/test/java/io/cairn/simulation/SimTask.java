@@ -105,8 +105,11 @@ final class SimTask implements TaskSnapshots {
 
   private void see(Word word) {
     // A job that goes on from another one's cut may drop the state of some tasks: they begin anew.
+    // That may show only in a later attempt, if the first one ends before a record has come.
     boolean anew =
-        attempt.isOfAnotherJob() && (word.number() == 1 || !seen.containsKey(word.from()));
+        (!seen.containsKey(word.from()) && (attempt.isOfAnotherJob() || attempt.wasDropped(task)))
+            || (word.number() == 1
+                && (attempt.isOfAnotherJob() || attempt.wasDropped(word.from())));
     long before = seen.getOrDefault(word.from(), 0L);
     Violation.unless(
         anew || word.number() == before + 1,
