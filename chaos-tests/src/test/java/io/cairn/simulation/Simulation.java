@@ -72,7 +72,6 @@ public final class Simulation {
   private void run() {
     cluster.start();
     script.start();
-
     movement.watch();
     advance(FAULTS_UNTIL);
     script.end();
@@ -98,10 +97,14 @@ public final class Simulation {
     }
   }
 
-  /** The time for it begins anew as long as records that have piled up become fewer. */
+  /**
+   * The time for it begins anew as long as records that have piled up become fewer. They may pile
+   * up only within the first such time, when a sender may not have its session back yet.
+   */
   private void until(Supplier<String> missing) {
     long piled = piledUp();
     long deadline = world.micros() + MILLIS_TO_RECOVER * World.MILLI;
+    long pilesUntil = deadline;
     for (String what = missing.get(); !what.isEmpty(); what = missing.get()) {
       Violation.unless(
           world.micros() < deadline,
@@ -112,6 +115,8 @@ public final class Simulation {
       if (piled > 0 && piledUp() < piled) {
         piled = piledUp();
         deadline = world.micros() + MILLIS_TO_RECOVER * World.MILLI;
+      } else if (world.micros() < pilesUntil) {
+        piled = piledUp();
       }
     }
   }
