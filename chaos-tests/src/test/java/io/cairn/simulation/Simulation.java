@@ -99,7 +99,7 @@ public final class Simulation {
 
   /**
    * The time for it begins anew as long as records that have piled up become fewer. They may pile
-   * up only within the first such time, when a sender may not have its session back yet.
+   * up only within the first such time, so that the waiting has an end.
    */
   private void until(Supplier<String> missing) {
     long piled = piledUp();

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Bolt's client, which measures how late the others answer, and remembers for a moment who could
- * not be reached. Its callers never make a connection themselves; see {@link Pings}.
+ * not be reached. Connections are made beside its callers; see {@link Pings}.
  *
  * <p>In an election jraft connects to each coordinator three times, one after the other: for the
  * pre-vote, for the vote, and to begin to lead. Each time it waits for the dead one, up to the

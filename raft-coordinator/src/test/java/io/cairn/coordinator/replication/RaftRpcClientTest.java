@@ -1,7 +1,6 @@
 package io.cairn.coordinator.replication;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -84,17 +83,15 @@ class RaftRpcClientTest {
   }
 
   @Test
-  @Timeout(60)
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void aCallThatFindsNoConnectionHasOneMade() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      server.setSoTimeout(30_000);
       Endpoint there = new Endpoint("127.0.0.1", server.getLocalPort());
       assertThrows(
           RemotingException.class,
           () -> client.invokeAsync(there, PING, (answer, failure) -> {}, TIMEOUT_MILLIS));
-      try (Socket accepted = server.accept()) {
-        assertNotEquals(-1, accepted.getInputStream().read());
-        assertTrue(client.checkConnection(there, false));
+      while (!client.checkConnection(there, false)) {
+        Thread.onSpinWait();
       }
     }
   }
