@@ -82,9 +82,12 @@ final class MemberCommands {
         .get(member.admin(), "replica", ANSWER)
         .orTimeout(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
         .handle(
-            (view, failure) ->
-                NewMemberCheck.refusal(
-                    member, ours, view, failure == null ? "" : Failures.inShort(failure)))
+            (view, failure) -> {
+              // Only now: an earlier call may have begun the change while this one waited.
+              boolean joining = changes.described(member);
+              String silence = failure == null ? "" : Failures.inShort(failure);
+              return NewMemberCheck.refusal(member, ours, joining, view, silence);
+            })
         .thenCompose(
             refusal ->
                 refusal.isPresent()

@@ -18,11 +18,13 @@ final class NewMemberCheck {
    * Why it is refused; empty when it is not.
    *
    * @param ours the id of the cluster that it is to join
+   * @param joining whether our log describes it already, so that it may have got entries of it. It
+   *     can name their cluster only when it has applied the first ones
    * @param view its answer to {@link ReplicaRoute}; null: none
    * @param silence why there is none
    */
   static Optional<GroupChangeException> refusal(
-      ClusterMember member, String ours, @Nullable JsonNode view, String silence) {
+      ClusterMember member, String ours, boolean joining, @Nullable JsonNode view, String silence) {
     if (view == null) {
       return refused(
           Reason.UNREACHABLE,
@@ -51,7 +53,8 @@ final class NewMemberCheck {
               + member.raft());
     }
     String theirs = view.path("clusterId").asText();
-    if (!view.path("empty").asBoolean(false) && !theirs.equals(ours)) {
+    boolean ourLog = theirs.equals(ours) || (joining && theirs.isEmpty());
+    if (!view.path("empty").asBoolean(false) && !ourLog) {
       return refused(
           Reason.CONFLICT,
           member.id()

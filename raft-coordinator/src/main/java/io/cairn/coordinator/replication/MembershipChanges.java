@@ -66,6 +66,11 @@ public final class MembershipChanges {
     return alone(List.of("replace", id, by), () -> removeNow(order, id, Optional.of(by)));
   }
 
+  /** Whether the log names it, with these addresses. A new one gets no entry before that. */
+  public boolean described(ClusterMember member) {
+    return stateOf(member).equals(replica.state().members().present().get(member.id()));
+  }
+
   private synchronized CompletableFuture<Void> alone(
       Object what, Supplier<CompletableFuture<Void>> change) {
     Running before = running;
@@ -204,10 +209,6 @@ public final class MembershipChanges {
 
   private boolean votes(ClusterMember member) {
     return group.status().voters().contains(member.raft());
-  }
-
-  private boolean described(ClusterMember member) {
-    return stateOf(member).equals(replica.state().members().present().get(member.id()));
   }
 
   private static MemberState stateOf(ClusterMember member) {

@@ -14,7 +14,7 @@ class NewMemberCheckTest {
 
   private static String judged(String view) throws Exception {
     return NewMemberCheck.refusal(
-            C4, "k1", new ObjectMapper().readTree(view.replace('\'', '"')), "")
+            C4, "k1", false, new ObjectMapper().readTree(view.replace('\'', '"')), "")
         .map(GroupChangeException::reason)
         .map(Enum::name)
         .orElse("");
@@ -35,6 +35,6 @@ class NewMemberCheckTest {
     assertEquals("CONFLICT", judged("{'detail':'some other service'}"));
     assertEquals(
         GroupChangeException.Reason.UNREACHABLE,
-        NewMemberCheck.refusal(C4, "k1", null, "no answer").orElseThrow().reason());
+        NewMemberCheck.refusal(C4, "k1", false, null, "no answer").orElseThrow().reason());
   }
 }

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** A group of one replica; whoever is to be added does not answer. */
-final class SilentGroup implements ReplicaGroup {
+class SilentGroup implements ReplicaGroup {
   private final ReplicatedState replica;
 
   SilentGroup(ReplicatedState replica) {
