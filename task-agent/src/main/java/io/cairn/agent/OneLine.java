@@ -1,5 +1,6 @@
 package io.cairn.agent;
 
+import io.cairn.process.ShortLine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,12 +42,6 @@ public final class OneLine {
 
   /** The first line of a text that is not blank. */
   public static String of(String text) {
-    String first = text.lines().map(String::strip).filter(l -> !l.isEmpty()).findFirst().orElse("");
-    if (first.length() <= MAX_CHARS) {
-      return first;
-    }
-    int end = MAX_CHARS - 1;
-    return first.substring(0, Character.isHighSurrogate(first.charAt(end - 1)) ? end - 1 : end)
-        + "…";
+    return ShortLine.cut(ShortLine.first(text), MAX_CHARS);
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
@@ -73,5 +74,12 @@ class ThrownTest {
   void a_long_message_is_cut_between_characters() {
     String line = OneLine.of("x".repeat(298) + "\uD83D\uDE00".repeat(9));
     assertEquals("x".repeat(298) + "…", line);
+  }
+
+  @Test
+  void a_long_message_keeps_the_cause_at_its_end() {
+    String file = "/work".repeat(40);
+    String line = OneLine.of(new FileSystemException(file, file, "No space left on device"));
+    assertTrue(line.endsWith("…: No space left on device"), line);
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.alarm;
 
+import io.cairn.process.ShortLine;
 import java.util.regex.Pattern;
 
 /** A cause in about ten words. Pure. */
@@ -22,12 +23,8 @@ public final class Brief {
 
   /** The first line that is not blank, without packages and places in code. */
   public static String of(String text) {
-    String line = text.lines().map(String::strip).filter(l -> !l.isEmpty()).findFirst().orElse("");
-    String once = TWICE.matcher(line).replaceFirst("$1: ");
+    String once = TWICE.matcher(ShortLine.first(text)).replaceFirst("$1: ");
     String brief = PACKAGES.matcher(PLACE.matcher(once).replaceAll("")).replaceAll("");
-    if (brief.codePointCount(0, brief.length()) <= MAX_CHARS) {
-      return brief;
-    }
-    return brief.substring(0, brief.offsetByCodePoints(0, MAX_CHARS - 1)).stripTrailing() + "…";
+    return ShortLine.cut(brief, MAX_CHARS);
   }
 }

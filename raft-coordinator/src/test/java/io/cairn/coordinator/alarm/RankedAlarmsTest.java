@@ -60,4 +60,14 @@ class RankedAlarmsTest {
     assertEquals(Brief.MAX_CHARS, Brief.of("x".repeat(5_000)).length());
     assertEquals("", Brief.of(" \n "));
   }
+
+  @Test
+  void a_long_path_does_not_hide_what_is_wrong_with_it() {
+    assertEquals(
+        "flights/0 failed: FileSystemException: /var/lib/cairn/agent/data/work/job-…:"
+            + " No space left on device",
+        Brief.of(
+            "flights/0 failed: FileSystemException: /var/lib/cairn/agent/data/work/job-1/attempt-7"
+                + "/flights-0: No space left on device"));
+  }
 }

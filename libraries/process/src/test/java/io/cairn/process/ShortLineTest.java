@@ -1,0 +1,55 @@
+package io.cairn.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class ShortLineTest {
+  private static final String FILE = "/var/lib/cairn/agent/work/job-1/attempt-7/flights-0";
+
+  @Test
+  void what_fits_stays_as_it_is() {
+    assertEquals(FILE, ShortLine.cut(FILE, FILE.length()));
+  }
+
+  @Test
+  void the_last_words_are_kept() {
+    assertEquals(
+        "cannot write /var/lib/cairn…: Input/output error",
+        ShortLine.cut("cannot write " + FILE + ": Input/output error", 48));
+    assertEquals(
+        "cannot write /var/lib/cairn… (Permission denied)",
+        ShortLine.cut("cannot write " + FILE + " (Permission denied)", 48));
+  }
+
+  @Test
+  void a_long_ending_is_cut_like_any_text() {
+    assertEquals("no such file: /var/lib/cairn…", ShortLine.cut("no such file: " + FILE, 29));
+  }
+
+  @Test
+  void a_line_that_is_cut_twice_still_has_its_last_words() {
+    String once = ShortLine.cut(FILE + FILE + ": Input/output error", 80);
+    assertEquals(
+        "a/0 failed: /var/lib/cairn…: Input/output error",
+        ShortLine.cut("a/0 failed: " + once, 47));
+  }
+
+  @Test
+  void any_text_fits_and_has_whole_characters() {
+    List<String> parts = List.of("x", " ", ": ", ":", " (", ")", "é", "\uD83D\uDE00");
+    for (long seed = 1; seed <= 2_000; seed++) {
+      Random random = new Random(seed);
+      StringBuilder text = new StringBuilder();
+      random.ints(random.nextInt(150), 0, parts.size()).forEach(i -> text.append(parts.get(i)));
+      int most = 10 + random.nextInt(100);
+      String line = ShortLine.cut(text.toString(), most);
+      assertTrue(line.length() <= most, "seed " + seed);
+      assertTrue(StandardCharsets.UTF_8.newEncoder().canEncode(line), "seed " + seed);
+    }
+  }
+}
