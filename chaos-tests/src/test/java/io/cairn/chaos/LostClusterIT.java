@@ -28,16 +28,19 @@ class LostClusterIT {
   private static final JobSubmission.Policy POLICY =
       new JobSubmission.Policy(2_000, 120_000, 3, 200);
 
+  /** Of the input, for 48 s: on a busy machine the first three checkpoints may take most of it. */
+  private static final long ROUNDS = 6;
+
   @Test
   void theJobGoesOnExactlyInANewClusterByOneCommand() throws Exception {
-    goesOn(4, 3, POLICY, LostClusterIT::loseEverythingButTheStore);
+    goesOn(ROUNDS, 3, POLICY, LostClusterIT::loseEverythingButTheStore);
   }
 
   /** What the survivor knows alone was never confirmed; the store has all that counts. */
   @Test
   @Tag("full")
   void soItDoesWhenTheMajorityIsLostForGood() throws Exception {
-    goesOn(4, 3, POLICY, LostClusterIT::loseTheMajority);
+    goesOn(ROUNDS, 3, POLICY, LostClusterIT::loseTheMajority);
   }
 
   /** By then nearly every file that the first checkpoints wrote is deleted. */
@@ -64,8 +67,8 @@ class LostClusterIT {
           FlightDelaysRun.BOUND,
           () -> run.job().path("counts").path("completed").asLong() >= checkpoints,
           () -> checkpoints + " completed checkpoints");
-      assertTrue(!run.verdict().exact(), "the input is not at its end");
       loss.strike(run.cluster());
+      assertTrue(!run.verdict().exact(), "the input is not at its end");
 
       String store = run.cluster().store();
       String root = store + "/jobs/" + run.jobId();
