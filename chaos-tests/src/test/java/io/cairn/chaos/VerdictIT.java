@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -182,6 +183,13 @@ class VerdictIT {
     expect(run, "the majority", 2, 1, "CRITICAL: cluster: no coordinator leads: 2 of 3.*");
   }
 
+  /** Their files are gone when the test has ended. */
+  private static String logs(FlightDelaysRun run) {
+    return run.cluster().coordinators().stream()
+        .flatMap(id -> run.cluster().lastWords(id).stream().map(line -> id + ": " + line))
+        .collect(Collectors.joining("\n"));
+  }
+
   private static List<String> others(FlightDelaysRun run, String but) {
     List<String> others = new ArrayList<>(run.cluster().coordinators());
     others.remove(but);
@@ -226,7 +234,10 @@ class VerdictIT {
               && compared.exit() == health
               && said.out().lines().findFirst().orElse("").matches("(?s)" + first + ".*");
         },
-        () -> broken + " is broken: " + first + "; told is " + String.join("\n", heard));
+        () ->
+            "%s is broken: %s; dead: %s; told is %s%n%s"
+                .formatted(
+                    broken, first, run.cluster().dead(), String.join("\n", heard), logs(run)));
     before = check;
     Duration took = Duration.ofNanos(System.nanoTime() - begun);
     String last = heard.get(heard.size() - 1);
