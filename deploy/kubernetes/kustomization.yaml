@@ -19,7 +19,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: cairn
 resources: [coordinators.yaml, agents.yaml]
-images: [{name: cairn, newName: registry.example/cairn, newTag: 0.3.0}]
+images: [{name: cairn, newName: registry.example/cairn, newTag: 0.4.0}]
 # Their names bear a hash: who changes a file and applies it again restarts the pods, one by one.
 configMapGenerator:
   - {name: coordinator, files: [config/coordinator.yaml, config/client.yaml]}
