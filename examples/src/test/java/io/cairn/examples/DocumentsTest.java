@@ -27,6 +27,13 @@ class DocumentsTest {
   private static final Pattern FENCE = Pattern.compile("(?ms)^```.*?^```$");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} +(.+)$");
   private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\n(.*?)\\n```");
+  private static final List<String> PAGES_WITH_JAVA =
+      List.of(
+          "README.md",
+          "docs/writing-jobs.md",
+          "docs/event-time.md",
+          "docs/delivery.md",
+          "docs/testing-jobs.md");
 
   @Test
   void everyRelativeLinkLeadsToAFileAndItsHeading() throws IOException {
@@ -60,7 +67,7 @@ class DocumentsTest {
       }
     }
     int blocks = 0;
-    for (String page : List.of("README.md", "docs/writing-jobs.md", "docs/testing-jobs.md")) {
+    for (String page : PAGES_WITH_JAVA) {
       for (MatchResult block :
           JAVA_BLOCK.matcher(Files.readString(ROOT.resolve(page))).results().toList()) {
         blocks++;
