@@ -74,6 +74,7 @@
     <kafka.version>4.4.0</kafka.version>
     <logback.version>1.6.8</logback.version>
     <logstash-encoder.version>8.1</logstash-encoder.version>
+    <mariadb.version>3.5.11</mariadb.version>
     <micrometer.version>1.15.12</micrometer.version>
     <!-- netty-all of 4.1.142 does not resolve. -->
     <netty.version>4.1.141.Final</netty.version>
@@ -369,6 +370,11 @@
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
         <version>${h2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mariadb.jdbc</groupId>
+        <artifactId>mariadb-java-client</artifactId>
+        <version>${mariadb.version}</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>

@@ -1,6 +1,7 @@
 package io.cairn.api;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -53,5 +54,15 @@ public interface SpoolingSink<T> extends Sink<T> {
    */
   default boolean delaysCheckpoints() {
     return true;
+  }
+
+  /**
+   * What waits for the store and what has arrived there, for the people who watch the job. Any
+   * thread may ask, at any time after the sink was made, so this must not wait.
+   *
+   * @return empty if the sink does not know; the agent then judges by how long its calls take
+   */
+  default Optional<DeliveryProgress> deliveryProgress() {
+    return Optional.empty();
   }
 }

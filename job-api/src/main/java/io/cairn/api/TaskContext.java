@@ -48,6 +48,14 @@ public interface TaskContext {
     return Integer.MAX_VALUE;
   }
 
+  /**
+   * The policy for bad records that a person has set for this operator with {@code cairn job
+   * bad-records}. It replaces the one that the job's code chose; {@link BadRecords} applies it.
+   */
+  default Optional<BadRecordPolicy> badRecordPolicy() {
+    return Optional.empty();
+  }
+
   /** What was given when the job was submitted. */
   JobArguments arguments();
 

@@ -1,7 +1,9 @@
 package io.cairn.api.outbox;
 
+import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.TaskContext;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -38,9 +40,38 @@ public interface OutboxStore<R> {
    * called for it, and for no other since.
    *
    * @param part greater than the mark, but for the first time, when the mark is made: then it is 0,
-   *     and there are no records
+   *     and there are no records. Any other transaction may be without records too.
+   * @throws RefusedRecordsException if the store would take all but certain records
    */
   void write(String outbox, long part, Iterable<R> records) throws Exception;
+
+  /**
+   * Like {@link #write(String, long, Iterable)}, and writes dead letters in the same transaction.
+   * Called only if the store {@link #takesDeadLetters}. A dead letter must never be refused for
+   * what is in it.
+   */
+  default void write(String outbox, long part, Iterable<R> records, List<DeadLetter<R>> deadLetters)
+      throws Exception {
+    throw new UnsupportedOperationException("this store has no place for dead letters");
+  }
+
+  /** Whether the store has a place for dead letters. */
+  default boolean takesDeadLetters() {
+    return false;
+  }
+
+  /** What the job has chosen to do with records that the store refuses. */
+  default BadRecordPolicy badRecordPolicy() {
+    return BadRecordPolicy.fail();
+  }
+
+  /**
+   * Names the server in alarms, such as {@code Kafka at broker1:9092}, without any password. Any
+   * thread may ask.
+   */
+  default String describe() {
+    return "";
+  }
 
   /**
    * Whether the marks of outboxes that other instances deliver have come so far. They are only

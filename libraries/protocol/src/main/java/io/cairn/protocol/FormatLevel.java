@@ -19,9 +19,10 @@ public final class FormatLevel {
    * that barriers have overtaken. 5: jobs may have goals for their checkpoints, and operators that
    * keep their parallelism; parts of a job restart alone. 6: new code must declare the states that
    * it finds, unless they are dropped by name; timers are rows by time; streams have a time, and
-   * records may come in pieces.
+   * records may come in pieces. 7: a person can set an operator's policy for bad records; sources
+   * and sinks keep the identity of what they read and write.
    */
-  public static final int NEWEST = 6;
+  public static final int NEWEST = 7;
 
   /** From which snapshots may hold records that barriers have overtaken. */
   public static final int OVERTAKING = 4;
