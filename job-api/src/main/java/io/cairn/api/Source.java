@@ -37,6 +37,18 @@ public interface Source<T> {
   }
 
   /**
+   * Why the source cannot read at the moment, although it keeps trying: its server is down, for
+   * example. A trouble that lasts is an alarm. Asked for once a second or so, between two polls: it
+   * must not wait.
+   *
+   * @return one line that names the server and the last error, without any password or values of
+   *     records; empty while the source can read, also if there is nothing to read
+   */
+  default Optional<String> inputTrouble() {
+    return Optional.empty();
+  }
+
+  /**
    * What is to be done once the checkpoint is complete whose {@link #snapshot} was just taken, or a
    * later one: for telling the outside how far it has been read. The task's thread does it.
    */
