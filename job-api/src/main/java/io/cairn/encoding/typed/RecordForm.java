@@ -45,6 +45,10 @@ final class RecordForm extends ValueForm {
     this.name = type.getSimpleName();
   }
 
+  List<RecordComponentForm> components() {
+    return components;
+  }
+
   @Override
   void write(Object value, DataOutput out) throws IOException {
     out.writeByte(components.size());

@@ -1,0 +1,211 @@
+package io.cairn.api;
+
+import io.cairn.encoding.typed.RecordComponents;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change of one row of a table, as change data capture (CDC) reports it: an upsert or a delete.
+ *
+ * <p>A database does not always log the whole row. A delete may know only the key, and an update
+ * may leave out large values that have not changed. Such a change is not {@linkplain #isComplete
+ * complete}: it has no {@link #row}, only the components that it {@linkplain #has knows}. No value
+ * is made up for the others. Immutable.
+ *
+ * @param <T> the record type of a row
+ */
+public final class Change<T extends Record> {
+  private final Kind kind;
+  private final Class<T> type;
+
+  /** Null unless the change is complete. */
+  private final @Nullable T row;
+
+  /** The known components of a change that is not complete, in the order of the class. */
+  private final Map<String, Object> partial;
+
+  /** What has happened to the row. */
+  public enum Kind {
+    /** The row was inserted or updated. Components that are not known keep their values. */
+    UPSERT,
+    /** The row was deleted. */
+    DELETE
+  }
+
+  private Change(Kind kind, Class<T> type, @Nullable T row, Map<String, Object> partial) {
+    this.kind = kind;
+    this.type = type;
+    this.row = row;
+    this.partial = partial;
+  }
+
+  /** The row was inserted, or updated to these values. */
+  public static <T extends Record> Change<T> upsert(T row) {
+    return complete(Kind.UPSERT, row);
+  }
+
+  /**
+   * The row was updated, and the components that are left out are unchanged.
+   *
+   * @param known values by the names of their components, each as the record would hold it
+   * @throws IllegalArgumentException if a name or a value does not fit the class
+   */
+  public static <T extends Record> Change<T> upsert(Class<T> type, Map<String, ?> known) {
+    return of(Kind.UPSERT, type, known);
+  }
+
+  /** This row was deleted. */
+  public static <T extends Record> Change<T> delete(T row) {
+    return complete(Kind.DELETE, row);
+  }
+
+  /**
+   * The row with this key was deleted.
+   *
+   * @param key values by the names of their components, each as the record would hold it
+   * @throws IllegalArgumentException if a name or a value does not fit the class
+   */
+  public static <T extends Record> Change<T> delete(Class<T> type, Map<String, ?> key) {
+    return of(Kind.DELETE, type, key);
+  }
+
+  /**
+   * The serializer of changes, for the classes that {@link Serializers#records} can write. The
+   * class may evolve in the same ways. Make it once, not for each value.
+   */
+  public static <T extends Record> Serializer<Change<T>> serializer(Class<T> type) {
+    return new ChangeSerializer<>(type);
+  }
+
+  @SuppressWarnings("unchecked") // record classes are final
+  static <T extends Record> Change<T> complete(Kind kind, T row) {
+    return new Change<>(kind, (Class<T>) row.getClass(), row, Map.of());
+  }
+
+  static <T extends Record> Change<T> of(Kind kind, Class<T> type, Map<String, ?> known) {
+    RecordComponents components = RecordComponents.of(type);
+    known.forEach(
+        (name, value) -> {
+          Class<?> expected = components.boxedType(components.indexOf(name));
+          if (!expected.isInstance(value)) {
+            throw new IllegalArgumentException(
+                "the value given for %s.%s is not of type %s"
+                    .formatted(type.getSimpleName(), name, expected.getSimpleName()));
+          }
+        });
+    Map<String, Object> ordered = new LinkedHashMap<>();
+    for (String name : components.names()) {
+      Object value = known.get(name);
+      if (value != null) {
+        ordered.put(name, value);
+      }
+    }
+    return ordered.size() == components.names().size()
+        ? complete(kind, type.cast(components.build(ordered.values().toArray())))
+        : new Change<>(kind, type, null, Collections.unmodifiableMap(ordered));
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  public boolean isDelete() {
+    return kind == Kind.DELETE;
+  }
+
+  /** Whether all components are known, so that there is a {@link #row}. */
+  public boolean isComplete() {
+    return row != null;
+  }
+
+  /**
+   * The row after an upsert, or before a delete.
+   *
+   * @throws IllegalStateException if the change is not complete
+   */
+  public T row() {
+    if (row == null) {
+      throw new IllegalStateException(lacks(String.join(", ", unknown())));
+    }
+    return row;
+  }
+
+  /** Whether the value of a component is known. */
+  public boolean has(String component) {
+    int unused = RecordComponents.of(type).indexOf(component);
+    return row != null || partial.containsKey(component);
+  }
+
+  /**
+   * The value of a component, as the record would hold it: boxed, or an {@code Optional}.
+   *
+   * @throws IllegalArgumentException if the class has no such component
+   * @throws IllegalStateException if the value is not known
+   */
+  public Object get(String component) {
+    RecordComponents components = RecordComponents.of(type);
+    int index = components.indexOf(component);
+    if (row != null) {
+      return components.get(row, index);
+    }
+    Object value = partial.get(component);
+    if (value == null) {
+      throw new IllegalStateException(lacks(component));
+    }
+    return value;
+  }
+
+  /** The names of the components whose values are not known, in the order of the class. */
+  public List<String> unknown() {
+    return row != null
+        ? List.of()
+        : RecordComponents.of(type).names().stream().filter(n -> !partial.containsKey(n)).toList();
+  }
+
+  /** The row of this change, with the components that it does not know taken from an older one. */
+  public T completedFrom(T older) {
+    if (row != null) {
+      return row;
+    }
+    RecordComponents components = RecordComponents.of(type);
+    Object[] values = new Object[components.names().size()];
+    for (int i = 0; i < values.length; i++) {
+      Object value = partial.get(components.names().get(i));
+      values[i] = value == null ? components.get(older, i) : value;
+    }
+    return type.cast(components.build(values));
+  }
+
+  Map<String, Object> partial() {
+    return partial;
+  }
+
+  private String lacks(String components) {
+    return ("this %s of %s does not know %s; check isComplete() or has() first, or have the"
+            + " database log whole rows (in PostgreSQL: REPLICA IDENTITY FULL)")
+        .formatted(isDelete() ? "delete" : "upsert", type.getSimpleName(), components);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Change<?> change
+        && kind == change.kind
+        && type == change.type
+        && Objects.equals(row, change.row)
+        && partial.equals(change.partial);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(isDelete(), row, partial);
+  }
+
+  @Override
+  public String toString() {
+    return kind + " " + (row == null ? type.getSimpleName() + partial : row);
+  }
+}
