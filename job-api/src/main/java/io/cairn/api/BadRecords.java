@@ -74,6 +74,13 @@ public final class BadRecords {
     }
   }
 
+  /** Whether {@link #check} lets the task go past the last of so many bad records in a row. */
+  public boolean allows(long run) {
+    return run <= policy.limit()
+        && (policy.action() == Action.SKIP
+            || (policy.action() == Action.DEAD_LETTER && hasDeadLetters));
+  }
+
   /** Counts records that were skipped or written as dead letters. */
   public void count(long records) {
     counter.add(records);

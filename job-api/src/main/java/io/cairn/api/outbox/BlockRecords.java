@@ -4,12 +4,23 @@ import io.cairn.api.Serializer;
 import io.cairn.encoding.octets.OctetReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 
 /** The records of some blocks, as {@link BlockWriter} wrote them; read anew each time. */
 record BlockRecords<R>(List<byte[]> blocks, Serializer<R> form) implements Iterable<R> {
+
+  /** How many records a block has. */
+  static int count(byte[] block) {
+    ByteBuffer bytes = ByteBuffer.wrap(block);
+    int records = 0;
+    for (int at = 0; at < block.length; at += Integer.BYTES + bytes.getInt(at)) {
+      records++;
+    }
+    return records;
+  }
 
   @Override
   public Iterator<R> iterator() {

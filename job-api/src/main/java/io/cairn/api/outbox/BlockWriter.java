@@ -8,6 +8,7 @@ import java.io.IOException;
 final class BlockWriter<R> {
   private final Serializer<R> form;
   private final OctetWriter octets = new OctetWriter();
+  private int records;
 
   BlockWriter(Serializer<R> form) {
     this.form = form;
@@ -18,6 +19,11 @@ final class BlockWriter<R> {
     octets.writeInt(0);
     form.write(record, octets);
     octets.setInt(begin, octets.length() - begin - Integer.BYTES);
+    records++;
+  }
+
+  int records() {
+    return records;
   }
 
   int length() {
@@ -32,6 +38,7 @@ final class BlockWriter<R> {
   byte[] take() {
     byte[] block = octets.copy();
     octets.clear();
+    records = 0;
     return block;
   }
 }

@@ -6,12 +6,15 @@ import java.util.OptionalLong;
 public final class LostMarkException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  LostMarkException(String outbox, long had, OptionalLong found) {
+  LostMarkException(String operator, String outbox, long had, OptionalLong found) {
     super(
-        ("the store has lost what it knew of outbox %s: it had taken part %d, and now has %s."
+        ("the store has lost what it knew of outbox %s: it had taken block %d, and now has %s."
                 + " Was it replaced, or restored from a backup? To go on without the output that"
-                + " still waits, begin the sink without its state: --drop-state OPERATOR/outbox")
+                + " still waits, begin the sink without its state: --drop-state %s/outbox")
             .formatted(
-                outbox, had, found.isPresent() ? "part " + found.getAsLong() : "no mark of it"));
+                outbox,
+                had,
+                found.isPresent() ? "block " + found.getAsLong() : "no mark of it",
+                operator));
   }
 }

@@ -1,5 +1,7 @@
 package io.cairn.api.outbox;
 
+import io.cairn.api.BadRecords;
+import io.cairn.api.DeliveryProgress;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.SpoolingSink;
@@ -13,9 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,18 +39,36 @@ import org.jspecify.annotations.Nullable;
  * from its checkpoint first delivers what is left of it, under that name: the output of an older
  * attempt comes before that of a newer one.
  *
+ * <p>A record that the store refuses is in a checkpoint already, so new code cannot correct it. The
+ * job's {@link io.cairn.api.BadRecordPolicy} says how delivery gets past it.
+ *
  * @param <T> the type of the records
  * @param <R> what is staged of a record
  */
 public final class Outbox<T, R> implements SpoolingSink<T> {
-  /** Of the blocks, and of the marks that the store is known to have. */
+  /** Name of the state that holds the staged blocks and the last mark confirmed by the store. */
   private static final String STATE = "outbox";
 
-  /** Of the order in which outboxes are delivered. */
+  /** Name of the state that holds the order in which outboxes are delivered. */
   private static final String ORDER = "outbox-order";
 
   /** Stands for a mark that is not known yet: the list of marks is empty only if it was dropped. */
   private static final long NO_MARK = -1;
+
+  /**
+   * An entry of this name, with the instance behind it, stands among the marks while the last
+   * records were bad. It says how many, so that a restart does not lift the limit of bad records.
+   */
+  private static final String BAD_IN_A_ROW = "bad-records/";
+
+  /** The format level from which marks are sealed and runs of bad records are kept. */
+  private static final int SEAL_LEVEL = 7;
+
+  /**
+   * An outbox without output delivers an empty block so often. So a mark that has not changed for a
+   * day belongs to no running job, and people can tell which marks they may delete.
+   */
+  private static final long REFRESH_NANOS = TimeUnit.HOURS.toNanos(1);
 
   /** A larger record has a block of its own. */
   private static final int BLOCK_BYTES = 256 << 10;
@@ -60,7 +84,16 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
   private final OutboxStore<R> store;
   private final BlockWriter<R> block;
 
-  /** Whose blocks the store has all. */
+  private final LongSupplier nanoClock;
+  private final WaitingOutput waitingOutput;
+
+  /** Outboxes of older attempts that are still to be sealed. Only {@code restore} changes it. */
+  private final Set<String> unsealed = new TreeSet<>();
+
+  /** Outboxes of older attempts whose blocks are not counted as waiting yet, by the first block. */
+  private final Map<String, Long> uncounted = new TreeMap<>();
+
+  /** Outboxes that have been delivered completely. */
   private final Set<String> finished = ConcurrentHashMap.newKeySet();
 
   private @Nullable Opened opened;
@@ -69,6 +102,9 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
   private long newest;
 
   private long prepared;
+
+  /** When the newest block was staged, or the task opened. */
+  private long stagedNanos;
 
   /** The newest block whose checkpoint is complete. */
   private final AtomicLong complete = new AtomicLong();
@@ -92,6 +128,7 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
    * @param kept the marks at the last barrier
    */
   private record Opened(
+      TaskContext context,
       String name,
       TaskBlocks blocks,
       Map<String, Long> removed,
@@ -108,6 +145,16 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
    * @param store of this instance alone
    */
   public Outbox(Staging<? super T, ? extends R> staged, Serializer<R> form, OutboxStore<R> store) {
+    this(staged, form, store, System::nanoTime);
+  }
+
+  Outbox(
+      Staging<? super T, ? extends R> staged,
+      Serializer<R> form,
+      OutboxStore<R> store,
+      LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
+    this.waitingOutput = new WaitingOutput(nanoClock);
     this.staged = staged;
     this.form = form;
     this.store = store;
@@ -127,6 +174,11 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
   }
 
   @Override
+  public Optional<DeliveryProgress> deliveryProgress() {
+    return Optional.of(waitingOutput.progress(store.describe()));
+  }
+
+  @Override
   public void open(TaskContext context) throws Exception {
     TaskBlocks blocks = context.blocks(STATE, form.schema());
     TaskList<Map.Entry<String, Long>> kept =
@@ -135,39 +187,61 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
             Serializers.pairOf(Serializers.string(), Serializers.longs()),
             TaskList.Sharing.TO_ALL);
     Map<String, Long> removed = new ConcurrentHashMap<>();
-    Delivery<R> delivery = new Delivery<>(store, form, blocks);
-    blocks
-        .series()
-        .forEach(
-            (outbox, first) -> {
-              removed.put(outbox, first - 1);
-              if (first > 1) { // the store had those before, or else they were here
-                delivery.expect(outbox, first - 1);
-              }
-            });
+    store.open(context);
+    Delivery<R> delivery =
+        new Delivery<>(
+            context.operatorId(), store, blocks, refusals(context, kept.get()), waitingOutput);
+    uncounted.putAll(blocks.series());
+    uncounted.forEach(
+        (outbox, first) -> {
+          removed.put(outbox, first - 1);
+          if (first > 1) { // the store had those before, or else they were here
+            delivery.expect(outbox, first - 1);
+          }
+        });
     for (Map.Entry<String, Long> mark : kept.get()) {
       if (removed.containsKey(mark.getKey()) && mark.getValue() != NO_MARK) {
         delivery.expect(mark.getKey(), mark.getValue());
       }
     }
-    store.open(context);
     TaskList<Succession.Entry> order =
         context.taskList(ORDER, Succession.SERIALIZER, TaskList.Sharing.TO_ALL);
-    String name = nameOf(context);
+    String name = OutboxName.draw(context);
     // Nobody waits for blocks that were dropped.
     List<Succession.Entry> before = kept.get().isEmpty() ? List.of() : order.get();
     Succession succession = new Succession(name, before, removed.keySet());
-    opened = new Opened(name, blocks, removed, kept, order, succession, delivery);
+    if (context.formatLevel() >= SEAL_LEVEL && store.keepsMarks()) {
+      unsealed.addAll(toSeal(context, before, removed.keySet()));
+    }
+    stagedNanos = nanoClock.getAsLong();
+    opened = new Opened(context, name, blocks, removed, kept, order, succession, delivery);
   }
 
-  private static String nameOf(TaskContext context) {
-    return "%s.%d.%s.%d.%d"
-        .formatted(
-            context.clusterId(),
-            context.jobId(),
-            context.operatorId(),
-            context.instance(),
-            context.attempt());
+  private Refusals<R> refusals(TaskContext context, List<Map.Entry<String, Long>> kept) {
+    long inARow =
+        kept.stream()
+            .filter(entry -> entry.getKey().equals(BAD_IN_A_ROW + context.instance()))
+            .mapToLong(Map.Entry::getValue)
+            .max()
+            .orElse(0);
+    BadRecords policy = new BadRecords(context, store.badRecordPolicy(), store.takesDeadLetters());
+    return new Refusals<>(form, policy, inARow);
+  }
+
+  /**
+   * The outboxes that this instance seals: those whose blocks it has, and those of its predecessors
+   * that have none. An outbox of another job is never sealed, because that job may still run.
+   */
+  private static Set<String> toSeal(
+      TaskContext context, List<Succession.Entry> restored, Set<String> withBlocks) {
+    Set<String> outboxes = new TreeSet<>();
+    for (Succession.Entry entry : restored) {
+      if (entry.waiting() == 0 && OutboxName.isOfPredecessor(entry.outbox(), context)) {
+        outboxes.add(entry.outbox());
+      }
+    }
+    withBlocks.stream().filter(name -> OutboxName.isOfJob(name, context)).forEach(outboxes::add);
+    return outboxes;
   }
 
   private Opened opened() {
@@ -182,12 +256,35 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
   @Override
   public void restore(List<byte[]> ignored) throws Exception {
     Opened open = opened();
+    uncounted.forEach(this::countAsWaiting);
+    uncounted.clear();
     for (String outbox : open.succession().leftHere()) {
       inTurn(outbox, Long.MAX_VALUE);
+      seal(outbox);
       open.succession().delivered(Set.of(outbox));
       finished.add(outbox);
     }
+    for (String outbox : List.copyOf(unsealed)) {
+      seal(outbox);
+    }
     open.delivery().upTo(open.name(), 0);
+  }
+
+  private void countAsWaiting(String outbox, long first) {
+    for (long number = first; ; number++) {
+      byte[] restored = opened().blocks().get(outbox, number);
+      if (restored == null) {
+        return;
+      }
+      waitingOutput.waits(outbox, number, restored.length, BlockRecords.count(restored));
+    }
+  }
+
+  private void seal(String outbox) throws Exception {
+    if (unsealed.contains(outbox)) {
+      opened().delivery().seal(outbox);
+      unsealed.remove(outbox);
+    }
   }
 
   /** Delivers an outbox up to a block, behind what other instances have of older attempts. */
@@ -216,6 +313,8 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
   private void put() {
     Opened open = opened();
     newest++;
+    stagedNanos = nanoClock.getAsLong();
+    waitingOutput.staged(newest, block.length(), block.records());
     open.blocks().put(open.name(), newest, block.take());
   }
 
@@ -226,14 +325,16 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
 
   @Override
   public Optional<byte[]> prepare(long checkpointId) {
-    if (!block.isEmpty()) {
+    boolean stale = store.keepsMarks() && nanoClock.getAsLong() - stagedNanos >= REFRESH_NANOS;
+    if (!block.isEmpty() || stale) {
       put();
     }
     removeDelivered();
     Opened open = opened();
     long waiting = newest > open.removed().getOrDefault(open.name(), 0L) ? newest : 0;
     open.order().set(open.succession().entries(waiting));
-    if (newest == prepared) {
+    // An instance without output looks at the marks of the others too, before they are deleted.
+    if (newest == prepared && !open.succession().waitsForOthers()) {
       return Optional.empty();
     }
     prepared = newest;
@@ -259,12 +360,18 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
     }
     finished.removeAll(done);
     marks.putIfAbsent(open.name(), NO_MARK);
+    long bad = open.delivery().badInARow();
+    if (bad > 0 && open.context().formatLevel() >= SEAL_LEVEL) {
+      marks.put(BAD_IN_A_ROW + open.context().instance(), bad);
+    }
     open.kept().set(List.copyOf(marks.entrySet()));
   }
 
   @Override
   public void willCommit(byte[] transaction) {
-    complete.accumulateAndGet(ByteBuffer.wrap(transaction).getLong(), Math::max);
+    long last = ByteBuffer.wrap(transaction).getLong();
+    waitingOutput.complete(opened().name(), last);
+    complete.accumulateAndGet(last, Math::max);
   }
 
   /**

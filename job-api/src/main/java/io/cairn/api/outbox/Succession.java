@@ -85,6 +85,11 @@ final class Succession {
     return blocks;
   }
 
+  /** Whether other instances have blocks of older attempts that the store may still lack. */
+  synchronized boolean waitsForOthers() {
+    return !before(own).isEmpty();
+  }
+
   /** The store has all of these. */
   synchronized void delivered(Set<String> outboxes) {
     here.keySet().removeAll(outboxes);

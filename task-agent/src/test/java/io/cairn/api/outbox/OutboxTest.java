@@ -96,14 +96,15 @@ class OutboxTest {
   @Test
   void saysSoWhenTheStoreHasForgotten() throws Exception {
     MemoryStore.Place place = new MemoryStore.Place(1, 0);
-    Delivery<String> delivery = new Delivery<>(new MemoryStore(place), Serializers.string(), null);
+    Delivery<String> delivery = new Delivery<>("out", new MemoryStore(place), null, null, null);
     delivery.expect("mine", 7);
 
     LostMarkException lost = assertThrows(LostMarkException.class, () -> delivery.upTo("mine", 8));
 
     assertEquals(
-        new LostMarkException("mine", 7, OptionalLong.empty()).getMessage(), lost.getMessage());
-    assertTrue(lost.getMessage().contains("--drop-state"), lost.getMessage());
+        new LostMarkException("out", "mine", 7, OptionalLong.empty()).getMessage(),
+        lost.getMessage());
+    assertTrue(lost.getMessage().contains("--drop-state out/outbox"), lost.getMessage());
   }
 
   /** The file is read for ever, and never made again. */

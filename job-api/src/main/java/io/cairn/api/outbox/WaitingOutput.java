@@ -1,0 +1,87 @@
+package io.cairn.api.outbox;
+
+import io.cairn.api.DeliveryProgress;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps account of the blocks that wait for the store and of the records that have arrived, for the
+ * people who watch the job. Nothing else depends on it. Any thread may call.
+ */
+final class WaitingOutput {
+  private record Block(long number, int bytes, int records, long sinceNanos) {}
+
+  private final LongSupplier nanoClock;
+
+  /** The blocks of this attempt whose checkpoint is not complete yet. */
+  private final Deque<Block> staged = new ArrayDeque<>();
+
+  /** The blocks that wait, by outbox. No queue is empty. */
+  private final Map<String, Deque<Block>> waiting = new HashMap<>();
+
+  private long waitingBytes;
+  private long deliveredRecords;
+  private long badRecords;
+
+  WaitingOutput(LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
+  }
+
+  /** This attempt has staged a block. It does not wait until its checkpoint is complete. */
+  synchronized void staged(long number, int bytes, int records) {
+    staged.add(new Block(number, bytes, records, 0));
+  }
+
+  /** The checkpoint of this attempt's blocks up to this one is complete. */
+  synchronized void complete(String outbox, long last) {
+    while (!staged.isEmpty() && staged.element().number() <= last) {
+      Block block = staged.remove();
+      waits(outbox, block.number(), block.bytes(), block.records());
+    }
+  }
+
+  /** A block waits from now on. The blocks of an outbox are added in their order. */
+  synchronized void waits(String outbox, long number, int bytes, int records) {
+    waiting
+        .computeIfAbsent(outbox, name -> new ArrayDeque<>())
+        .add(new Block(number, bytes, records, nanoClock.getAsLong()));
+    waitingBytes += bytes;
+  }
+
+  /**
+   * The store has the blocks of an outbox up to a mark.
+   *
+   * @param ours whether this attempt has delivered them, and not an earlier one
+   * @param bad how many of their records were left out
+   */
+  synchronized void arrived(String outbox, long mark, boolean ours, long bad) {
+    Deque<Block> blocks = waiting.getOrDefault(outbox, new ArrayDeque<>());
+    long records = 0;
+    while (!blocks.isEmpty() && blocks.element().number() <= mark) {
+      Block block = blocks.remove();
+      waitingBytes -= block.bytes();
+      records += block.records();
+    }
+    if (blocks.isEmpty()) {
+      waiting.remove(outbox);
+    }
+    if (ours) {
+      deliveredRecords += records - bad;
+      badRecords += bad;
+    }
+  }
+
+  synchronized DeliveryProgress progress(String store) {
+    long now = nanoClock.getAsLong();
+    long oldestNanos = 0;
+    for (Deque<Block> blocks : waiting.values()) {
+      oldestNanos = Math.max(oldestNanos, now - blocks.element().sinceNanos());
+    }
+    return new DeliveryProgress(
+        store, waitingBytes, Duration.ofNanos(oldestNanos), deliveredRecords, badRecords);
+  }
+}
