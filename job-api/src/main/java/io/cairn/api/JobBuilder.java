@@ -34,6 +34,10 @@ public final class JobBuilder {
   private final Map<String, Added> nodes = new LinkedHashMap<>();
 
   private final List<JobPlan.Way<?>> ways = new ArrayList<>();
+
+  /** The indexes of the edges whose partitioning the job has left open. */
+  private final Set<Integer> byDefault = new HashSet<>();
+
   private int keyGroups = DEFAULT_KEY_GROUPS;
   private int tasks;
   private boolean allApart;
@@ -125,7 +129,9 @@ public final class JobBuilder {
     for (String id : fixed) {
       check(nodes.containsKey(id), "keepParallelism(\"" + id + "\"): there is no such operator");
     }
-    return new JobDefinition(new JobPlan(whole(all), wholeWays(), keyGroups, recordsNeverChange));
+    List<JobPlan.Node> operators = whole(all);
+    List<JobPlan.Way<?>> edges = KeyOrder.keptIn(operators, wholeWays(), byDefault, keyGroups);
+    return new JobDefinition(new JobPlan(operators, edges, keyGroups, recordsNeverChange));
   }
 
   private List<JobPlan.Node> whole(List<Added> all) {
@@ -221,6 +227,9 @@ public final class JobBuilder {
         partitioning != Partitioning.FORWARD || equal,
         "forward from '%s' with parallelism %d to '%s' with %d: make them equal or use rebalance()"
             .formatted(from.id(), from.parallelism(), to.id(), to.parallelism()));
+    if (input.partitioning().isEmpty()) {
+      byDefault.add(ways.size());
+    }
     ways.add(
         new JobPlan.Way<>(
             List.copyOf(nodes.keySet()).indexOf(from.id()),

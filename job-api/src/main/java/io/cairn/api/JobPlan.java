@@ -67,11 +67,13 @@ public record JobPlan(
     }
 
     /**
-     * What is said to coordinators. For them it makes no difference whether each record goes to one
-     * instance or to all, and older ones know only the first.
+     * What is said to coordinators. For them it makes no difference whether records go round robin,
+     * to a fixed instance or to all, and they know only the first.
      */
     public Partitioning told() {
-      return isBroadcast() ? Partitioning.REBALANCE : partitioning;
+      return isBroadcast() || partitioning == Partitioning.POINTWISE
+          ? Partitioning.REBALANCE
+          : partitioning;
     }
 
     Way<T> with(boolean chained, Entry<T> other) {

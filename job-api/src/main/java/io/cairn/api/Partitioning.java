@@ -9,5 +9,10 @@ public enum Partitioning {
   /** Round robin. */
   REBALANCE,
   /** Every task gets every record. */
-  BROADCAST
+  BROADCAST,
+  /**
+   * Instance i to instance i modulo the parallelism of the receiver. It stands in for round robin
+   * before a {@link KeyedOutput}, because it keeps the order of the records.
+   */
+  POINTWISE
 }

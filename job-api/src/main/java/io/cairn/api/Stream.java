@@ -211,7 +211,10 @@ public final class Stream<T> {
     return new Stream<>(job, origins, Optional.of(Partitioning.HASH), Optional.of(by), apart);
   }
 
-  /** Adds a sink. The way to its instances is chosen as for {@link #process}. */
+  /**
+   * Adds a sink. The way to its instances is chosen as for {@link #process}, but a {@link
+   * KeyedOutput} gets the records of each key in their order.
+   */
   public void sink(String id, int parallelism, Supplier<? extends Sink<T>> code) {
     job.add(
         this,

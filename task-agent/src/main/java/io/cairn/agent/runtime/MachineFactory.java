@@ -31,6 +31,8 @@ import io.cairn.agent.task.TaskOutput;
 import io.cairn.agent.task.TaskStateNames;
 import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorCode;
+import io.cairn.api.OperatorKind;
+import io.cairn.api.Partitioning;
 import io.cairn.api.Serializer;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
@@ -221,7 +223,8 @@ final class MachineFactory {
   /** Which records are this task's, of those that an older instance, perhaps itself, has left. */
   private <T> Predicate<T> mine(JobPlan.Way<T> way, Overtaken.Origin origin, TaskIdentity task) {
     int parallelism = task.node().parallelism();
-    if (way.keyBy().isEmpty()) {
+    // A sink has no keyed state, and an older version of the job may have sent it any key.
+    if (way.keyBy().isEmpty() || task.node().kind() == OperatorKind.SINK) {
       boolean all = origin.instance() % parallelism == task.instance();
       return record -> all;
     }
@@ -278,6 +281,8 @@ final class MachineFactory {
       List<OutputPort> to = here.get(edge);
       if (to != null && way.isBroadcast()) {
         edges.add(EdgeWriter.toAll(to));
+      } else if (to != null && way.partitioning() == Partitioning.POINTWISE) {
+        edges.add(EdgeWriter.toOne(to, task.instance()));
       } else if (to != null) {
         edges.add(
             way.keyBy()
@@ -383,7 +388,11 @@ final class MachineFactory {
     public <T> Made sink(OperatorCode.OfSink<T> sink) {
       if (task.spec().leavesTransactions()) {
         context.store().taskState().remove(TaskStateNames.PREPARED);
-        context.store().storedStates().forEach(context.store()::drop); // staged for them
+        // What is staged for them goes too, with the list of the same name that describes it.
+        for (String staged : List.copyOf(context.store().storedStates())) {
+          context.store().drop(staged);
+          context.store().taskState().remove(TaskStateNames.LIST + staged);
+        }
       }
       return new Made(
           new SinkTaskCode<>(

@@ -10,14 +10,16 @@ public final class EdgeWriter<T> {
   private final List<OutputPort> ports;
   private final @Nullable KeyAddress<T, ?> keys;
   private final boolean all;
+  private final int step;
   private int turn;
 
   private EdgeWriter(
-      List<OutputPort> ports, @Nullable KeyAddress<T, ?> keys, boolean all, int turn) {
+      List<OutputPort> ports, @Nullable KeyAddress<T, ?> keys, boolean all, int turn, int step) {
     this.ports = List.copyOf(ports);
     this.keys = keys;
     this.all = all;
     this.turn = turn;
+    this.step = step;
   }
 
   /**
@@ -26,7 +28,7 @@ public final class EdgeWriter<T> {
    * @param ports to the instances of the receiving operator in order, as for the other ways
    */
   public static <T> EdgeWriter<T> byKey(List<OutputPort> ports, KeyAddress<T, ?> keys) {
-    return new EdgeWriter<>(ports, keys, false, 0);
+    return new EdgeWriter<>(ports, keys, false, 0, 0);
   }
 
   /**
@@ -35,12 +37,17 @@ public final class EdgeWriter<T> {
    * @param first where the round begins, so that not all senders begin with the same receiver
    */
   public static <T> EdgeWriter<T> inTurn(List<OutputPort> ports, int first) {
-    return new EdgeWriter<>(ports, null, false, first % ports.size());
+    return new EdgeWriter<>(ports, null, false, first % ports.size(), 1);
+  }
+
+  /** Each record goes to the same receiver; the others get only barriers and watermarks. */
+  public static <T> EdgeWriter<T> toOne(List<OutputPort> ports, int sender) {
+    return new EdgeWriter<>(ports, null, false, sender % ports.size(), 0);
   }
 
   /** Each record goes to all of them. */
   public static <T> EdgeWriter<T> toAll(List<OutputPort> ports) {
-    return new EdgeWriter<>(ports, null, true, 0);
+    return new EdgeWriter<>(ports, null, true, 0, 0);
   }
 
   List<OutputPort> ports() {
@@ -66,7 +73,7 @@ public final class EdgeWriter<T> {
     if (keys != null) {
       return ports.get(keys.owner(record, ports.size()));
     }
-    turn = turn + 1 == ports.size() ? 0 : turn + 1;
+    turn = turn + step == ports.size() ? 0 : turn + step;
     return ports.get(turn);
   }
 }

@@ -1,0 +1,70 @@
+package io.cairn.api;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Keeps the records of a key in their order on the way to a {@link KeyedOutput}.
+ *
+ * <p>Round robin lets two records of a key take different paths, and the older one may arrive last.
+ * So the edge into such a sink is partitioned by the output's key. Before that edge the key is not
+ * known, because operators may change the records: there each instance sends to one fixed instance
+ * instead, back to the nearest {@code keyBy} or source. Forward edges keep the order as they are,
+ * and a job that says {@code rebalance()} before the last edge has chosen speed over order.
+ */
+final class KeyOrder {
+  private KeyOrder() {}
+
+  /**
+   * Replaces the round robin edges that could change the order of a key.
+   *
+   * @param byDefault the indexes of the edges whose partitioning the job has left open
+   */
+  static List<JobPlan.Way<?>> keptIn(
+      List<JobPlan.Node> nodes, List<JobPlan.Way<?>> edges, Set<Integer> byDefault, int keyGroups) {
+    List<JobPlan.Way<?>> kept = new ArrayList<>(edges);
+    Set<Integer> ordered = new HashSet<>();
+    // An operator's inputs are defined before its outputs, so one pass from the end finds all.
+    for (int index = edges.size() - 1; index >= 0; index--) {
+      JobPlan.Way<?> edge = edges.get(index);
+      JobPlan.Node receiver = nodes.get(edge.to());
+      Optional<KeyBy<?, ?>> key = outputKey(receiver);
+      boolean roundRobin = edge.partitioning() == Partitioning.REBALANCE;
+      if (key.isPresent() && roundRobin && receiver.parallelism() <= keyGroups) {
+        kept.set(index, partitioned(edge, Partitioning.HASH, key));
+      } else if (key.isEmpty() && !ordered.contains(edge.to())) {
+        continue;
+      } else if (roundRobin && (key.isPresent() || byDefault.contains(index))) {
+        kept.set(index, partitioned(edge, Partitioning.POINTWISE, Optional.empty()));
+      } else if (edge.partitioning() != Partitioning.FORWARD) {
+        continue;
+      }
+      ordered.add(edge.from());
+    }
+    return kept;
+  }
+
+  private static Optional<KeyBy<?, ?>> outputKey(JobPlan.Node node) {
+    return node.code() instanceof OperatorCode.OfSink<?> sink
+            && sink.code() instanceof KeyedOutput<?> output
+        ? output.outputKey().map(key -> key)
+        : Optional.empty();
+  }
+
+  @SuppressWarnings("unchecked") // a sink's key is of the records that the sink takes
+  private static <T> JobPlan.Way<T> partitioned(
+      JobPlan.Way<T> edge, Partitioning partitioning, Optional<KeyBy<?, ?>> key) {
+    return new JobPlan.Way<>(
+        edge.from(),
+        edge.to(),
+        partitioning,
+        edge.serializer(),
+        key.map(by -> (KeyBy<T, ?>) by),
+        edge.side(),
+        edge.isChained(),
+        edge.entry());
+  }
+}
