@@ -5,11 +5,14 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
- * A broker of Kafka, alone, at a port of the loopback address. It can be killed, and goes on with
- * what is on its disk. Of one thread.
+ * A broker of Kafka at a port of the loopback address. It can be killed, and goes on with what is
+ * on its disk. Of one thread.
  */
 public final class KafkaServer implements Closeable {
   /** Of the user {@code cairn} at {@link #securedAddress}, and of {@link #keys}. */
@@ -21,10 +24,13 @@ public final class KafkaServer implements Closeable {
   private final int port;
   private final int controllerPort;
   private final int securedPort;
+  private final Map<String, String> settings;
   private ServerProcess process;
 
-  private KafkaServer(Path directory, List<Integer> ports) throws IOException {
+  private KafkaServer(Path directory, List<Integer> ports, Map<String, String> settings)
+      throws IOException {
     this.directory = directory;
+    this.settings = Map.copyOf(settings);
     this.port = ports.get(0);
     this.controllerPort = ports.get(1);
     this.securedPort = ports.get(2);
@@ -37,17 +43,43 @@ public final class KafkaServer implements Closeable {
    * @param directory for its data and its log; exists
    */
   public static KafkaServer start(Path directory) throws IOException {
-    return new KafkaServer(directory, FreePorts.find(3));
+    return start(directory, Map.of());
+  }
+
+  /**
+   * Starts it with broker settings that are added to the usual ones, or replace them.
+   *
+   * @param directory for its data and its log; exists
+   */
+  public static KafkaServer start(Path directory, Map<String, String> settings) throws IOException {
+    return new KafkaServer(directory, FreePorts.find(3), settings);
+  }
+
+  /**
+   * Starts another broker in the cluster of this one, which stays its only controller.
+   *
+   * @param directory for the new broker's data and log; exists
+   * @param nodeId 2 or more
+   */
+  public KafkaServer addBroker(Path directory, int nodeId) throws IOException {
+    List<Integer> free = FreePorts.find(2);
+    Map<String, String> own = new HashMap<>(settings);
+    own.put("node.id", "" + nodeId);
+    return new KafkaServer(directory, List.of(free.get(0), controllerPort, free.get(1)), own);
   }
 
   private ServerProcess run() throws IOException {
     Path data = Files.createDirectories(directory.resolve("kafka-data"));
+    List<String> arguments = new ArrayList<>();
+    arguments.addAll(
+        List.of(
+            data.toString(), "" + port, "" + controllerPort, "" + securedPort, keys().toString()));
+    settings.forEach((name, value) -> arguments.add(name + "=" + value));
     return ServerProcess.start(
         List.of(),
         List.of("-Xmx" + HEAP_MIB + "m"),
         "io.cairn.servers.KafkaServerMain",
-        List.of(
-            data.toString(), "" + port, "" + controllerPort, "" + securedPort, keys().toString()),
+        arguments,
         directory.resolve("kafka.log"));
   }
 

@@ -13,8 +13,8 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
 
 /**
- * Kafka's broker and controller in one process. Arguments: a directory, three ports, and the file
- * of its keys.
+ * Kafka's broker and controller in one process. Arguments: a directory, three ports, the file of
+ * its keys, and any further settings as {@code name=value}. Only node 1 is a controller.
  */
 final class KafkaServerMain {
   private static final String CLUSTER = "cairnTestsCairnTests00";
@@ -30,11 +30,17 @@ final class KafkaServerMain {
     if (!Files.exists(Path.of(args[4]))) {
       makeKeys(args[4]);
     }
+    Map<String, String> given = new HashMap<>();
+    for (String setting : List.of(args).subList(5, args.length)) {
+      String[] parts = setting.split("=", 2);
+      given.put(parts[0], parts[1]);
+    }
+    int node = Integer.parseInt(given.getOrDefault("node.id", "1"));
     Formatter formatter = new Formatter();
     formatter
         .setPrintStream(System.err)
         .setClusterId(CLUSTER)
-        .setNodeId(1)
+        .setNodeId(node)
         .setDirectories(List.of(data))
         .setMetadataLogDirectory(data)
         .setControllerListenerName("CONTROLLER")
@@ -43,10 +49,10 @@ final class KafkaServerMain {
             List.of("SCRAM-SHA-512=[name=cairn,password=" + KafkaServer.PASSWORD + "]"))
         .run();
     Map<String, String> settings = new HashMap<>();
-    settings.put("process.roles", "broker,controller");
+    settings.put("process.roles", node == 1 ? "broker,controller" : "broker");
     settings.put("node.id", "1");
     settings.put("controller.quorum.voters", "1@" + controller);
-    settings.put("listeners", listeners + ",CONTROLLER://" + controller);
+    settings.put("listeners", node == 1 ? listeners + ",CONTROLLER://" + controller : listeners);
     settings.put("advertised.listeners", listeners);
     settings.put(
         "listener.security.protocol.map",
@@ -59,6 +65,13 @@ final class KafkaServerMain {
         "org.apache.kafka.common.security.scram.ScramLoginModule required;");
     settings.put("controller.listener.names", "CONTROLLER");
     settings.put("log.dirs", data);
+    keepSmall(settings);
+    settings.putAll(given);
+    new KafkaRaftServer(new KafkaConfig(settings), Time.SYSTEM).startup();
+    ServerProcess.ready(broker);
+  }
+
+  private static void keepSmall(Map<String, String> settings) {
     settings.put("num.partitions", "4");
     settings.put("offsets.topic.replication.factor", "1");
     settings.put("offsets.topic.num.partitions", "4");
@@ -66,8 +79,6 @@ final class KafkaServerMain {
     settings.put("transaction.state.log.min.isr", "1");
     settings.put("transaction.state.log.num.partitions", "4");
     settings.put("group.initial.rebalance.delay.ms", "0");
-    new KafkaRaftServer(new KafkaConfig(settings), Time.SYSTEM).startup();
-    ServerProcess.ready(broker);
   }
 
   private static void makeKeys(String file) throws IOException, InterruptedException {
