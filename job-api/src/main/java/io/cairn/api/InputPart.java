@@ -1,20 +1,36 @@
 package io.cairn.api;
 
 /**
- * A part of a source's input that has an order of its own, such as a partition or a file: the time
- * of a stream waits for the slowest part. A source says which part it emits from; one that reads a
- * single part, or several in their order, need not. Of the task's thread only.
+ * A split of a source's input that has an order of its own, such as a partition or a file. The
+ * watermark waits for the slowest split that is not idle. A source says which split it emits from;
+ * one that reads a single split, or several in their order, need not. Of the task's thread only.
+ *
+ * <p>A split becomes idle only on proof that the source has read it to its end. On each poll, call
+ * {@link #idle} for a split while there is such proof, and {@code pause(true)} while the source
+ * cannot tell, for example because its server does not answer.
  */
 public interface InputPart {
 
-  /** What is emitted from now on is of this part. */
+  /** What is emitted from now on is of this split. */
   void begin();
 
   /**
-   * There is nothing more in this part right now, so that it holds no time up. Said again and again
-   * while it is so, by a source that has other parts to read; {@link Poll#idle} says it of all.
+   * The source has just seen that it has emitted everything that this split holds. Call it on each
+   * poll while that is so. {@link Poll#idle} says the same of every split for which the poll called
+   * neither this method nor {@link #pause}.
    */
   void idle();
+
+  /**
+   * The same as {@link #idle()} for proof that was obtained earlier. The watermark then advances
+   * only as far as it could at that earlier time, so old proof never makes a record late.
+   *
+   * @param proofAgeNanos everything that was written to the split until this long ago has been
+   *     emitted; count from when the question was sent, not from when the answer was read
+   */
+  default void idle(long proofAgeNanos) {
+    idle();
+  }
 
   /**
    * No record that happened before this time will come any more, in milliseconds since 1970: for a
@@ -26,11 +42,11 @@ public interface InputPart {
   void end();
 
   /**
-   * There is nothing more in this part right now, and what comes next may be as old as what came
-   * last: its time does not go on by the clock. Said again and again while it is so, as {@link
-   * #idle} is.
+   * The source has nothing to emit from this split right now, but what comes next may be as old as
+   * what came last, so the clock does not move the split's watermark. Call it on each poll while
+   * that is so. It overrides {@link #idle} and {@link Poll#idle} for that poll.
    *
-   * @param holds whether the time of the stream waits for it; else only that of other parts counts
+   * @param holds whether the watermark waits for this split; otherwise only the other splits count
    */
   default void pause(boolean holds) {
     idle();

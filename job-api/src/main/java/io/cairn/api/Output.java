@@ -11,6 +11,8 @@ public interface Output<T> {
    * Passes one record on. It does not wait for receivers that are slower: then the operator gets no
    * more records until they have caught up.
    *
+   * @throws BadRecordException only to a source, for a record that nothing has seen and that cannot
+   *     enter the job; the source may go on
    * @throws Exception if the record cannot be serialized or the channel has failed; let it pass
    */
   void emit(T record) throws Exception;

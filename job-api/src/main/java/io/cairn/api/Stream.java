@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The records that one or several operators emit. Immutable; part of a definition, it holds none.
@@ -65,7 +66,14 @@ public final class Stream<T> {
    * @param lateness how much older than the newest one a record may be, in its part of the input
    */
   public Stream<T> timed(Function<? super T, Instant> at, Duration lateness) {
-    return timedMillis(record -> at.apply(record).toEpochMilli(), lateness);
+    return timedMillis(record -> millisOf(at.apply(record)), lateness);
+  }
+
+  private static long millisOf(@Nullable Instant timestamp) {
+    if (timestamp == null) {
+      throw new BadRecordException("the record has no timestamp: the function of timed gave null");
+    }
+    return timestamp.toEpochMilli();
   }
 
   /** The same for records that have it in milliseconds since 1970. */

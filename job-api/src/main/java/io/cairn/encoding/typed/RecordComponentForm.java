@@ -14,8 +14,7 @@ record RecordComponentForm(String name, ValueForm form, MethodHandle accessor) {
   /** Writes the component's value, which is no number. */
   void write(Object value, Object record, DataOutput out) throws IOException {
     if (value == null) {
-      throw new NullPointerException(
-          "component " + name + " is null in " + record + "; make it an Optional");
+      throw new NullComponentException(name, record.getClass());
     }
     form.write(value, out);
   }

@@ -31,7 +31,16 @@ public final class NeighbourEdge<T> {
 
   /** What the neighbour's code throws is its failure, whatever the caller makes of it. */
   void accept(T record) throws IOException, TaskException {
-    T own = copier.copy(record);
+    deliver(copy(record));
+  }
+
+  /** The first half of {@link #accept}, which the neighbour does not notice. */
+  T copy(T record) throws IOException {
+    return copier.copy(record);
+  }
+
+  /** The second half of {@link #accept}. */
+  void deliver(T own) throws TaskException {
     TaskTimes times = chain.times();
     int before = times.pass(stage);
     try {

@@ -61,6 +61,9 @@ public abstract class OperatorOutput<R> implements Output<R> {
   /** The same to a side output. */
   protected abstract <S> void pass(SideOutput<S> side, S record) throws Exception;
 
+  /** The operator is a source, so its records are checked before they enter the job. */
+  void checksRecords() {}
+
   /** The operator's code is called. */
   void begin() {
     moves = (moves + 2) | 1;

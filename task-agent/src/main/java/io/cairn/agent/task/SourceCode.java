@@ -47,6 +47,7 @@ public final class SourceCode<T> implements TaskCode {
     this.state = state;
     this.output = output;
     this.report = report;
+    output.checksRecords();
   }
 
   @Override

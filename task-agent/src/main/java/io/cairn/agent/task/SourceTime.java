@@ -1,5 +1,6 @@
 package io.cairn.agent.task;
 
+import io.cairn.api.BadRecordException;
 import io.cairn.api.EventTime;
 import io.cairn.api.InputPart;
 import io.cairn.encoding.format.NewerFormat;
@@ -27,6 +28,9 @@ import java.util.TreeMap;
  */
 public final class SourceTime<T> {
   private static final byte VERSION = 1;
+
+  /** Leaves room to add the size of a window, and for the special values of {@link StreamTime}. */
+  private static final long LARGEST_TIMESTAMP = 1L << 62;
 
   /** What is emitted before the source has named a part. */
   private static final String WHOLE = "";
@@ -117,9 +121,32 @@ public final class SourceTime<T> {
     };
   }
 
-  /** This record is emitted. */
-  void record(T record) {
-    current.record(rule.millisOf().applyAsLong(record));
+  /**
+   * When a record happened, in milliseconds since 1970.
+   *
+   * @throws BadRecordException if it has no usable timestamp
+   */
+  long timestampOf(T record) {
+    long millis;
+    try {
+      millis = rule.millisOf().applyAsLong(record);
+    } catch (BadRecordException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw new BadRecordException(
+          "the record has no usable timestamp: the function of timed threw "
+              + e.getClass().getSimpleName(),
+          e);
+    }
+    if (millis > LARGEST_TIMESTAMP || millis < -LARGEST_TIMESTAMP) {
+      throw new BadRecordException("the record's timestamp is more than 2^62 ms away from 1970");
+    }
+    return millis;
+  }
+
+  /** A record with this timestamp is emitted. */
+  void record(long millis) {
+    current.record(millis);
   }
 
   /**

@@ -1,7 +1,10 @@
 package io.cairn.agent.task;
 
+import io.cairn.api.BadRecordException;
 import io.cairn.api.Serializer;
 import io.cairn.api.SideOutput;
+import io.cairn.encoding.typed.NullComponentException;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +21,7 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
   private final List<NeighbourEdge<T>> neighbours;
   private final Map<String, TaskOutput<?>> sides;
   private long emitted;
+  private boolean ofSource;
   private @Nullable SourceTime<T> time;
 
   /** As below, where there is only one thread. */
@@ -50,25 +54,78 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
   }
 
   /** What is emitted tells the time. To be said before there is something. */
-  void tells(SourceTime<T> ofSource) {
-    time = ofSource;
+  void tells(SourceTime<T> sourceTime) {
+    time = sourceTime;
+  }
+
+  @Override
+  void checksRecords() {
+    ofSource = true;
   }
 
   @Override
   protected void pass(T record) throws Exception {
-    emitted++;
-    if (time != null) {
-      time.record(record);
+    if (ofSource) {
+      enter(record);
+      return;
     }
+    emitted++;
     for (int i = 0; i < neighbours.size(); i++) {
       neighbours.get(i).accept(record);
     }
     if (!edges.isEmpty()) {
-      RecordEncoder<T> encoded = encoder.orElseThrow();
-      encoded.encode(record);
-      for (int i = 0; i < edges.size(); i++) {
-        edges.get(i).write(record, encoded.octets(), encoded.length());
+      encoder.orElseThrow().encode(record);
+      write(record);
+    }
+  }
+
+  /**
+   * Passes on a record of a source. Everything that can refuse the record comes first, so that a
+   * refused record has left no trace, not even in the watermark.
+   */
+  private void enter(T record) throws Exception {
+    if (record == null) {
+      throw new BadRecordException("the record is null");
+    }
+    long timestamp = time == null ? 0 : time.timestampOf(record);
+    T forFirstNeighbour = serialize(record);
+    try {
+      if (time != null) {
+        time.record(timestamp);
       }
+      emitted++;
+      for (int i = 0; i < neighbours.size(); i++) {
+        NeighbourEdge<T> neighbour = neighbours.get(i);
+        neighbour.deliver(i == 0 ? forFirstNeighbour : neighbour.copy(record));
+      }
+      write(record);
+    } catch (BadRecordException e) { // of a key selector, say: others may have the record by now
+      throw new IllegalStateException("a record cannot be sent on: " + e.getMessage(), e);
+    }
+  }
+
+  /** Serializes a record for the channels, and returns the first neighbour's copy of it. */
+  private T serialize(T record) {
+    try {
+      if (!edges.isEmpty()) {
+        encoder.orElseThrow().encode(record);
+      }
+      return neighbours.isEmpty() ? record : neighbours.get(0).copy(record);
+    } catch (NullComponentException e) {
+      throw new BadRecordException("the record cannot be serialized: " + e.getMessage());
+    } catch (IOException | RuntimeException e) {
+      throw new BadRecordException(
+          "the record cannot be serialized: the source's serializer threw "
+              + e.getClass().getSimpleName(),
+          e);
+    }
+  }
+
+  /** Sends the record that the encoder holds over each edge. */
+  private void write(T record) throws Exception {
+    for (int i = 0; i < edges.size(); i++) {
+      RecordEncoder<T> encoded = encoder.orElseThrow();
+      edges.get(i).write(record, encoded.octets(), encoded.length());
     }
   }
 
