@@ -7,7 +7,6 @@ import io.cairn.process.HostPort;
 import io.cairn.process.http.HttpAddress;
 import io.cairn.process.tls.ClientTls;
 import java.io.FileNotFoundException;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
@@ -36,7 +35,7 @@ public final class AdminClient {
   public static final Duration BOUND = Duration.ofMillis(4_500);
 
   /**
-   * The same where a person waits. A coordinator without a leader says so after 2.9 s; with the
+   * The default where a person waits. A coordinator without a leader says so after 2.9 s; with the
    * start of a JVM a command then answers within 5 s.
    */
   public static final Duration PERSON_BOUND = Duration.ofMillis(3_300);
@@ -50,32 +49,47 @@ public final class AdminClient {
   private static final String SECURE = "https://";
 
   private final List<HostPort> coordinators;
-  private final HttpClient http;
+  private final Connections http;
   private final String scheme;
-  private final Duration bound;
+  private final StaggeredCall.Limits limits;
   private final Optional<String> token;
 
   private AdminClient(
-      HttpClient http,
+      Connections http,
       String scheme,
       List<HostPort> coordinators,
-      Duration bound,
+      StaggeredCall.Limits limits,
       Optional<String> token) {
     this.token = token;
     this.http = http;
     this.scheme = scheme;
     this.coordinators = List.copyOf(coordinators);
-    this.bound = bound;
+    this.limits = limits;
   }
 
   /** The same with another bound on each call. */
   public AdminClient within(Duration bound) {
-    return new AdminClient(http, scheme, coordinators, bound, token);
+    Duration stagger = bound.compareTo(BOUND) <= 0 ? STAGGER : bound;
+    return with(new StaggeredCall.Limits(bound, stagger, Duration.ZERO, ""));
+  }
+
+  /**
+   * The same for the command line: the time that this process needs for itself does not count, and
+   * a call that times out says how to wait longer.
+   */
+  AdminClient forCommand(Duration requestTimeout) {
+    return with(
+        new StaggeredCall.Limits(
+            requestTimeout, STAGGER, WaitClock.MAX_UNCOUNTED, RequestTimeoutOption.ADVICE));
+  }
+
+  private AdminClient with(StaggeredCall.Limits other) {
+    return new AdminClient(http, scheme, coordinators, other, token);
   }
 
   /** The same for somebody with this token; without one as before. */
   public AdminClient as(Optional<String> bearer) {
-    return new AdminClient(http, scheme, coordinators, bound, bearer);
+    return new AdminClient(http, scheme, coordinators, limits, bearer);
   }
 
   /** The same, which asks this one first: who leads knows more than the log holds. */
@@ -83,7 +97,7 @@ public final class AdminClient {
     List<HostPort> order = new ArrayList<>(coordinators);
     order.remove(first);
     order.add(0, first);
-    return new AdminClient(http, scheme, order, bound, token);
+    return new AdminClient(http, scheme, order, limits, token);
   }
 
   /** For the admin addresses of one cluster's coordinators, tried in this order. */
@@ -101,14 +115,10 @@ public final class AdminClient {
     if (coordinators.isEmpty()) {
       throw new IllegalArgumentException("no coordinator is named");
     }
-    HttpClient.Builder http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(2));
-    if (tls.isPresent() || scheme.equals(PLAIN)) {
-      http.sslContext(tls.orElseGet(ClientTls::unused));
-    }
-    return new AdminClient(http.build(), scheme, coordinators, BOUND, Optional.empty());
+    Connections http =
+        new Connections(scheme.equals(PLAIN) ? Optional.of(ClientTls.unused()) : tls);
+    StaggeredCall.Limits limits = new StaggeredCall.Limits(BOUND, STAGGER, Duration.ZERO, "");
+    return new AdminClient(http, scheme, coordinators, limits, Optional.empty());
   }
 
   /** As below, without certificates. */
@@ -153,7 +163,7 @@ public final class AdminClient {
    * @throws AdminException when no coordinator answered, or the answer is a problem
    */
   public JsonNode get(String path) throws InterruptedException {
-    return call(path, HttpRequest.newBuilder().GET(), bound);
+    return call(path, HttpRequest.newBuilder().GET());
   }
 
   /**
@@ -166,7 +176,7 @@ public final class AdminClient {
         HttpRequest.newBuilder()
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
-    return call(path, request, bound);
+    return call(path, request);
   }
 
   /** As {@link #get}, for what has to be read in blob stores; see {@link PatientCall}. */
@@ -200,28 +210,27 @@ public final class AdminClient {
 
   private JsonNode patient(String path, HttpRequest.Builder request, HttpRequest.BodyPublisher body)
       throws InterruptedException {
-    HttpRequest.Builder living = HttpRequest.newBuilder().timeout(BOUND);
+    HttpRequest.Builder living = HttpRequest.newBuilder().timeout(limits.longest());
     token.ifPresent(known -> request.header("Authorization", "Bearer " + known));
     token.ifPresent(known -> living.header("Authorization", "Bearer " + known));
     PatientCall call =
         new PatientCall(
-            http,
+            http.connectingWithin(limits.bound()),
             address -> at(address, path, request.copy()),
             address -> at(address, "replica", living.copy()),
-            PatientCall.Patience.USUAL);
+            PatientCall.Patience.USUAL.atLeast(limits.bound()),
+            () -> http.startClock(limits.maxUncounted()));
     return read(call.send(coordinators, body));
   }
 
-  private JsonNode call(String path, HttpRequest.Builder request, Duration bound)
-      throws InterruptedException {
+  private JsonNode call(String path, HttpRequest.Builder request) throws InterruptedException {
     token.ifPresent(known -> request.header("Authorization", "Bearer " + known));
-    Duration stagger = bound.compareTo(BOUND) <= 0 ? STAGGER : bound;
-    Duration longest = bound.plusMillis(StaggeredCall.MAX_LONGER_MILLIS);
-    HttpRequest.Builder busy = HttpRequest.newBuilder().timeout(bound);
+    Duration longest = limits.longest();
+    HttpRequest.Builder busy = HttpRequest.newBuilder().timeout(longest);
     token.ifPresent(known -> busy.header("Authorization", "Bearer " + known));
     StaggeredCall call =
         new StaggeredCall(
-            http, coordinators, stagger, bound, address -> at(address, "replica", busy.copy()));
+            http, coordinators, limits, address -> at(address, "replica", busy.copy()));
     StaggeredCall.Answer answer =
         call.send(
             address -> at(address, path, request.copy().timeout(longest)), BodyHandlers.ofString());

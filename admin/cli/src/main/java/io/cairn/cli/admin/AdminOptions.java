@@ -33,6 +33,8 @@ public final class AdminOptions {
 
   @Mixin private TokenOption token = new TokenOption();
 
+  @Mixin private RequestTimeoutOption requestTimeout = new RequestTimeoutOption();
+
   @Mixin private OutputOptions output = new OutputOptions();
 
   /** One call to the cluster. */
@@ -80,7 +82,7 @@ public final class AdminOptions {
     }
     try {
       return AdminClient.parse(addresses, tls.context(config))
-          .within(AdminClient.PERSON_BOUND)
+          .forCommand(requestTimeout.find(System.getenv(), config.requestTimeout()))
           .as(token.find(System.getenv(), config.tokenFile()));
     } catch (IllegalArgumentException e) {
       throw new CliException(ExitCode.USAGE, from + ": " + e.getMessage(), e);

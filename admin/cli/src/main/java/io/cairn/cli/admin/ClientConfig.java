@@ -4,6 +4,7 @@ import io.cairn.process.config.ConfigFile;
 import io.cairn.process.config.ConfigSection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,19 +17,26 @@ import java.util.Optional;
  * @param certificate what is shown to them
  * @param key of the certificate
  * @param tokenFile holds the person's token
+ * @param requestTimeout how long a coordinator's answer is waited for
  */
 record ClientConfig(
     Optional<String> addresses,
     Optional<Path> authorities,
     Optional<Path> certificate,
     Optional<Path> key,
-    Optional<Path> tokenFile) {
+    Optional<Path> tokenFile,
+    Optional<Duration> requestTimeout) {
   static final String VARIABLE = "CAIRN_CONFIG";
 
   /** What is not in the file, when there is none. */
   static final ClientConfig NONE =
       new ClientConfig(
-          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   /**
    * Reads it.
@@ -48,7 +56,8 @@ record ClientConfig(
             path(section, "authorities", file),
             path(section, "certificate", file),
             path(section, "key", file),
-            path(section, "tokenFile", file));
+            path(section, "tokenFile", file),
+            seconds(section, "requestTimeoutSeconds"));
     section.rejectUnknownKeys();
     return config;
   }
@@ -56,6 +65,12 @@ record ClientConfig(
   /** Its coordinators, empty when there is no file. */
   static Optional<String> coordinators(Map<String, String> environment, Path home) {
     return read(environment, home).addresses();
+  }
+
+  private static Optional<Duration> seconds(ConfigSection section, String key) {
+    return section.has(key)
+        ? Optional.of(Duration.ofSeconds(section.integer(key, 1, RequestTimeoutOption.MAX_SECONDS)))
+        : Optional.empty();
   }
 
   /** Relative ones are beside the file. */

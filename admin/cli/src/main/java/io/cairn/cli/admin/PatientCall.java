@@ -2,6 +2,7 @@ package io.cairn.cli.admin;
 
 import io.cairn.process.HostPort;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpResponse;
@@ -16,6 +17,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A call that takes its time: it uploads a file, or the coordinator has to read and write much. One
@@ -27,12 +29,14 @@ import java.util.function.Function;
  *
  * @param request the call to a coordinator, without its body
  * @param living a question that a coordinator that lives answers at once
+ * @param clocks starts a clock of the time that counts against a coordinator
  */
 record PatientCall(
     HttpClient http,
     Function<HostPort, CompletableFuture<HttpRequest>> request,
     Function<HostPort, CompletableFuture<HttpRequest>> living,
-    Patience patience) {
+    Patience patience,
+    Supplier<WaitClock> clocks) {
 
   /**
    * What is waited for.
@@ -45,6 +49,11 @@ record PatientCall(
     /** The last one is that of 2 MiB in the system's buffers, at a coordinator's least speed. */
     static final Patience USUAL =
         new Patience(Duration.ofSeconds(60), Duration.ofSeconds(5), Duration.ofMinutes(35));
+
+    /** The same, but silence is borne for at least this long. */
+    Patience atLeast(Duration least) {
+      return least.compareTo(silence) > 0 ? new Patience(least, look, working) : this;
+    }
   }
 
   /**
@@ -57,8 +66,7 @@ record PatientCall(
     List<String> failures = new ArrayList<>();
     StaggeredCall.Answer busy = null;
     for (HostPort address : coordinators) {
-      Moving body = new Moving(bytes);
-      StaggeredCall.Answer answer = send(address, body);
+      StaggeredCall.Answer answer = send(address, bytes);
       if (answer.failure() == null && answer.status() != 503 && answer.status() != 429) {
         return answer;
       }
@@ -72,20 +80,40 @@ record PatientCall(
     throw StaggeredCall.unreachable(failures, "no coordinator did it");
   }
 
-  private StaggeredCall.Answer send(HostPort address, Moving body) throws InterruptedException {
+  private StaggeredCall.Answer send(HostPort address, BodyPublisher bytes)
+      throws InterruptedException {
+    WaitClock clock = clocks.get();
+    long connectNanos = http.connectTimeout().orElse(Duration.ZERO).toNanos();
+    while (true) {
+      try {
+        return attempt(address, new Moving(bytes), clock);
+      } catch (ExecutionException e) {
+        Throwable cause = e.getCause() == null ? e : e.getCause();
+        // Nothing was sent. If this process has used up much of the time itself, it tries again.
+        if (!(cause instanceof HttpConnectTimeoutException)
+            || clock.waitedNanos() >= connectNanos * 3 / 4) {
+          return failed(address, StaggeredCall.words(address, cause));
+        }
+      }
+    }
+  }
+
+  private StaggeredCall.Answer attempt(HostPort address, Moving body, WaitClock clock)
+      throws InterruptedException, ExecutionException {
     CompletableFuture<HttpResponse<String>> answer =
         request
             .apply(address)
             .thenCompose(to -> http.sendAsync(withBody(to, body), BodyHandlers.ofString()));
+    long lookedNanos = clock.waitedNanos();
     while (true) {
       try {
-        HttpResponse<String> response =
-            answer.get(patience.look().toMillis(), TimeUnit.MILLISECONDS);
+        HttpResponse<String> response = answer.get(WaitClock.TICK.toNanos(), TimeUnit.NANOSECONDS);
         return new StaggeredCall.Answer(address, response.statusCode(), response.body(), null);
-      } catch (ExecutionException e) {
-        Throwable cause = e.getCause() == null ? e : e.getCause();
-        return failed(address, StaggeredCall.words(address, cause));
       } catch (TimeoutException stillOnItsWay) {
+        if (clock.waitedNanos() - lookedNanos < patience.look().toNanos()) {
+          continue;
+        }
+        lookedNanos = clock.waitedNanos();
         if (body.isLate(patience)) {
           return failed(address, "nothing moved for " + patience.silence().toSeconds() + " s");
         }

@@ -34,35 +34,52 @@ final class StaggeredCall {
   /** An answer, or why there is none. */
   record Answer(HostPort from, int status, String body, @Nullable String failure) {}
 
+  /**
+   * How long a call waits.
+   *
+   * @param bound for an answer, unless coordinators say that they are busy
+   * @param stagger before the next coordinator is asked too
+   * @param maxUncounted of this process's own time is left out of both; see {@link WaitClock}
+   * @param advice ends the message of a call that has timed out
+   */
+  record Limits(Duration bound, Duration stagger, Duration maxUncounted, String advice) {
+    /** No request of a call is of use after this. */
+    Duration longest() {
+      return bound.plus(maxUncounted).plusMillis(MAX_LONGER_MILLIS);
+    }
+  }
+
   /** What the JDK says when the other side closes at once, as a port of TLS does. */
   private static final String NO_BYTES = "header parser received no bytes";
 
   static final String UNAVAILABLE = "no leader";
 
+  private static final String SILENT = "no answer";
+
   static final long MAX_LONGER_MILLIS = 30_000;
+
+  /** The next is asked after so many staggers even if the client is busy: a look-up may hang. */
+  private static final int MAX_STAGGERS = 4;
 
   private final HttpClient http;
   private final Deque<HostPort> left;
-  private final Duration stagger;
-  private final long deadline;
-  private final Duration bound;
+  private final Limits limits;
+  private final WaitClock clock;
   private final BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
   private final Function<HostPort, CompletableFuture<HttpRequest>> busy;
   private final AtomicLong longerNanos = new AtomicLong();
 
   /** {@code busy}: asks a coordinator for its {@code waitsLongerMillis}. */
   StaggeredCall(
-      HttpClient http,
+      Connections connections,
       List<HostPort> addresses,
-      Duration stagger,
-      Duration bound,
+      Limits limits,
       Function<HostPort, CompletableFuture<HttpRequest>> busy) {
     this.busy = busy;
-    this.http = http;
+    this.http = connections.client();
     this.left = new ArrayDeque<>(addresses);
-    this.stagger = stagger;
-    this.bound = bound;
-    this.deadline = System.nanoTime() + bound.toNanos();
+    this.limits = limits;
+    this.clock = connections.startClock(limits.maxUncounted());
   }
 
   Answer send(
@@ -70,30 +87,47 @@ final class StaggeredCall {
       HttpResponse.BodyHandler<String> handler)
       throws InterruptedException {
     List<String> failures = new ArrayList<>();
-    int underWay = 0;
+    List<HostPort> underWay = new ArrayList<>();
     HostPort slow = null;
     while (true) {
       if (!left.isEmpty()) {
         HostPort address = left.remove();
         start(address, request.apply(address), handler);
-        underWay++;
+        underWay.add(address);
         slow = askWhetherBusy(slow, address);
       }
-      long remaining = deadline + longerNanos.get() - System.nanoTime();
-      long wait = left.isEmpty() ? remaining : Math.min(remaining, stagger.toNanos());
-      Answer answer = answers.poll(Math.max(0, wait), TimeUnit.NANOSECONDS);
+      Answer answer = awaitAnswer();
       if (answer != null) {
-        underWay--;
+        underWay.remove(answer.from());
         if (answer.failure() == null && answer.status() != 503) {
           return answer;
         }
         failures.add(answer.from() + ": " + reason(answer));
       }
-      boolean late = System.nanoTime() - deadline - longerNanos.get() >= 0;
-      if (late || (left.isEmpty() && underWay == 0)) {
+      boolean late = isLate();
+      if (late || (left.isEmpty() && underWay.isEmpty())) {
+        underWay.forEach(silent -> failures.add(silent + ": " + SILENT));
         throw unreachable(failures, late);
       }
     }
+  }
+
+  /** Returns null when the call is late, or when it is time to ask the next coordinator too. */
+  private @Nullable Answer awaitAnswer() throws InterruptedException {
+    long staggerNanos = limits.stagger().toNanos();
+    long next = clock.waitedNanos() + staggerNanos;
+    long nextAtLatest = System.nanoTime() + MAX_STAGGERS * staggerNanos;
+    while (true) {
+      Answer answer = answers.poll(WaitClock.TICK.toNanos(), TimeUnit.NANOSECONDS);
+      boolean due = clock.waitedNanos() >= next || System.nanoTime() - nextAtLatest >= 0;
+      if (answer != null || isLate() || (due && !left.isEmpty())) {
+        return answer;
+      }
+    }
+  }
+
+  private boolean isLate() {
+    return clock.waitedNanos() >= limits.bound().toNanos() + longerNanos.get();
   }
 
   /** Asks the one before, which has not answered; the one that is asked for an answer now. */
@@ -128,11 +162,10 @@ final class StaggeredCall {
   }
 
   private AdminException unreachable(List<String> failures, boolean late) {
-    AdminException why =
-        unreachable(
-            failures, "no coordinator answered within " + (bound.toMillis() + 999) / 1_000 + " s");
+    long seconds = (limits.bound().toMillis() + 999) / 1_000;
+    AdminException why = unreachable(failures, "no coordinator answered within " + seconds + " s");
     return late && !why.mayComeTrue()
-        ? new AdminException(String.valueOf(why.getMessage()), 0, AdminException.NO_ANSWER)
+        ? new AdminException(why.getMessage() + limits.advice(), 0, AdminException.NO_ANSWER)
         : why;
   }
 
@@ -156,7 +189,7 @@ final class StaggeredCall {
   static String words(HostPort address, Throwable failure) {
     Throwable cause = HttpAddress.reason(address.host(), failure);
     if (cause instanceof HttpTimeoutException) {
-      return "no answer";
+      return SILENT;
     }
     if (cause instanceof ConnectException) {
       return "connection refused";

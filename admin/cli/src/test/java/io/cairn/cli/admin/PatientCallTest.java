@@ -79,8 +79,13 @@ final class PatientCallTest {
   private StaggeredCall.Answer upload(Duration silence, String question) throws Exception {
     HostPort address = new HostPort("127.0.0.1", server.getAddress().getPort());
     PatientCall.Patience patience = new PatientCall.Patience(silence, LOOK, Duration.ofMinutes(1));
-    return new PatientCall(HttpClient.newHttpClient(), to("jars"), to(question), patience)
+    return new PatientCall(
+            HttpClient.newHttpClient(), to("jars"), to(question), patience, PatientCallTest::clock)
         .send(List.of(address), BodyPublishers.ofFile(jar));
+  }
+
+  private static WaitClock clock() {
+    return new WaitClock(System::nanoTime, () -> false, Duration.ZERO);
   }
 
   private static Function<HostPort, CompletableFuture<HttpRequest>> to(String path) {
@@ -115,7 +120,11 @@ final class PatientCallTest {
     HostPort open = new HostPort("127.0.0.1", server.getAddress().getPort());
     PatientCall upload =
         new PatientCall(
-            HttpClient.newHttpClient(), to("jars"), to("replica"), PatientCall.Patience.USUAL);
+            HttpClient.newHttpClient(),
+            to("jars"),
+            to("replica"),
+            PatientCall.Patience.USUAL,
+            PatientCallTest::clock);
     assertEquals(open, upload.send(List.of(closed, open), BodyPublishers.ofFile(jar)).from());
   }
 }

@@ -1,0 +1,53 @@
+package io.cairn.cli.admin;
+
+import io.cairn.cli.CliException;
+import io.cairn.process.ExitCode;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** How long a command waits for the answer to one request. */
+final class RequestTimeoutOption {
+  static final String NAME = "--request-timeout";
+  static final String VARIABLE = "CAIRN_REQUEST_TIMEOUT";
+  static final int MAX_SECONDS = 3_600;
+
+  /** The end of the message when no coordinator has answered in time. */
+  static final String ADVICE = "; to wait longer, give " + NAME + " SECONDS or set " + VARIABLE;
+
+  @Option(
+      names = NAME,
+      paramLabel = "SECONDS",
+      description = {
+        "How long to wait for a coordinator's answer",
+        "(default about 4; or set " + VARIABLE + ")."
+      })
+  private @Nullable String seconds;
+
+  /**
+   * Returns what the option says, or else the variable, or else the configuration file.
+   *
+   * @throws CliException when the option or the variable is no number of seconds
+   */
+  Duration find(Map<String, String> environment, Optional<Duration> configured) {
+    if (seconds != null) {
+      return parse(NAME, seconds);
+    }
+    String variable = environment.getOrDefault(VARIABLE, "");
+    return variable.isBlank()
+        ? configured.orElse(AdminClient.PERSON_BOUND)
+        : parse(VARIABLE, variable.strip());
+  }
+
+  private static Duration parse(String source, String text) {
+    int number = text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : 0;
+    if (number < 1 || number > MAX_SECONDS) {
+      throw new CliException(
+          ExitCode.USAGE,
+          source + " should be 1 to " + MAX_SECONDS + " whole seconds, is '" + text + "'");
+    }
+    return Duration.ofSeconds(number);
+  }
+}
