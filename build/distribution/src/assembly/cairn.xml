@@ -26,6 +26,8 @@
       <outputDirectory>deploy</outputDirectory>
       <excludes>
         <exclude>walkthrough</exclude>
+        <exclude>stage</exclude>
+        <exclude>systemd/permissions</exclude>
         <exclude>debian/build</exclude>
         <exclude>docker/build</exclude>
         <exclude>docker/healthcheck</exclude>
@@ -40,6 +42,8 @@
       <outputDirectory>deploy</outputDirectory>
       <includes>
         <include>walkthrough</include>
+        <include>stage</include>
+        <include>systemd/permissions</include>
         <include>debian/build</include>
         <include>docker/build</include>
         <include>docker/healthcheck</include>

@@ -65,7 +65,7 @@ blobStore: hdfs://localhost:8020/cairn
 # Who may do what: docs/security.md. Without it nobody is asked who they are, and the process listens
 # on loopback only. 'cairn token' makes the files, which are read again when they change.
 #security:
-#  tokens: /etc/cairn/tokens
+#  tokens: /etc/cairn/agent.tokens
 #  agentSecret: /etc/cairn/agent.secret
 #  openMetrics: false
 # true: beyond loopback without tls or the above, where everybody on that network may do everything.

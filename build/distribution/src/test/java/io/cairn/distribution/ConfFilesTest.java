@@ -176,6 +176,7 @@ class ConfFilesTest {
     Files.writeString(scratch.resolve(peer.id() + ".pem"), issued.certificatePem());
     Files.writeString(scratch.resolve(peer.id() + ".key"), issued.keyPem());
     Files.writeString(scratch.resolve("tokens"), "");
+    Files.writeString(scratch.resolve("agent.tokens"), "");
     String secret = "0123456789abcdef".repeat(2);
     Files.writeString(scratch.resolve("coordinator.secret"), secret);
     Files.writeString(scratch.resolve("agent.secret"), secret);

@@ -29,7 +29,8 @@ class SystemdFilesTest {
       String text = Files.readString(FILES.resolve(unit), UTF_8);
       assertTrue(text.contains("=/opt/cairn/bin/cairn "), unit);
       Path file = scratch.resolve(unit);
-      Files.writeString(file, text.replace("=/opt/cairn/bin/", "=" + here + "/bin/"), UTF_8);
+      Files.writeString(
+          file, text.replaceAll("(?m)^(Exec\\w+=[-+]*)/opt/cairn", "$1" + here), UTF_8);
       assertEquals("", analyze.run(scratch, "verify", file.toString()), unit);
       // From 0 to 10, here in tenths; a service without any of it has 9.6.
       analyze.run(scratch, "security", "--offline=yes", "--threshold=20", file.toString());
@@ -48,11 +49,23 @@ class SystemdFilesTest {
             .map(String::valueOf)
             .reduce((one, other) -> one + " " + other)
             .orElseThrow();
-    String user = Files.readString(FILES.resolve("sysusers.d/cairn.conf"), UTF_8).split(" ", -1)[1];
     for (String unit : UNITS) {
       List<String> lines = Files.readAllLines(FILES.resolve(unit), UTF_8);
       assertTrue(lines.contains("RestartPreventExitStatus=" + codes), unit);
-      assertTrue(lines.contains("User=" + user), unit);
+    }
+  }
+
+  @Test
+  void each_unit_has_a_user_of_its_own_and_waits_for_remote_file_systems() throws IOException {
+    String created = Files.readString(FILES.resolve("sysusers.d/cairn.conf"), UTF_8);
+    List<String> users = List.of("cairn-coordinator", "cairn");
+    for (int i = 0; i < UNITS.size(); i++) {
+      String text = Files.readString(FILES.resolve(UNITS.get(i)), UTF_8);
+      assertTrue(text.contains("\nUser=" + users.get(i) + "\n"), UNITS.get(i));
+      assertTrue(created.contains("u " + users.get(i) + " "), created);
+      assertTrue(text.lines().anyMatch(line -> line.matches("After=.*remote-fs.target.*")), text);
+      // systemd would give everything in that directory to the unit's user.
+      assertTrue(text.lines().noneMatch(line -> line.startsWith("StateDirectory=")), text);
     }
   }
 }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
     description = "Make the files of a new cluster, restart one, or back it up.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {NewCommand.class, RestartCommand.class, BackupCommand.class})
+    subcommands = {NewCommand.class, RestartCommand.class, BackupCommand.class, PathsCommand.class})
 public final class ClusterCommand implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
 

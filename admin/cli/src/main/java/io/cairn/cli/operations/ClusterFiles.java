@@ -63,11 +63,17 @@ final class ClusterFiles {
     String token = Token.create();
     StoredToken admin =
         StoredToken.made("admin", Role.ADMIN, token, Instant.now(), Optional.empty());
-    TokenList.EMPTY.with(admin).write(kept.resolve("tokens"));
+    // A job can read a token that is sent to its agent, so agents accept only a viewer's.
+    String metricsToken = Token.create();
+    StoredToken metrics =
+        StoredToken.made("metrics", Role.VIEWER, metricsToken, Instant.now(), Optional.empty());
+    TokenList.EMPTY.with(admin).with(metrics).write(kept.resolve(tokens(PeerName.COORDINATOR)));
+    TokenList.EMPTY.with(metrics).write(kept.resolve(tokens(PeerName.AGENT)));
 
     Path client = Files.createDirectories(directory.resolve("client"));
     Files.copy(kept.resolve("authorities.pem"), client.resolve("authorities.pem"));
     PemFiles.writeKey(client.resolve("admin.token"), token + "\n");
+    PemFiles.writeKey(client.resolve("metrics.token"), metricsToken + "\n");
     PemFiles.write(
         client.resolve("config.yaml"),
         """
@@ -84,6 +90,11 @@ final class ClusterFiles {
     }
   }
 
+  /** Name of the file with the tokens that this kind of process accepts. */
+  private static String tokens(String kind) {
+    return kind.equals(PeerName.AGENT) ? "agent.tokens" : "tokens";
+  }
+
   private interface Text {
     String of(String id, String host);
   }
@@ -92,7 +103,7 @@ final class ClusterFiles {
   private void process(String kind, String id, String host, Text yaml) throws IOException {
     Path kept = directory.resolve("authority");
     Path machine = Files.createDirectories(directory.resolve("machines").resolve(host));
-    for (String shared : List.of("authorities.pem", "agent.secret", "tokens")) {
+    for (String shared : List.of("authorities.pem", "agent.secret", tokens(kind))) {
       Files.copy(
           kept.resolve(shared),
           machine.resolve(shared),
@@ -108,9 +119,9 @@ final class ClusterFiles {
           certificate: /etc/cairn/%s.pem
           key: /etc/cairn/%s.key
           authorities: /etc/cairn/authorities.pem
-        security: {tokens: /etc/cairn/tokens, agentSecret: /etc/cairn/agent.secret}
+        security: {tokens: /etc/cairn/%s, agentSecret: /etc/cairn/agent.secret}
         """
-            .formatted(store, id, id);
+            .formatted(store, id, id, tokens(kind));
     PemFiles.write(
         machine.resolve(kind + ".yaml"),
         "id: " + id + "\ndataDir: /var/lib/cairn/" + id + "\n" + yaml.of(id, host) + common);

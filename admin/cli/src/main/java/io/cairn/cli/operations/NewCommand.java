@@ -25,8 +25,8 @@ import picocli.CommandLine.Spec;
       "",
       "In DIR, 'machines/HOST' holds what belongs into /etc/cairn of each machine,",
       "and 'client' what belongs into ~/.config/cairn of whoever looks after the",
-      "cluster, with an admin's token. Keep 'authority' away from the machines:",
-      "'cairn tls issue' needs it for further ones."
+      "cluster, with an admin's token and a viewer's for Prometheus. Keep 'authority'",
+      "away from the machines: 'cairn tls issue' needs it for further ones."
     },
     footer = {
       "",

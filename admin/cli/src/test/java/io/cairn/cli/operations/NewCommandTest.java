@@ -59,6 +59,24 @@ final class NewCommandTest {
     }
   }
 
+  @Test
+  void agentsHaveTheirOwnTokenFileWithoutTheAdmin() throws Exception {
+    String said = type("--coordinators-on=m1", "--agents-on=m1,m2", STORE);
+    assertTrue(said.startsWith("0 "), said);
+    Path machines = directory.resolve("prod/machines");
+    assertEquals(List.of("admin", "metrics"), names(machines.resolve("m1/tokens")));
+    assertEquals(List.of("metrics"), names(machines.resolve("m1/agent.tokens")));
+    assertTrue(Files.readString(machines.resolve("m1/agent.yaml")).contains("/agent.tokens,"));
+    assertTrue(Files.notExists(machines.resolve("m2/tokens")));
+  }
+
+  private static List<String> names(Path tokens) throws Exception {
+    return Files.readAllLines(tokens).stream()
+        .filter(line -> !line.startsWith("#"))
+        .map(line -> line.split("\\s+", -1)[0])
+        .toList();
+  }
+
   private static Path here(Path machine, String kind) throws Exception {
     Path file = machine.resolve(kind + ".yaml");
     Files.writeString(file, Files.readString(file).replace("/etc/cairn/", machine + "/"));
