@@ -1,5 +1,7 @@
 package io.cairn.api.outbox;
 
+import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.outbox.RefusedRecordsException.Refusal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,7 +10,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 
-/** Transactions on lists in memory, which may end before their answer, or not begin. */
+/**
+ * Transactions on lists in memory, which may end before their answer, or not begin. Records that
+ * begin with "bad" are refused.
+ */
 final class MemoryStore implements OutboxStore<String> {
   private final Place place;
 
@@ -21,6 +26,11 @@ final class MemoryStore implements OutboxStore<String> {
     private final int faultsInTen;
     private int away;
     int faults;
+    final List<DeadLetter<String>> deadLetters = new ArrayList<>();
+    BadRecordPolicy policy = BadRecordPolicy.fail();
+
+    /** A larger transaction times out. */
+    int mostRecords = Integer.MAX_VALUE;
 
     Place(long seed, int faultsInTen) {
       this.random = new Random(seed);
@@ -59,7 +69,14 @@ final class MemoryStore implements OutboxStore<String> {
   }
 
   @Override
-  public void write(String outbox, long part, Iterable<String> records) throws IOException {
+  public void write(String outbox, long part, Iterable<String> records) throws Exception {
+    write(outbox, part, records, List.of());
+  }
+
+  @Override
+  public void write(
+      String outbox, long part, Iterable<String> records, List<DeadLetter<String>> letters)
+      throws Exception {
     synchronized (place) {
       place.maybeFail("not begun");
       if (place.writers.get(outbox) != this) {
@@ -69,10 +86,45 @@ final class MemoryStore implements OutboxStore<String> {
       if (mark == null ? part != 0 : part <= mark) {
         throw new IllegalStateException("part " + part + " after " + mark);
       }
+      check(records);
       records.forEach(place.records::add);
+      place.deadLetters.addAll(letters);
       place.marks.put(outbox, part);
       place.maybeFail("the answer is lost");
     }
+  }
+
+  /** Names the first bad record, and some of the others. */
+  private void check(Iterable<String> records) throws IOException, RefusedRecordsException {
+    List<Refusal> refusals = new ArrayList<>();
+    int index = 0;
+    for (String record : records) {
+      if (record.startsWith("bad") && (refusals.isEmpty() || place.random.nextBoolean())) {
+        refusals.add(new Refusal(index, "it is bad", "cannot take " + record));
+      }
+      index++;
+    }
+    if (index > place.mostRecords) {
+      throw new IOException("too slow");
+    }
+    if (!refusals.isEmpty()) {
+      throw new RefusedRecordsException(refusals);
+    }
+  }
+
+  @Override
+  public boolean takesDeadLetters() {
+    return true;
+  }
+
+  @Override
+  public BadRecordPolicy badRecordPolicy() {
+    return place.policy;
+  }
+
+  @Override
+  public String describe() {
+    return "memory";
   }
 
   @Override
