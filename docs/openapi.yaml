@@ -314,6 +314,55 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Done"}
         default: {$ref: "#/components/responses/Problem"}
+  /jobs/{job}/bad-records:
+    parameters: [{$ref: "#/components/parameters/job"}]
+    get:
+      operationId: badRecords
+      x-role: viewer
+      tags: [jobs]
+      summary: What people have chosen for the bad records of its operators
+      parameters: [{$ref: "#/components/parameters/consistency"}]
+      responses:
+        "200":
+          description: By operator; the job's code decides for the others
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [overrides]
+                properties:
+                  overrides:
+                    type: array
+                    items:
+                      type: object
+                      required: [operator, action, limit, who]
+                      properties:
+                        operator: {type: string}
+                        action: {type: string, enum: [FAIL, SKIP, DEAD_LETTER]}
+                        limit: {type: integer, format: int64}
+                        who: {type: string}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: overrideBadRecords
+      x-role: operator
+      tags: [jobs]
+      summary: Choose what an operator does with bad records, and restart the job
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [requestId, who, operator, action]
+              properties:
+                requestId: {$ref: "#/components/schemas/RequestId"}
+                who: {$ref: "#/components/schemas/Who"}
+                operator: {type: string}
+                action: {type: string, enum: [FAIL, SKIP, DEAD_LETTER, DEFAULT], description: "DEFAULT lets the job's code decide again"}
+                limit: {type: integer, format: int64, minimum: 0, description: "Bad records in a row that it may go past; 0 or absent: 100"}
+      responses:
+        "200": {$ref: "#/components/responses/Done"}
+        default: {$ref: "#/components/responses/Problem"}
   /restores:
     post:
       operationId: restoreJob

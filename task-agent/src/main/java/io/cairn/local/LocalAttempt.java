@@ -86,7 +86,8 @@ public final class LocalAttempt implements AutoCloseable {
             Collections.nCopies(job.graph().tasks(), place),
             0,
             InheritedStates.KEPT,
-            FormatLevel.NEWEST);
+            FormatLevel.NEWEST,
+            Map.of());
     tasks =
         new AttemptRuntime(
             spec,

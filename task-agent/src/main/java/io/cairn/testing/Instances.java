@@ -128,7 +128,8 @@ final class Instances<C extends TaskCode> {
                 job.graph().tasks(), new TaskPlace("test", new DataAddress("localhost", 1), 0)),
             0,
             start.inherited(),
-            FormatLevel.NEWEST);
+            FormatLevel.NEWEST,
+            Map.of());
     Instances<C> made = new Instances<>();
     try {
       for (int instance = 0; instance < start.parallelism(); instance++) {

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -81,7 +82,8 @@ public final class SteppedJob implements AutoCloseable {
                 next.graph().tasks(), new TaskPlace("test", new DataAddress("localhost", 1), 0)),
             0,
             inherited,
-            FormatLevel.NEWEST);
+            FormatLevel.NEWEST,
+            Map.of());
     SteppedAttempt started = new SteppedAttempt(spec, resources, running, running);
     try {
       started.start(nowMillis);

@@ -3,6 +3,7 @@ package io.cairn.coordinator.admin;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.rules.StopRules;
+import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.Setting;
@@ -54,6 +55,8 @@ final class FormatGate {
       settings = change.values().keySet();
     } else if (event instanceof Event.StopJob stop && stop.mode() == StopMode.CONTINUE) {
       needs.add(new Need("taking a stop back", StopRules.LEVEL));
+    } else if (event instanceof Event.BadRecordsOverridden) {
+      needs.add(new Need("a policy for bad records", BadRecordOverride.LEVEL));
     } else if (event instanceof Event.AgentRemoved) {
       needs.add(new Need("removing an agent", Event.AgentRemoved.LEVEL));
     }

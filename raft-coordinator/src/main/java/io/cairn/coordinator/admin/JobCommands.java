@@ -75,8 +75,12 @@ final class JobCommands {
 
   /** A job that has ended badly is submitted again as it was, and continues where it was. */
   static CompletableFuture<Reply> restart(Command command) {
+    return restart(command, new CheckpointId(command.body().as(Restart.class).from()));
+  }
+
+  /** The same from this checkpoint; NONE: from the newest. */
+  static CompletableFuture<Reply> restart(Command command, CheckpointId from) {
     Body body = command.body();
-    CheckpointId from = new CheckpointId(body.as(Restart.class).from());
     JobState job = command.job();
     Event restart = new Event.RestartJob(body.requestId(), job.id(), body.who(), from);
     boolean failed = job.status() == JobStatus.FAILED || job.status() == JobStatus.CANCELLED;

@@ -84,6 +84,10 @@ final class Reads {
         call, state -> Reply.ok(SettingsJson.of(state, JobLookup.asked(state, call), limit)));
   }
 
+  CompletableFuture<Reply> badRecords(Call call) {
+    return read(call, state -> Reply.ok(BadRecordCommands.overrides(JobLookup.asked(state, call))));
+  }
+
   /** Only the leader hears what agents log. */
   CompletableFuture<Reply> logs(Call call) {
     int limit = limit(call);

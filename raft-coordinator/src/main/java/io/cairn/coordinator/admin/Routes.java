@@ -79,6 +79,7 @@ final class Routes {
     add(VIEWER, "GET jobs/*/checkpoints/*", of.reads::checkpoint);
     add(VIEWER, "GET jobs/*/savepoints", of.reads::savepoints);
     add(VIEWER, "GET jobs/*/logs", of.reads::logs);
+    add(VIEWER, "GET jobs/*/bad-records", of.reads::badRecords);
     add(VIEWER, "GET jobs/*/settings", of.reads::settings);
     add(VIEWER, "GET jobs/*/movement", call -> of.movements.movement(call, of.paces::recent));
     add(VIEWER, "GET movement", of.paces::all);
@@ -97,6 +98,7 @@ final class Routes {
     command("POST jobs/*/stop", JobCommands::stop);
     command("POST jobs/*/rescale", JobCommands::rescale);
     command("POST jobs/*/restart", JobCommands::restart);
+    command("POST jobs/*/bad-records", BadRecordCommands::override);
     command("POST jobs/*/checkpoints", CheckpointingCommands::trigger);
     command("POST jobs/*/checkpoints/*/abort", CheckpointingCommands::abort);
     command("POST jobs/*/checkpointing/pause", given -> CheckpointingCommands.pause(given, true));

@@ -165,7 +165,7 @@ public final class MembershipChanges {
     List<Event> events = new ArrayList<>();
     for (ClusterMember member : members.members()) {
       if (!directory.present().contains(member.id())) {
-        events.add(new Event.MemberDescribed(stateOf(member)));
+        events.add(new Event.MemberDescribed(stateOf(member), ""));
       }
     }
     adding

@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.graph.AttemptParts;
 import io.cairn.coordinator.checkpoint.graph.GraphParts;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -21,6 +22,7 @@ import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.JobSpec;
 import io.cairn.protocol.v1.JobView;
+import io.cairn.protocol.v1.OperatorBadRecords;
 import io.cairn.protocol.v1.PartAttempt;
 import io.cairn.protocol.v1.RunningCheckpoint;
 import io.cairn.protocol.v1.TaskPlace;
@@ -119,6 +121,13 @@ final class JobViews {
             .setAttempt(attempt.number().value())
             .setSpec(RecordCodec.encode(job.spec(), JobSpec.parser()))
             .setFormatLevel(state.members().format());
+    for (BadRecordOverride override : job.badRecords()) {
+      deploy.addBadRecords(
+          OperatorBadRecords.newBuilder()
+              .setOperator(override.operator())
+              .setActionValue(override.action().code())
+              .setLimit(override.limit()));
+    }
     boolean whole =
         addPlaces(deploy, state, job, attempt) && TaskRestores.add(deploy, state, job, attempt, to);
     return whole ? Optional.of(deploy.build()) : Optional.empty();

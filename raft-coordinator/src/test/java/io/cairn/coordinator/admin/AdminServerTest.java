@@ -22,6 +22,7 @@ import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.process.HostPort;
+import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.blob.InMemoryBlobStore;
 import java.io.IOException;
 import java.net.URI;
@@ -318,6 +319,24 @@ class AdminServerTest {
     long id = again.json().path("jobId").asLong();
     assertEquals(id, get("jobs/flights").json().path("id").asLong());
     assertEquals("SUBMITTED", get("jobs/" + id).json().path("state").asText());
+  }
+
+  @Test
+  void a_policy_for_bad_records_restarts_the_job_with_it() throws Exception {
+    submitAndRun();
+    String skip = "{\"requestId\":\"%s\",\"who\":\"ada\",\"operator\":\"%s\",\"action\":\"skip\"}";
+    assertProblem(
+        409, "format-level", post("jobs/flights/bad-records", skip.formatted("early", "read")));
+    replica.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
+    assertProblem(400, "invalid", post("jobs/flights/bad-records", skip.formatted("a", "none")));
+    assertEquals("RUNNING", get("jobs/flights").json().path("state").asText());
+
+    assertEquals(200, post("jobs/flights/bad-records", skip.formatted("b", "read")).status());
+
+    assertEquals("RESTARTING", get("jobs/flights").json().path("state").asText());
+    assertEquals(
+        "[{\"operator\":\"read\",\"action\":\"SKIP\",\"limit\":100,\"who\":\"ada\"}]",
+        get("jobs/flights/bad-records").json().path("overrides").toString());
   }
 
   @Test

@@ -9,10 +9,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import com.networknt.schema.ValidationMessage;
+import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.leader.JobPlans;
+import io.cairn.protocol.FormatLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -150,6 +152,10 @@ class OpenApiTest {
     valid("post", "/gc/run", admin.post("gc/run", "{\"requestId\":\"g\"}"));
     valid("post", "/leader/transfer", admin.post("leader/transfer", "{\"to\":\"c1\"}"));
     valid("post", "/jars", admin.post("jars", "code"));
+    admin.replica.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
+    String skip = "{\"requestId\":\"b\",\"who\":\"ada\",\"operator\":\"read\",\"action\":\"SKIP\"}";
+    valid("post", "/jobs/{job}/bad-records", admin.post("jobs/1/bad-records", skip));
+    valid("get", "/jobs/{job}/bad-records", admin.get("jobs/1/bad-records"));
     valid("post", "/jobs/{job}/restart", byPerson("jobs/1/restart"));
     valid(
         "post",

@@ -35,7 +35,7 @@ class MemberRulesTest {
 
   private static Event described(String id, int port) {
     return new Event.MemberDescribed(
-        new MemberState(id, "h:" + port, "h:" + (port + 1), "h:" + (port + 2)));
+        new MemberState(id, "h:" + port, "h:" + (port + 1), "h:" + (port + 2)), "");
   }
 
   private void rejects(Event event, Outcome.Code code) {
@@ -72,13 +72,15 @@ class MemberRulesTest {
   void session_and_admin_addresses_may_change_but_not_the_one_that_raft_knows() {
     apply(described("c1", 10));
     assertTrue(
-        apply(new Event.MemberDescribed(new MemberState("c1", "h:10", "x:1", "x:2"))).isAccepted());
+        apply(new Event.MemberDescribed(new MemberState("c1", "h:10", "x:1", "x:2"), ""))
+            .isAccepted());
     MemberState now = state.members().present().get("c1");
     assertEquals(new MemberState("c1", "h:10", "x:1", "x:2"), now);
     rejects(described("c1", 20), Outcome.Code.CONFLICT);
     rejects(described("c2", 10), Outcome.Code.CONFLICT);
     rejects(
-        new Event.MemberDescribed(new MemberState("c2", "h:30", "", "h:32")), Outcome.Code.INVALID);
+        new Event.MemberDescribed(new MemberState("c2", "h:30", "", "h:32"), ""),
+        Outcome.Code.INVALID);
   }
 
   @Test

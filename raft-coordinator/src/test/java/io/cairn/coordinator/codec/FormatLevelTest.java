@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Placement;
@@ -43,6 +44,10 @@ class FormatLevelTest {
     }
     if (level >= 6) {
       events.addAll(newCodeWithoutOneOfItsStates());
+    }
+    if (level >= 7) {
+      var override = new BadRecordOverride("read", BadRecordOverride.Action.DEAD_LETTER, 5, "ada");
+      events.add(new Event.BadRecordsOverridden("bad", new JobId(3), override));
     }
     return StateMachine.apply(ClusterState.empty(), new Batch(5, 1_700_000_000_000L, events))
         .next();

@@ -90,7 +90,7 @@ final class LeaderSessionsTest {
   @Test
   void aChangeOfTheMembersIsToldWithTheNextHeartbeatAndOnlyOnce() {
     leader.replicated.applyAsOther(
-        List.of(new Event.MemberDescribed(new MemberState("c9", "h:1", "h:2", "h:3"))));
+        List.of(new Event.MemberDescribed(new MemberState("c9", "h:1", "h:2", "h:3"), "")));
     one.heartbeat();
     HeartbeatReply told =
         one.await("an answer", CoordinatorMessage::hasHeartbeatReply).getHeartbeatReply();

@@ -10,10 +10,12 @@ import io.cairn.agent.snapshot.TaskRestorer;
 import io.cairn.agent.task.AttemptSpec;
 import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.TaskPlace;
+import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.JobDefinition;
 import io.cairn.process.logging.LogFields;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.protocol.v1.Deploy;
+import io.cairn.protocol.v1.OperatorBadRecords;
 import io.cairn.protocol.v1.OperatorRestore;
 import io.cairn.protocol.v1.TaskRestore;
 import io.cairn.storage.blob.BlobStore;
@@ -25,6 +27,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -104,7 +107,22 @@ final class AttemptPreparation {
         places,
         deploy.getPlaces(tasks.keySet().iterator().next()).getPart(),
         new InheritedStates(deploy.getNewCode(), Set.copyOf(deploy.getDroppedStatesList())),
-        FormatLevel.told(deploy.getFormatLevel()));
+        FormatLevel.told(deploy.getFormatLevel()),
+        badRecordPolicies());
+  }
+
+  private Map<String, BadRecordPolicy> badRecordPolicies() {
+    Map<String, BadRecordPolicy> policies = new HashMap<>();
+    for (OperatorBadRecords chosen : deploy.getBadRecordsList()) {
+      BadRecordPolicy policy =
+          switch (chosen.getAction()) {
+            case ACTION_SKIP -> BadRecordPolicy.skip();
+            case ACTION_DEAD_LETTER -> BadRecordPolicy.deadLetter();
+            default -> BadRecordPolicy.fail();
+          };
+      policies.put(chosen.getOperator(), policy.upTo(chosen.getLimit()));
+    }
+    return policies;
   }
 
   /** From the store of another cluster, which is read here and never again. */

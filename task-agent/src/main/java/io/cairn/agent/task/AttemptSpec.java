@@ -1,8 +1,10 @@
 package io.cairn.agent.task;
 
+import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What an attempt is.
@@ -16,6 +18,7 @@ import java.util.List;
  * @param part of the job that this is about: tasks of others begin and end apart from it
  * @param inherited what becomes of states that the code does not know
  * @param formatLevel of the cluster: tasks write nothing of a higher one
+ * @param badRecords by operator, the policy that a person has set instead of the job's own
  */
 public record AttemptSpec(
     String clusterId,
@@ -28,10 +31,12 @@ public record AttemptSpec(
     List<TaskPlace> places,
     int part,
     InheritedStates inherited,
-    int formatLevel) {
+    int formatLevel,
+    Map<String, BadRecordPolicy> badRecords) {
 
   public AttemptSpec {
     places = List.copyOf(places);
+    badRecords = Map.copyOf(badRecords);
     int tasks = definition.plan().tasks();
     if (places.size() != tasks) {
       throw new IllegalArgumentException(places.size() + " places for " + tasks + " tasks");

@@ -1,5 +1,6 @@
 package io.cairn.agent.task;
 
+import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.EventClock;
 import io.cairn.api.EventTime;
 import io.cairn.api.InputPart;
@@ -278,6 +279,11 @@ public final class StoreContext implements KeyedContext {
   @Override
   public int formatLevel() {
     return identity.spec().formatLevel();
+  }
+
+  @Override
+  public Optional<BadRecordPolicy> badRecordPolicy() {
+    return Optional.ofNullable(identity.spec().badRecords().get(operatorId()));
   }
 
   /** The user code is a source that gives its stream a time. */

@@ -85,7 +85,8 @@ final class LoopbackAgents implements AutoCloseable {
             places(job),
             0,
             InheritedStates.KEPT,
-            FormatLevel.NEWEST);
+            FormatLevel.NEWEST,
+            Map.of());
     List<AttemptRuntime> runtimes = new ArrayList<>();
     for (int i = 0; i < planes.size(); i++) {
       runtimes.add(

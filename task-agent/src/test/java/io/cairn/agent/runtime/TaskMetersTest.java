@@ -19,6 +19,7 @@ import io.cairn.process.metrics.Metrics;
 import io.cairn.protocol.FormatLevel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TaskMetersTest {
@@ -51,7 +52,8 @@ class TaskMetersTest {
             List.of(place, place),
             0,
             InheritedStates.KEPT,
-            FormatLevel.NEWEST),
+            FormatLevel.NEWEST,
+            Map.of()),
         0);
   }
 

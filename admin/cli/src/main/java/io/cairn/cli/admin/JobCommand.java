@@ -32,6 +32,7 @@ import picocli.CommandLine.Spec;
       JobLogsCommand.class,
       JobRescaleCommand.class,
       JobSetCommand.class,
+      JobBadRecordsCommand.class,
       JobVerbs.Restart.class,
       JobVerbs.Cancel.class
     })

@@ -39,6 +39,13 @@ class JobVerbsTest {
             .record("GET " + PATH, 200, JOB.replace("REASON", ""))
             .record("POST " + PATH + "/rescale", 200, "{}")
             .record("POST " + PATH + "/restart", 200, "{}")
+            .record("POST " + PATH + "/bad-records", 200, "{}")
+            .record(
+                "GET " + PATH + "/bad-records",
+                200,
+                """
+                {"overrides":[{"operator":"table","action":"DEAD_LETTER","limit":5,"who":"ada"}]}
+                """)
             .record("POST " + PATH + "/stop", 200, "{}");
   }
 
@@ -132,6 +139,23 @@ class JobVerbsTest {
     assertTrue(api.asked().get(0).contains("\"who\":"), api.asked().toString());
     assertEquals(ExitCode.OK, run("job", "cancel", "count", "--yes"));
     assertTrue(api.asked().get(1).contains("\"mode\":\"cancel\""), api.asked().toString());
+  }
+
+  @Test
+  void aPolicyForBadRecordsIsSetAndListed() {
+    assertEquals(
+        ExitCode.OK,
+        run("job", "bad-records", "count", "table", "dead-letter", "--limit", "5", "--yes"));
+    String asked = api.asked().get(0);
+    assertTrue(asked.contains("\"table\",\"action\":\"dead_letter\",\"limit\":5"), asked);
+
+    assertEquals(ExitCode.OK, run("job", "bad-records", "count"));
+    assertTrue(out.toString().matches("(?s).*table +dead-letter +5 +ada.*"), out.toString());
+
+    assertEquals(ExitCode.USAGE, run("job", "bad-records", "count", "table", "drop", "--yes"));
+    assertEquals(ExitCode.USAGE, run("job", "bad-records", "count", "table", "--yes"));
+    assertTrue(err.toString().contains("fail, skip, dead-letter, default"), err.toString());
+    assertEquals(2, api.asked().size());
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
 import io.cairn.coordinator.checkpoint.state.AbortCause;
 import io.cairn.coordinator.checkpoint.state.AbortReason;
+import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
@@ -371,6 +372,16 @@ public sealed interface Event {
     }
   }
 
+  /** Someone overrides what an operator does with bad records, from the next attempt on. */
+  @Field(34)
+  record BadRecordsOverridden(
+      @Field(1) String requestId, @Field(2) JobId job, @Field(3) BadRecordOverride override)
+      implements OfJob, Asked {
+    public BadRecordsOverridden {
+      Text.name("request id", requestId);
+    }
+  }
+
   /** Someone changes settings of a job's checkpoints; those that are not named stay. */
   @Field(14)
   record SettingsChanged(
@@ -436,11 +447,6 @@ public sealed interface Event {
       implements Event {
     public MemberDescribed {
       Text.name("who", who);
-    }
-
-    /** One of the configuration files, which is there already. */
-    public MemberDescribed(MemberState member) {
-      this(member, "");
     }
   }
 

@@ -37,6 +37,7 @@ public final class Dispatch {
     once(Event.RescaleJob.class, "rescale", ofJob(RescaleRules::rescale));
     once(Event.RestartJob.class, "restart", ofJob(RescaleRules::restart));
     once(Event.SettingsChanged.class, "settings", ofJob(SettingsRules::change));
+    once(Event.BadRecordsOverridden.class, "bad-records", ofJob(BadRecordRules::override));
     once(Event.SavepointDeleted.class, "savepoint-deletion", ofJob(SavepointRules::delete));
     once(Event.AgentDraining.class, "drain", DrainRules::change);
     once(Event.AgentRemoved.class, "agent-removal", AgentRules::remove);

@@ -34,7 +34,7 @@ public final class SubmitRules {
       return full(state);
     }
     JobId id = new JobId(room.lastJob() + 1);
-    JobState submitted = JobState.submitted(id, event.spec());
+    JobState submitted = BadRecordRules.inheriting(state, JobState.submitted(id, event.spec()));
     JobState job = from.origin() == null ? submitted : begun(room, submitted, from.origin());
     return Verdict.accepted(room.withLastJob(id.value()).with(job), id.value());
   }

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param files needed and condemned segments
  * @param schedule the settings in force; those of the specification are only the first ones
  * @param savepoints the one it is to stop with, the one it began from, and its parallelism
+ * @param badRecords what people have chosen for the bad records of its operators, by operator
  */
 @Editable
 @Field(4)
@@ -48,7 +49,8 @@ public record JobState(
     Checkpoints checkpoints,
     JobFiles files,
     @Field CheckpointSchedule schedule,
-    @Field JobSavepoints savepoints)
+    @Field JobSavepoints savepoints,
+    @Field(50) List<BadRecordOverride> badRecords)
     implements Hashed, JobStateEdit.With {
 
   public static JobState submitted(JobId id, JobSpec spec) {
@@ -66,7 +68,8 @@ public record JobState(
         Checkpoints.EMPTY,
         JobFiles.EMPTY,
         CheckpointSchedule.of(spec.policy()),
-        JobSavepoints.NONE);
+        JobSavepoints.NONE,
+        List.of());
   }
 
   /** The policy in force now; that of the specification is the one the job was submitted with. */
@@ -186,6 +189,9 @@ public record JobState(
       schedule.addTo(hash);
     }
     savepoints.addTo(hash);
+    for (BadRecordOverride override : badRecords) {
+      override.addTo(hash);
+    }
     return hash.end();
   }
 }

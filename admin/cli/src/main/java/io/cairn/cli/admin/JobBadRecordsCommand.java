@@ -1,0 +1,116 @@
+package io.cairn.cli.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.cli.CliException;
+import io.cairn.cli.terminal.Look;
+import io.cairn.cli.terminal.Table;
+import io.cairn.process.ExitCode;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code cairn job bad-records}. */
+@Command(
+    name = "bad-records",
+    description = {
+      "Get a source or a sink past records that it cannot handle.",
+      "",
+      "The action replaces the one in the job's code, and the job restarts from its",
+      "newest checkpoint. The action stays until it is set to 'default', or until the",
+      "job is submitted with other code or arguments. With JOB alone, the command",
+      "lists what has been set."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  cairn job bad-records orders table dead-letter",
+      "  cairn job bad-records orders table skip --limit 5000 --yes",
+      "  cairn job bad-records orders table default"
+    },
+    mixinStandardHelpOptions = true)
+final class JobBadRecordsCommand implements Callable<Integer> {
+  private static final List<String> ACTIONS = List.of("fail", "skip", "dead-letter", "default");
+
+  @Mixin private AdminOptions admin = new AdminOptions();
+  @Mixin private Confirmation confirmation = new Confirmation();
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.")
+  private String job = "";
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "OPERATOR",
+      description = "The id of a source or a sink.")
+  private @Nullable String operator;
+
+  @Parameters(
+      index = "2",
+      arity = "0..1",
+      paramLabel = "ACTION",
+      description = "fail, skip, dead-letter, or default.")
+  private String action = "";
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Fail after N bad records in a row (default: 100).")
+  private @Nullable Long limit;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    String path = AdminOptions.job(job) + "/bad-records";
+    if (operator == null && limit == null) {
+      admin.show(spec, admin.ask(client -> client.get(path)), this::table);
+      return ExitCode.OK;
+    }
+    String chosen = action.toLowerCase(Locale.ROOT).replace('_', '-');
+    if (!ACTIONS.contains(chosen)) {
+      throw new CliException(
+          ExitCode.USAGE,
+          "give an operator and one of these actions: " + String.join(", ", ACTIONS));
+    }
+    if (limit != null && limit < 1) {
+      throw new CliException(ExitCode.USAGE, "--limit is 1 or more, not " + limit);
+    }
+    ObjectNode body =
+        RequestBodies.byPerson().put("operator", operator).put("action", chosen.replace('-', '_'));
+    if (limit != null) {
+      body.put("limit", limit);
+    }
+    String change = "bad records of " + operator + ": " + chosen;
+    confirmation.require(spec, "restart " + job + " with " + change + "?");
+    JsonNode answer = admin.ask(client -> client.post(path, body));
+    if (!answer.has("jobId")) {
+      admin.show(spec, answer, done -> List.of(change));
+      return ExitCode.OK;
+    }
+    String id = "job-" + answer.path("jobId").asLong();
+    admin.show(spec, answer, begun -> List.of(change, job + " begins again as " + id));
+    return JobStart.follow(admin, spec, id, JobStart.LONGEST_RESTORE);
+  }
+
+  private List<String> table(JsonNode answer, Look look) {
+    if (answer.path("overrides").isEmpty()) {
+      return List.of("nothing is set: the job's code decides about bad records");
+    }
+    Table table = new Table("OPERATOR", "ACTION", "LIMIT", "SET BY");
+    for (JsonNode override : answer.path("overrides")) {
+      table.row(
+          override.path("operator").asText(),
+          override.path("action").asText().toLowerCase(Locale.ROOT).replace('_', '-'),
+          override.path("limit").asLong(),
+          override.path("who").asText());
+    }
+    return table.lines(look);
+  }
+}

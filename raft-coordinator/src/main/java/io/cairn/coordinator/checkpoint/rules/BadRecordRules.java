@@ -1,0 +1,55 @@
+package io.cairn.coordinator.checkpoint.rules;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * A person overrides what an operator does with bad records.
+ *
+ * <p>A job that is stuck on a bad record has often FAILED by the time somebody looks, and a restart
+ * gives it a new id. So a job that has ended badly takes an override too, and passes its overrides
+ * on to the next job of its name if that has the same code and arguments. Other code decides for
+ * itself, so that an old override cannot skip records which it would keep.
+ */
+final class BadRecordRules {
+  private BadRecordRules() {}
+
+  static Verdict override(ClusterState state, Event.BadRecordsOverridden event) {
+    JobState job = state.existing(event.job());
+    BadRecordOverride wanted = event.override();
+    if (job.status().isEnded() && !endedBadly(job)) {
+      return Verdict.conflict(state, job.id() + " has ended: " + job.status());
+    }
+    if (job.spec().graph().operator(wanted.operator()) == null) {
+      List<String> known = job.spec().graph().operators().stream().map(OperatorNode::id).toList();
+      return Verdict.invalid(
+          state, "the job has no operator " + wanted.operator() + ", but " + known);
+    }
+    List<BadRecordOverride> all = new ArrayList<>(job.badRecords());
+    all.removeIf(earlier -> earlier.operator().equals(wanted.operator()));
+    if (wanted.action() != BadRecordOverride.Action.DEFAULT) {
+      all.add(wanted);
+    }
+    all.sort(Comparator.comparing(BadRecordOverride::operator));
+    return Verdict.accepted(state.with(job.withBadRecords(List.copyOf(all))));
+  }
+
+  /** The new job, with the overrides of the job that it repeats, if there is one. */
+  static JobState inheriting(ClusterState before, JobState submitted) {
+    JobState former = before.jobNamed(submitted.spec().name());
+    return former != null && endedBadly(former) && former.spec().equals(submitted.spec())
+        ? submitted.withBadRecords(former.badRecords())
+        : submitted;
+  }
+
+  private static boolean endedBadly(JobState job) {
+    return job.status() == JobStatus.FAILED || job.status() == JobStatus.CANCELLED;
+  }
+}

@@ -1,0 +1,50 @@
+package io.cairn.coordinator.checkpoint.state;
+
+import io.cairn.coordinator.checkpoint.value.Coded;
+import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.checkpoint.value.Text;
+
+/**
+ * A person's choice of what one operator does with bad records. It replaces the choice of the job's
+ * code from the next attempt on. Coordinators only keep it and pass it to the agents.
+ *
+ * @param limit how many bad records in a row the operator may go past
+ * @param who made the choice
+ */
+public record BadRecordOverride(
+    @Field(1) String operator,
+    @Field(2) Action action,
+    @Field(3) long limit,
+    @Field(4) String who) {
+
+  /** The format level from which it may be written. */
+  public static final int LEVEL = 7;
+
+  /** The limit if the person names none; the job API has the same default. */
+  public static final long DEFAULT_LIMIT = 100;
+
+  /** What happens to a bad record. */
+  public enum Action implements Coded {
+    /** Whatever the job's code says: this takes an earlier override back, and is not kept. */
+    DEFAULT,
+    /** The task fails. */
+    FAIL,
+    /** The record is left out and counted. */
+    SKIP,
+    /** The record is written as a dead letter. */
+    DEAD_LETTER
+  }
+
+  public BadRecordOverride {
+    Text.name("operator", operator);
+    Text.name("who", who);
+    if (limit < 1) {
+      throw new IllegalArgumentException("limit must be at least 1, is " + limit);
+    }
+  }
+
+  void addTo(Hash64 hash) {
+    hash.add("bad-records").add(operator).add(action.code()).add(limit).add(who);
+  }
+}
