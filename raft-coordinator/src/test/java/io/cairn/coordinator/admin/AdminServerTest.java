@@ -326,16 +326,16 @@ class AdminServerTest {
     submitAndRun();
     String skip = "{\"requestId\":\"%s\",\"who\":\"ada\",\"operator\":\"%s\",\"action\":\"skip\"}";
     assertProblem(
-        409, "format-level", post("jobs/flights/bad-records", skip.formatted("early", "read")));
+        409, "format-level", post("jobs/flights/bad-records", skip.formatted("early", "out")));
     replica.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
     assertProblem(400, "invalid", post("jobs/flights/bad-records", skip.formatted("a", "none")));
     assertEquals("RUNNING", get("jobs/flights").json().path("state").asText());
 
-    assertEquals(200, post("jobs/flights/bad-records", skip.formatted("b", "read")).status());
+    assertEquals(200, post("jobs/flights/bad-records", skip.formatted("b", "out")).status());
 
     assertEquals("RESTARTING", get("jobs/flights").json().path("state").asText());
     assertEquals(
-        "[{\"operator\":\"read\",\"action\":\"SKIP\",\"limit\":100,\"who\":\"ada\"}]",
+        "[{\"operator\":\"out\",\"action\":\"SKIP\",\"limit\":100,\"who\":\"ada\"}]",
         get("jobs/flights/bad-records").json().path("overrides").toString());
   }
 

@@ -153,7 +153,7 @@ class OpenApiTest {
     valid("post", "/leader/transfer", admin.post("leader/transfer", "{\"to\":\"c1\"}"));
     valid("post", "/jars", admin.post("jars", "code"));
     admin.replica.applyAsOther(List.of(new Event.FormatRaised(FormatLevel.NEWEST)));
-    String skip = "{\"requestId\":\"b\",\"who\":\"ada\",\"operator\":\"read\",\"action\":\"SKIP\"}";
+    String skip = "{\"requestId\":\"b\",\"who\":\"ada\",\"operator\":\"out\",\"action\":\"SKIP\"}";
     valid("post", "/jobs/{job}/bad-records", admin.post("jobs/1/bad-records", skip));
     valid("get", "/jobs/{job}/bad-records", admin.get("jobs/1/bad-records"));
     valid("post", "/jobs/{job}/restart", byPerson("jobs/1/restart"));
