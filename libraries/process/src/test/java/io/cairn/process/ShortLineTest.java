@@ -40,6 +40,17 @@ class ShortLineTest {
   }
 
   @Test
+  void the_position_of_a_bad_record_and_the_command_that_skips_it_stay_whole() {
+    String start = "bad record at orders-3 offset 17: ";
+    String advice = "; to go on without it: cairn job bad-records 12 revenue-by-shop skip";
+    String message = start + "the reason is long ".repeat(40) + "\n  and has two lines" + advice;
+    String line = ShortLine.cut(ShortLine.cut(ShortLine.first(message), 300), 200);
+    assertTrue(line.length() <= 200 && line.startsWith(start) && line.endsWith("…" + advice), line);
+    assertEquals(
+        "cairn job bad-records 12 revenue-by-shop skip", Advice.in(line).orElseThrow().command());
+  }
+
+  @Test
   void any_text_fits_and_has_whole_characters() {
     List<String> parts = List.of("x", " ", ": ", ":", " (", ")", "é", "\uD83D\uDE00");
     for (long seed = 1; seed <= 2_000; seed++) {

@@ -8,7 +8,7 @@ import java.util.List;
  * @param subjects the jobs, agents or coordinators; the first {@link #MAX_SUBJECTS} of them
  * @param count of all subjects
  * @param what is wrong, in a few words
- * @param why in about ten words; empty when it is not known
+ * @param why in about ten words, or thirty with a server or a position; empty when it is not known
  * @param detail all that is known of the cause; empty when it is no more than {@code why}
  * @param since milliseconds since 1970; 0: not known
  * @param next the command or the step that helps
@@ -48,7 +48,15 @@ public record Alarm(
 
   /** With its cause, of any length. */
   public Alarm because(String cause) {
-    String brief = Brief.of(cause);
+    return because(Brief.of(cause), cause);
+  }
+
+  /** With a cause that ten words cannot tell, as it names a server or a record's position first. */
+  public Alarm becauseAtLength(String cause) {
+    return because(Brief.of(cause, Brief.MAX_LONG_CHARS), cause);
+  }
+
+  private Alarm because(String brief, String cause) {
     String more = brief.equals(cause.strip()) ? "" : cause.strip();
     return new Alarm(severity, kind, subjects, count, what, brief, more, since, next);
   }

@@ -10,6 +10,7 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Drain;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.process.Advice;
 import io.cairn.process.HostPort;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -85,15 +86,7 @@ public final class StateAlarms {
     Optional<Alarm> alarm =
         switch (job.status()) {
           case FINISHED, CANCELLED -> Optional.empty();
-          case FAILED ->
-              Optional.of(
-                  told(job, AlarmKind.JOB_FAILED, "has FAILED for good")
-                      .next(
-                          "cairn job restart "
-                              + job.spec().name()
-                              + ", or 'cairn job cancel "
-                              + job.spec().name()
-                              + "'"));
+          case FAILED -> Optional.of(failed(job));
           case HELD ->
               Optional.of(
                   told(job, AlarmKind.JOB_HELD, "is HELD: what it restores is damaged")
@@ -102,6 +95,15 @@ public final class StateAlarms {
           case SUBMITTED, DEPLOYING, SALVAGING, RESTARTING -> Optional.of(notRunning(job));
         };
     alarm.ifPresent(alarms::add);
+  }
+
+  private static Alarm failed(JobState job) {
+    String name = job.spec().name();
+    return told(job, AlarmKind.JOB_FAILED, "has FAILED for good")
+        .next(
+            Advice.in(job.reason())
+                .map(Advice::command)
+                .orElse("cairn job restart " + name + ", or 'cairn job cancel " + name + "'"));
   }
 
   private Optional<Alarm> running(JobState job) {
@@ -201,9 +203,9 @@ public final class StateAlarms {
 
   private static Alarm told(JobState job, AlarmKind kind, String what) {
     String name = job.spec().name();
-    return Alarm.critical(kind, name, what)
-        .because(job.reason())
-        .since(job.counters().statusSinceWallMillis())
-        .next("cairn job show " + name);
+    Alarm alarm = Alarm.critical(kind, name, what).since(job.counters().statusSinceWallMillis());
+    return Advice.in(job.reason())
+        .map(advice -> alarm.becauseAtLength(advice.failure()).next(advice.command()))
+        .orElseGet(() -> alarm.because(job.reason()).next("cairn job show " + name));
   }
 }

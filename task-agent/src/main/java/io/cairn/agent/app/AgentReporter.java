@@ -5,6 +5,7 @@ import io.cairn.agent.runtime.TaskSnapshot;
 import io.cairn.agent.session.Report;
 import io.cairn.agent.snapshot.SnapshotId;
 import io.cairn.agent.snapshot.SnapshotReports;
+import io.cairn.process.Advice;
 import io.cairn.protocol.v1.CheckpointComplete;
 import io.cairn.protocol.v1.SinkCommitted;
 import io.cairn.protocol.v1.TaskPhase;
@@ -154,12 +155,14 @@ final class AgentReporter implements SnapshotReports {
                 .build()));
   }
 
-  /** Cuts a text to the protocol's limit, between characters. */
+  /** Cuts a text to the protocol's limit, between characters. A command at its end stays whole. */
   static String bounded(String reason) {
-    int end = Math.min(reason.length(), MAX_REASON_BYTES);
-    while (reason.substring(0, end).getBytes(StandardCharsets.UTF_8).length > MAX_REASON_BYTES) {
+    String ending = Advice.in(reason).map(Advice::ending).orElse("");
+    int room = MAX_REASON_BYTES - ending.getBytes(StandardCharsets.UTF_8).length;
+    int end = Math.min(reason.length() - ending.length(), room);
+    while (reason.substring(0, end).getBytes(StandardCharsets.UTF_8).length > room) {
       end = reason.offsetByCodePoints(end, -1);
     }
-    return reason.substring(0, end);
+    return reason.substring(0, end) + ending;
   }
 }
