@@ -1,14 +1,27 @@
 package io.cairn.agent.app;
 
+import io.cairn.agent.OneLine;
+import io.cairn.agent.runtime.TaskHealth;
 import io.cairn.agent.runtime.TaskLoad;
 import io.cairn.api.InputProgress;
+import io.cairn.process.ShortLine;
 import io.cairn.protocol.v1.InputLeft;
+import io.cairn.protocol.v1.InputTrouble;
+import io.cairn.protocol.v1.RecordTally;
+import io.cairn.protocol.v1.SinkDelivery;
 import io.cairn.protocol.v1.StreamTime;
 import io.cairn.protocol.v1.TaskMovement;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** What coordinators hear of a task that runs. */
 final class MovementMessages {
+  /**
+   * With an error of 300 characters, at 3 bytes each at most, {@link MovementToTell#MOST} sinks
+   * take 2.7 MB of a frame's 4 MiB.
+   */
+  private static final int MAX_STORE_CHARS = 150;
+
   private MovementMessages() {}
 
   static TaskMovement of(io.cairn.agent.runtime.TaskMovement task, long attempt) {
@@ -44,7 +57,42 @@ final class MovementMessages {
               .setHeldBy(time.heldBy() + 1)
               .setPart(time.reached().part()));
     }
+    add(task.health(), told);
     return told.build();
+  }
+
+  /** Leaves out what there is nothing to say about, which is nearly everything for most tasks. */
+  private static void add(TaskHealth health, TaskMovement.Builder told) {
+    TaskHealth.Delivery delivery = health.delivery();
+    if (delivery != null) {
+      told.setDelivery(
+          SinkDelivery.newBuilder()
+              .setStore(ShortLine.cut(delivery.store(), MAX_STORE_CHARS))
+              .setWaitingMillis(millis(delivery.waitingNanos()))
+              .setPausedMillis(millis(delivery.pausedNanos()))
+              .setWaitingBytes(delivery.waitingBytes())
+              .setDeliveredRecords(delivery.deliveredRecords())
+              .setLastError(OneLine.of(delivery.lastError())));
+    }
+    TaskHealth.InputTrouble trouble = health.inputTrouble();
+    if (trouble != null) {
+      told.setInputTrouble(
+          InputTrouble.newBuilder().setWhy(trouble.why()).setForMillis(millis(trouble.forNanos())));
+    }
+    add(health.late(), told::setLate);
+    add(health.future(), told::setFuture);
+    add(health.bad(), told::setBad);
+    told.setWatermarkHeldMillis(millis(health.watermarkHeldNanos()));
+  }
+
+  private static void add(TaskHealth.Tally tally, Consumer<RecordTally> field) {
+    if (tally.total() > 0) {
+      field.accept(
+          RecordTally.newBuilder()
+              .setTotal(tally.total())
+              .setAgoMillis(millis(tally.agoNanos()))
+              .build());
+    }
   }
 
   private static long millis(long nanos) {

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,6 +57,12 @@ final class ChainThread implements Runnable {
   private volatile @Nullable SourceCode<?> source;
   private volatile @Nullable ChainMachine stepped;
   private final Movement movement = new Movement();
+  private final Map<Integer, HealthWatch> watches = new TreeMap<>();
+  private volatile List<TaskMeters> counting = List.of();
+
+  /** A poll counts as work until it turns out to have waited; what was reported never shrinks. */
+  private final AtomicLong busyNanos = new AtomicLong();
+
   private volatile boolean closing;
 
   /** Of its sinks, by task. */
@@ -92,7 +99,8 @@ final class ChainThread implements Runnable {
     }
     long blocked = tasks.inbox().blockedNanos();
     long all = Math.max(0, System.nanoTime() - since - blocked);
-    long busy = Math.max(0, all - tasks.inbox().idleNanos());
+    long idle = tasks.inbox().idleNanos() + times.idlePollNanos();
+    long busy = Math.min(all, busyNanos.accumulateAndGet(all - idle, Math::max));
     List<TaskLoad> loads = new ArrayList<>();
     for (int i = 0; i < tasks.tasks().size(); i++) {
       TaskIdentity task = tasks.tasks().get(i);
@@ -137,7 +145,28 @@ final class ChainThread implements Runnable {
   /** Whether its tasks get on; nothing while it does not process. Always by the same thread. */
   List<TaskMovement> movement() {
     List<TaskLoad> loads = loads();
-    return loads.isEmpty() ? List.of() : movement.look(loads, times.inside(), System.nanoTime());
+    if (loads.isEmpty()) {
+      return List.of();
+    }
+    long now = System.nanoTime();
+    return movement.look(loads, times.inside(), now).stream()
+        .map(task -> task.with(health(task.load(), now)))
+        .toList();
+  }
+
+  private TaskHealth health(TaskLoad load, long nowNanos) {
+    int task = load.number();
+    TaskMeters meters = counting.stream().filter(of -> of.task() == task).findAny().orElseThrow();
+    StoreErrands calls = errands.get(task);
+    SourceCode<?> read = task == tasks.first().task() ? source : null;
+    return watches
+        .computeIfAbsent(task, any -> new HealthWatch())
+        .look(
+            load,
+            meters::count,
+            calls == null ? null : calls.delivery(),
+            read == null ? "" : read.inputTrouble(),
+            nowNanos);
   }
 
   /** Why stores do not take the output of its sinks, by task; only of those. Any thread. */
@@ -214,6 +243,7 @@ final class ChainThread implements Runnable {
       meters = factory.meters();
       machine = factory.create(stores);
       errands = Map.copyOf(factory.errands());
+      counting = List.copyOf(meters);
       emitting = factory.emitting();
       source = factory.source();
       stepped = machine;

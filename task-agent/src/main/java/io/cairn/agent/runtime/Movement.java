@@ -46,7 +46,8 @@ final class Movement {
     List<TaskMovement> seen = new ArrayList<>();
     for (int i = 0; i < loads.size(); i++) {
       Doing own = did == Doing.WORKING && i != inside ? Doing.IDLE : did;
-      seen.add(new TaskMovement(loads.get(i), nowNanos - sinceNanos, own, longest));
+      seen.add(
+          new TaskMovement(loads.get(i), nowNanos - sinceNanos, own, longest, TaskHealth.NONE));
     }
     return seen;
   }

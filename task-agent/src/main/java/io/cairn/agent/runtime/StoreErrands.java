@@ -2,19 +2,24 @@ package io.cairn.agent.runtime;
 
 import io.cairn.agent.OneLine;
 import io.cairn.agent.task.Errands;
+import io.cairn.api.DeliveryProgress;
 import io.cairn.process.Daemons;
 import io.cairn.storage.blob.BlobRefusedException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +48,11 @@ final class StoreErrands implements Errands {
   /** What the log is told of the task, by each of its threads. */
   private final @Nullable Map<String, String> logged = MDC.getCopyOfContextMap();
 
-  private final AtomicInteger undone = new AtomicInteger();
+  /** When each call that has not succeeded yet was added, the oldest first. */
+  private final Queue<Long> undone = new ConcurrentLinkedQueue<>();
+
+  private final LongSupplier nanoClock;
+  private volatile @Nullable DeliveryWatch watch;
   private volatile String trouble = "";
 
   /**
@@ -53,6 +62,12 @@ final class StoreErrands implements Errands {
    * @param failed told what ends the task; after that nothing is done any more
    */
   StoreErrands(String name, Consumer<Throwable> failed) {
+    this(name, failed, System::nanoTime);
+  }
+
+  /** The same, with the clock by which the age of calls is measured. */
+  StoreErrands(String name, Consumer<Throwable> failed, LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
     this.name = name;
     this.failed = failed;
     this.thread =
@@ -72,7 +87,7 @@ final class StoreErrands implements Errands {
 
   @Override
   public void add(Errand errand) {
-    undone.incrementAndGet();
+    undone.add(nanoClock.getAsLong());
     try {
       thread.execute(() -> untilDone(errand));
     } catch (RejectedExecutionException e) {
@@ -83,7 +98,7 @@ final class StoreErrands implements Errands {
   @Override
   public CompletableFuture<Void> done() {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    if (undone.get() == 0) {
+    if (undone.isEmpty()) {
       done.complete(null);
     } else {
       add(() -> done.complete(null));
@@ -96,14 +111,35 @@ final class StoreErrands implements Errands {
     return trouble;
   }
 
+  @Override
+  public void watch(Supplier<Optional<DeliveryProgress>> progress) {
+    watch = new DeliveryWatch(name, progress, nanoClock);
+  }
+
+  /** What waits for the store; null for a sink that makes its calls on the task's thread. */
+  TaskHealth.@Nullable Delivery delivery() {
+    DeliveryWatch watching = watch;
+    Long oldest = undone.peek();
+    long age = oldest == null ? 0 : nanoClock.getAsLong() - oldest;
+    return watching == null ? null : watching.look(age, trouble);
+  }
+
+  private void succeeded() {
+    undone.remove();
+    DeliveryWatch watching = watch;
+    if (watching != null) {
+      watching.progressed();
+    }
+  }
+
   private void untilDone(Errand errand) {
     Duration pause = FIRST_PAUSE;
     int refusals = 0;
     while (!thread.isShutdown()) {
       try {
         errand.run();
-        undone.decrementAndGet();
         trouble = "";
+        succeeded();
         return;
       } catch (NoSuchFileException e) {
         end(e);
@@ -144,6 +180,10 @@ final class StoreErrands implements Errands {
   @Override
   public void close() {
     thread.shutdownNow();
+    DeliveryWatch watching = watch;
+    if (watching != null) {
+      watching.close();
+    }
     boolean interrupted = Thread.interrupted(); // the task is, when it is told to stop
     try {
       if (!thread.awaitTermination(CLOSE_WITHIN_MILLIS, TimeUnit.MILLISECONDS)) {

@@ -22,6 +22,7 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
   private static final PrometheusNamingConvention NAMES = new PrometheusNamingConvention();
 
   private final JobFigures all;
+  private final int task;
   private final String labels;
   private final Map<String, Figure> kept = new LinkedHashMap<>();
   private boolean closed;
@@ -36,6 +37,7 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
 
   TaskMeters(JobFigures all, TaskIdentity task) {
     this.all = all;
+    this.task = task.task();
     this.labels =
         "{job_id=\"%d\",task=\"%s/%d\"}"
             .formatted(task.spec().jobId(), task.node().id(), task.instance());
@@ -82,6 +84,16 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
     F made = make.apply(name);
     kept.put(name, made);
     return made;
+  }
+
+  /** The number of the task in its job. */
+  int task() {
+    return task;
+  }
+
+  /** The value of a counter; 0 if the task has no counter of that name. */
+  synchronized long count(String name) {
+    return kept.get(name) instanceof Counted counted ? counted.sum.sum() : 0;
   }
 
   synchronized List<JobFigures.Sample> samples() {

@@ -8,8 +8,14 @@ package io.cairn.agent.runtime;
  * @param doing what the thread did meanwhile
  * @param longestNanos the longest that a call of the thread's user code took before: to be slow is
  *     not to stand still
+ * @param health what keeps its input from being read, or its output from arriving
  */
-public record TaskMovement(TaskLoad load, long stillNanos, Doing doing, long longestNanos) {
+public record TaskMovement(
+    TaskLoad load, long stillNanos, Doing doing, long longestNanos, TaskHealth health) {
+
+  TaskMovement with(TaskHealth seen) {
+    return new TaskMovement(load, stillNanos, doing, longestNanos, seen);
+  }
 
   /** Of a thread, most of the time; of the tasks that share one, the others wait for it. */
   public enum Doing {

@@ -90,6 +90,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
     persisting = spooling::persist;
     delaying = spooling.delaysCheckpoints();
     Errands late = beside.errands();
+    late.watch(spooling::deliveryProgress);
     spooling.spoolTo(beside.spool(), part -> late.add(() -> spooling.persist(part)));
     return late;
   }

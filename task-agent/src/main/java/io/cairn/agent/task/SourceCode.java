@@ -34,6 +34,7 @@ public final class SourceCode<T> implements TaskCode {
 
   private long lookedAtNanos;
   private volatile @Nullable InputProgress progress;
+  private volatile String inputTrouble = "";
 
   /** Makes the user code's instance; does not open it. */
   public SourceCode(
@@ -68,7 +69,18 @@ public final class SourceCode<T> implements TaskCode {
     if (atOnce || now - lookedAtNanos >= LOOK_EVERY_NANOS) {
       lookedAtNanos = now;
       progress = source.inputProgress().orElse(null);
+      inputTrouble = source.inputTrouble().orElse("");
     }
+  }
+
+  /** Why it could not read a moment ago; empty if it could, or reads no more. Any thread. */
+  public String inputTrouble() {
+    return silent ? "" : inputTrouble;
+  }
+
+  /** How many records it has emitted; 0 where its output does not count them. */
+  long emitted() {
+    return output instanceof TaskOutput<T> counting ? counting.emitted() : 0;
   }
 
   /** What it emits tells the time of the stream. To be said before it opens. */

@@ -37,9 +37,7 @@ final class SourceHead implements Head {
       if (source.isSilent() || outputs.isBlocked() || restNanos(now) > 0) {
         return false;
       }
-      chain.times().begin(0);
-      Poll poll = source.poll();
-      chain.times().end();
+      Poll poll = chain.times().poll(source);
       chain.blame().check(stage.task());
       source.look(now, poll.state() == Poll.State.END);
       pausing = poll.state() == Poll.State.IDLE;

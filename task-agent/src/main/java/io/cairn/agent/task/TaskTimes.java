@@ -1,5 +1,6 @@
 package io.cairn.agent.task;
 
+import io.cairn.api.Poll;
 import java.util.function.LongSupplier;
 
 /**
@@ -10,6 +11,12 @@ import java.util.function.LongSupplier;
 public final class TaskTimes {
   private static final int ONE_OF = 64;
 
+  /**
+   * So many polls are timed after one that found the source idle. A source that works at full speed
+   * is never idle, so it does not pay for reading the clock.
+   */
+  private static final int TIMED_POLLS = 1_024;
+
   private final LongSupplier nanoClock;
   private final long[] nanos;
   private final long[] read;
@@ -17,12 +24,42 @@ public final class TaskTimes {
   private int inside;
   private long since;
   private boolean timing;
+  private int timedPolls;
+  private long idlePollNanos;
 
   /** For so many operators. */
   public TaskTimes(int stages, LongSupplier nanoClock) {
     this.nanos = new long[stages];
     this.read = new long[stages];
     this.nanoClock = nanoClock;
+  }
+
+  /**
+   * Polls the source that the chain begins with. A poll that emits nothing and says that the source
+   * is idle has waited for input, however long it took.
+   */
+  Poll poll(SourceCode<?> source) throws Exception {
+    boolean timed = timedPolls > 0;
+    long emitted = timed ? source.emitted() : 0;
+    long begun = timed ? nanoClock.getAsLong() : 0;
+    begin(0);
+    Poll poll = source.poll();
+    if (poll.state() == Poll.State.IDLE) {
+      timedPolls = TIMED_POLLS;
+      if (timed && source.emitted() == emitted) {
+        idlePollNanos += nanoClock.getAsLong() - begun;
+        timing = false; // waiting is no share of the work
+      }
+    } else if (timed) {
+      timedPolls--;
+    }
+    end();
+    return poll;
+  }
+
+  /** How long the source has waited for input within its polls. */
+  public long idlePollNanos() {
+    return idlePollNanos;
   }
 
   /** A record comes to this operator, or the first one is polled. */
