@@ -587,7 +587,7 @@ paths:
       operationId: movement
       x-role: viewer
       tags: [jobs]
-      summary: How fast its tasks are, who holds up whom, and when it will have caught up
+      summary: How fast its tasks are, who holds up whom, and what arrives at its stores
       parameters: [{$ref: "#/components/parameters/operator"}]
       responses:
         "200": {description: The leader's knowledge of the last seconds, content: {application/json: {schema: {$ref: "#/components/schemas/Movement"}}}}
@@ -977,7 +977,7 @@ components:
         severity: {type: string, enum: [warning, critical]}
         kind:
           type: string
-          enum: [no-leader, diverged, store, job-failed, job-held, job-not-running, job-keeps-failing, job-stands-still, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, link, agent-lost, agent-drains, paused]
+          enum: [no-leader, diverged, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, link, agent-lost, future-timestamps, late-records, bad-records, agent-drains, paused]
         subject: {type: string, description: "A job, agent or coordinator, or how many: `212 jobs`"}
         subjects: {type: array, maxItems: 100, items: {type: string}}
         count: {type: integer, minimum: 1, description: Of all subjects}
@@ -1057,6 +1057,7 @@ components:
             type: object
             required: [job, forMillis, why]
             properties: {job: {type: string}, forMillis: {$ref: "#/components/schemas/Count"}, why: {type: string}}
+        jobTroubles: {type: array, description: What keeps the output of jobs from arriving; of the leader, items: {$ref: "#/components/schemas/JobTrouble"}}
         failedLinks:
           type: array
           description: Agents that cannot connect to another; of the leader
@@ -1448,6 +1449,8 @@ components:
         caughtUpInMillis: {type: integer, minimum: 0, description: "Until all that is there is read; absent when not known, or never"}
         fallsBehind: {type: boolean, description: Whether more comes in than it reads}
         behindMillis: {type: integer, minimum: 0, description: "How far the time of its streams is behind the clock; absent where they have none"}
+        aheadMillis: {type: integer, minimum: 1, description: How far a watermark is ahead of the clock; absent unless one is}
+        delayed: {type: boolean, description: "Whether a store, an input or a stalled watermark delays its output; told then says which"}
         recent: {$ref: "#/components/schemas/RecentPace"}
     RecentPace:
       type: object
@@ -1494,6 +1497,8 @@ components:
       properties:
         recordsPerSecond: {type: number, description: That its sources emit; absent while not known}
         flow: {$ref: "#/components/schemas/Flow"}
+        health: {$ref: "#/components/schemas/JobHealth"}
+        troubles: {type: array, description: What keeps its output from arriving or from being complete; each is an alarm, items: {$ref: "#/components/schemas/JobTrouble"}}
         recent: {$ref: "#/components/schemas/RecentPace"}
         told: {type: string, description: "Why it is not faster, and when it will have caught up, in a line; empty while nothing is known"}
         slowest: {type: string, description: "The task that the others wait for, like count/3; absent when the job keeps up"}
@@ -1520,6 +1525,60 @@ components:
               queuePercent: {type: integer, minimum: 0, maximum: 100, description: "Of the buffers that may wait for it, so many do"}
               input: {$ref: "#/components/schemas/InputRead"}
               timeMillis: {type: integer, description: "How far the time of its stream has come, since 1970; absent where it has none"}
+    JobHealth:
+      type: object
+      description: What arrives at a job's stores and what does not, by operator. Agents of release 0.3.0 report none of it
+      required: [sinks, unreachableInputs, lateRecords, futureRecords, badRecords]
+      properties:
+        sinks:
+          type: array
+          description: Those that deliver beside their tasks, such as the sinks for databases, Kafka and files
+          items:
+            type: object
+            required: [operator, store, waitingMillis, pausedMillis, lastError]
+            properties:
+              operator: {type: string}
+              store: {type: string, description: The server that it writes to; empty if the sink does not say}
+              waitingMillis: {type: integer, minimum: 0, description: The age of the oldest output that waits for the store; 0 if none does}
+              pausedMillis: {type: integer, minimum: 0, description: For so long output has waited while the store took none of it}
+              waitingBytes: {type: integer, minimum: 0, description: "The size of the output that waits; absent if the sink does not say, as the next two"}
+              deliveredRecords: {type: integer, minimum: 0, description: What the store has taken since the tasks began}
+              deliveredPerSecond: {type: number, description: Over the last ten seconds or so}
+              lastError: {type: string, description: Of a call to the store that is being tried again; empty if there is none}
+        unreachableInputs:
+          type: array
+          description: The sources that cannot read at the moment
+          items:
+            type: object
+            required: [operator, why, forMillis]
+            properties:
+              operator: {type: string}
+              why: {type: string, description: Names the server and the last error}
+              forMillis: {type: integer, minimum: 0}
+        lateRecords: {type: array, description: Late records that were dropped, items: {$ref: "#/components/schemas/RecordCount"}}
+        futureRecords: {type: array, description: Records whose timestamps are far ahead of the clock, items: {$ref: "#/components/schemas/RecordCount"}}
+        badRecords: {type: array, description: Bad records that were skipped or written as dead letters, items: {$ref: "#/components/schemas/RecordCount"}}
+    RecordCount:
+      type: object
+      description: Records of one kind at an operator that has had any
+      required: [operator, total, perSecond, agoMillis]
+      properties:
+        operator: {type: string}
+        total: {type: integer, minimum: 1, description: Since its tasks began}
+        perSecond: {type: number, description: Over the last ten seconds or so}
+        agoMillis: {type: integer, minimum: 0, description: Since the last one}
+    JobTrouble:
+      type: object
+      required: [job, kind, operator, severity, what, why, forMillis, next]
+      properties:
+        job: {type: string}
+        kind: {type: string, enum: [output-waits, input-unreachable, watermark-stalled, watermark-ahead, future-timestamps, late-records, bad-records]}
+        operator: {type: string, description: Empty if it concerns the whole job}
+        severity: {type: string, enum: [warning, critical]}
+        what: {type: string}
+        why: {type: string, description: "The cause, or the last error"}
+        forMillis: {type: integer, minimum: 0}
+        next: {type: string, description: What a person can do}
     InputRead:
       type: object
       description: What sources have read and what is left, in bytes, records or another unit of theirs; absent where they do not say it

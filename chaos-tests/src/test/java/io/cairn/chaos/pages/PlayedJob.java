@@ -15,6 +15,7 @@ import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.movement.LiveMovement;
 import io.cairn.coordinator.movement.RecentPaces;
 import io.cairn.coordinator.movement.TaskFigures;
+import io.cairn.coordinator.movement.TaskHealth;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -152,7 +153,17 @@ final class PlayedJob {
         id,
         task,
         new TaskFigures(
-            1, all[0], all[1], all[2], all[3], all[4], TaskFigures.Still.NOT, input, null, queue));
+            1,
+            all[0],
+            all[1],
+            all[2],
+            all[3],
+            all[4],
+            TaskFigures.Still.NOT,
+            input,
+            null,
+            queue,
+            TaskHealth.NONE));
   }
 
   private boolean isBeforeSlow(String operator) {

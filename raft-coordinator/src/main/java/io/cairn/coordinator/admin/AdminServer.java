@@ -2,6 +2,7 @@ package io.cairn.coordinator.admin;
 
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.OrphanSweep;
+import io.cairn.coordinator.metrics.HealthMeters;
 import io.cairn.process.Daemons;
 import io.cairn.process.HostPort;
 import io.cairn.process.Repeated;
@@ -99,6 +100,7 @@ public final class AdminServer implements AutoCloseable {
         new LeaderRoute(cluster.replica(), cluster.members(), forwarding, routeThreads);
     Movements movements =
         new Movements(cluster.replica(), live.movement(), toLeader, System::nanoTime);
+    HealthMeters.register(observation.metrics(), movements);
     this.paces =
         new JobPaces(
             cluster.replica(),
@@ -231,6 +233,7 @@ public final class AdminServer implements AutoCloseable {
     sights.put("storeTrouble", store::trouble);
     sights.put("diskTrouble", () -> disk.map(Probe::trouble).orElse(null));
     sights.put("standstills", movements::standstills);
+    sights.put("jobTroubles", movements::allTroubles);
     sights.put("failedLinks", links::failed);
     sights.put("refusedAgents", () -> live.refusals().of(cluster.replica().state()));
     sights.put(

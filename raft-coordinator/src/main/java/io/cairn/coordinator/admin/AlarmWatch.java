@@ -67,12 +67,17 @@ final class AlarmWatch {
     tell(last);
   }
 
+  /** The output of one job may wait for several stores, and each has its line in the log. */
+  private static String store(Alarm alarm) {
+    return alarm.kind() == AlarmKind.OUTPUT_WAITS ? " " + alarm.what() : "";
+  }
+
   private void tell(RankedAlarms verdict) {
     Map<String, Alarm> now = new LinkedHashMap<>();
     if (leadership.get().isReady()) {
       for (Alarm alarm : verdict.alarms()) {
         if (alarm.severity() == Severity.CRITICAL) {
-          now.put(alarm.kind() + " " + alarm.subjects().get(0), alarm);
+          now.put(alarm.kind() + " " + alarm.subjects().get(0) + store(alarm), alarm);
         }
       }
       now.forEach(

@@ -45,6 +45,7 @@ final class HealthAnswers {
     long now = clock.now(state.wallMillis());
     List<Alarm> alarms =
         new ArrayList<>(StandstillAlarms.with(answers, StateAlarms.of(state, ages), now));
+    alarms.addAll(JobTroubles.alarms(answers, now));
     alarms.addAll(MemberAlarms.of(members, answers, churn, confirmed, now));
     alarms.addAll(Links.alarms(answers, now));
     Founding.alarm(cluster.members().selfId(), answers)

@@ -11,6 +11,8 @@ import io.cairn.coordinator.movement.RecentPaces;
 import io.cairn.coordinator.movement.TaskFigures;
 import io.cairn.coordinator.movement.TaskPace;
 import io.cairn.coordinator.movement.TimeWords;
+import io.cairn.coordinator.movement.Trouble;
+import io.cairn.coordinator.movement.Watermarks;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.ReplicatedState;
@@ -58,6 +60,8 @@ final class JobPaces {
    * @param left of its input, in a unit of the sources' own; absent where they do not say it
    * @param fallsBehind whether more comes in than it reads
    * @param behindMillis how far the time of its streams is behind the clock; absent without one
+   * @param aheadMillis how far a watermark is ahead of the clock; absent unless one is
+   * @param delayed whether a trouble delays its output; {@code told} then says which
    * @param recent only if it was asked for
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -71,6 +75,8 @@ final class JobPaces {
       @Nullable Long caughtUpInMillis,
       boolean fallsBehind,
       @Nullable Long behindMillis,
+      @Nullable Long aheadMillis,
+      boolean delayed,
       @Nullable RecentJson recent) {}
 
   /** An answer, for a second. */
@@ -189,21 +195,23 @@ final class JobPaces {
     long agoMillis = recent.millisAgo();
     for (JobState job : live()) {
       RecentJson past = curves ? RecentJson.of(recent.of(job.id()), TOGETHER, agoMillis) : null;
-      jobs.add(view(job.id(), movements.of(job), past));
+      jobs.add(view(job.id(), movements.of(job), movements.troubles(job), past));
     }
     return jobs;
   }
 
-  private static JobPaceJson view(JobId id, JobMovement job, @Nullable RecentJson past) {
+  private static JobPaceJson view(
+      JobId id, JobMovement job, List<Trouble> troubles, @Nullable RecentJson past) {
     int busiest = job.busiest();
     TaskPace pace = job.tasks().get(busiest);
     TaskFigures.Input input = job.input();
     OptionalDouble rate = job.recordsPerSecond();
     OptionalLong caughtUp = job.caughtUpInMillis();
     OptionalLong time = TimeWords.millis(job);
+    long ahead = Watermarks.aheadMillis(job, System.currentTimeMillis());
     return new JobPaceJson(
         id.value(),
-        MovementWords.of(job),
+        MovementWords.of(job, troubles),
         rate.isPresent() ? TaskPace.rounded(rate.getAsDouble()) : null,
         pace == null ? null : job.graph().taskName(busiest),
         pace == null ? null : busyPercent(pace),
@@ -211,6 +219,8 @@ final class JobPaces {
         caughtUp.isPresent() ? caughtUp.getAsLong() : null,
         job.fallsBehind(),
         time.isPresent() ? Math.max(0, System.currentTimeMillis() - time.getAsLong()) : null,
+        ahead > 0 ? ahead : null,
+        troubles.stream().anyMatch(trouble -> trouble.kind().delaysOutput()),
         past);
   }
 

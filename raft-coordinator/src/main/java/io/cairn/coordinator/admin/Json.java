@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.movement.JobFlow;
+import io.cairn.coordinator.movement.JobHealth;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -28,6 +29,7 @@ final class Json implements JsonSerializable {
           .withConfigOverride(OperatorNode.class, without(Include.NON_DEFAULT))
           .withConfigOverride(JobFlow.OperatorPace.class, without(Include.NON_NULL))
           .withConfigOverride(JobFlow.EdgePace.class, without(Include.NON_NULL))
+          .withConfigOverride(JobHealth.Sink.class, without(Include.NON_NULL))
           .build();
 
   private final byte[] octets;

@@ -3,12 +3,15 @@ package io.cairn.coordinator.admin;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.movement.JobFlow;
+import io.cairn.coordinator.movement.JobHealth;
 import io.cairn.coordinator.movement.JobMovement;
 import io.cairn.coordinator.movement.MovementWords;
 import io.cairn.coordinator.movement.TaskFigures;
 import io.cairn.coordinator.movement.TaskPace;
 import io.cairn.coordinator.movement.TimeWords;
+import io.cairn.coordinator.movement.Trouble;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
@@ -27,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *     where they have none
  * @param recordsPerSecond that its sources emit; absent while not known
  * @param flow what its operators do together, and what flows between them
+ * @param health what arrives at its stores, and which records it leaves out
+ * @param troubles what keeps its output from arriving or from being complete; each is an alarm
  * @param recent for curves
  * @param tasks those that were heard of lately, by their number; only of the operators asked for
  */
@@ -39,6 +44,8 @@ record MovementJson(
     @Nullable String time,
     @Nullable Double recordsPerSecond,
     JobFlow flow,
+    JobHealth health,
+    List<JobTroubles.TroubleJson> troubles,
     RecentJson recent,
     List<TaskJson> tasks) {
 
@@ -89,7 +96,12 @@ record MovementJson(
   }
 
   static MovementJson of(
-      JobMovement job, Predicate<OperatorNode> shown, RecentJson recent, long nowMillis) {
+      JobState state,
+      JobMovement job,
+      List<Trouble> troubles,
+      Predicate<OperatorNode> shown,
+      RecentJson recent,
+      long nowMillis) {
     String time = TimeWords.of(job, nowMillis);
     List<TaskJson> tasks = new ArrayList<>();
     int first = 0;
@@ -104,13 +116,15 @@ record MovementJson(
     }
     OptionalDouble rate = job.recordsPerSecond();
     return new MovementJson(
-        MovementWords.of(job),
+        MovementWords.of(job, troubles),
         job.slowest().map(slowest -> job.graph().taskName(slowest.task())).orElse(null),
         job.input(),
         job.caughtUpInMillis().isPresent() ? job.caughtUpInMillis().getAsLong() : null,
         time.isEmpty() ? null : time,
         rate.isPresent() ? TaskPace.rounded(rate.getAsDouble()) : null,
         JobFlow.of(job),
+        JobHealth.of(job),
+        troubles.stream().map(trouble -> JobTroubles.TroubleJson.of(state, trouble)).toList(),
         recent,
         tasks);
   }

@@ -2,12 +2,15 @@ package io.cairn.coordinator.admin;
 
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.metrics.HealthMeters;
 import io.cairn.coordinator.movement.JobMovement;
 import io.cairn.coordinator.movement.LiveMovement;
 import io.cairn.coordinator.movement.TaskPace;
+import io.cairn.coordinator.movement.Trouble;
 import io.cairn.coordinator.replication.ReplicatedState;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +22,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** How jobs get on. The leader alone hears it; the others ask it. Any thread. */
-final class Movements {
+final class Movements implements HealthMeters.Heard {
   /** More stand still for one reason, and are one alarm. */
   private static final int MOST = 100;
 
@@ -30,6 +33,7 @@ final class Movements {
   private final LiveMovement live;
   private final LeaderRoute route;
   private final LongSupplier nanoClock;
+  private final JobTroubles troubles = new JobTroubles();
   private List<StandstillJson> last = List.of();
   private long lookedAt;
 
@@ -58,12 +62,22 @@ final class Movements {
           return CompletableFuture.completedFuture(
               Reply.ok(
                   MovementJson.of(
-                      of(job), shown, recent.apply(job.id()), System.currentTimeMillis())));
+                      job,
+                      of(job),
+                      troubles(job),
+                      shown,
+                      recent.apply(job.id()),
+                      System.currentTimeMillis())));
         });
   }
 
-  /** What was heard of its tasks lately. */
-  JobMovement of(JobState job) {
+  @Override
+  public ClusterState led() {
+    return replica.leadership().isReady() ? replica.state() : ClusterState.empty();
+  }
+
+  @Override
+  public JobMovement of(JobState job) {
     JobGraph graph = job.spec().graph();
     SortedMap<Integer, TaskPace> tasks = live.of(job.id());
     tasks.keySet().removeIf(task -> !graph.hasTask(task)); // of before a rescale
@@ -72,12 +86,37 @@ final class Movements {
 
   /** Those that stand still, as far as this coordinator hears of tasks: empty where none leads. */
   synchronized List<StandstillJson> standstills() {
+    judge();
+    return last;
+  }
+
+  /** What keeps the output of all jobs from arriving; empty unless this coordinator leads. */
+  synchronized List<JobTroubles.TroubleJson> allTroubles() {
+    judge();
+    return troubles.all(replica.state(), nowMillis());
+  }
+
+  @Override
+  public synchronized List<Trouble> troubles(JobState job) {
+    judge();
+    return troubles.of(job.id(), nowMillis());
+  }
+
+  private long nowMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong());
+  }
+
+  private void judge() {
     long now = nanoClock.getAsLong();
     if (now - lookedAt >= KEPT_NANOS) {
       lookedAt = now;
       last = look();
+      if (replica.leadership().isReady()) {
+        troubles.judge(replica.state(), this::of, nowMillis(), System.currentTimeMillis());
+      } else {
+        troubles.forget();
+      }
     }
-    return last;
   }
 
   private List<StandstillJson> look() {

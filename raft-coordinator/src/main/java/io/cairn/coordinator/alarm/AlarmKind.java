@@ -18,8 +18,16 @@ public enum AlarmKind {
   JOB_NOT_RUNNING,
   /** A job runs for a while, fails, and begins again. */
   JOB_KEEPS_FAILING,
+  /** A sink's store does not take its output, or too slowly. */
+  OUTPUT_WAITS,
+  /** A source cannot read from its server. */
+  INPUT_UNREACHABLE,
   /** A job has something to do, and does nothing. */
   JOB_STANDS_STILL,
+  /** A job's watermark does not move, although records come or wait. */
+  WATERMARK_STALLED,
+  /** A job's watermark is ahead of the clock. */
+  WATERMARK_AHEAD,
   /** Files of a job's checkpoints are lost in the blob store. */
   FILES_MISSING,
   /** No checkpoint of a job has completed for too long. */
@@ -38,6 +46,12 @@ public enum AlarmKind {
   LINK,
   /** An agent is lost. */
   AGENT_LOST,
+  /** A job reads timestamps far ahead of the clock. */
+  FUTURE_TIMESTAMPS,
+  /** A job drops late records. */
+  LATE_RECORDS,
+  /** A job skips bad records, or writes them as dead letters. */
+  BAD_RECORDS,
   /** A person drains an agent. */
   AGENT_DRAINS,
   /** A person has paused a job's checkpoints. */

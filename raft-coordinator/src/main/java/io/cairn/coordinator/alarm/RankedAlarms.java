@@ -84,7 +84,9 @@ public record RankedAlarms(List<Alarm> alarms, int hidden) {
       }
       subjects.addAll(alarm.subjects());
     }
-    subjects.sort(Comparator.naturalOrder());
+    count -= subjects.size(); // a job may have such an alarm for several of its operators
+    subjects = subjects.stream().distinct().sorted().toList();
+    count += subjects.size();
     return new Alarm(
         speaks.severity(),
         speaks.kind(),

@@ -104,7 +104,7 @@ public final class JobMeters {
     return shown;
   }
 
-  private static Tags tags(JobState job) {
+  static Tags tags(JobState job) {
     return Tags.of("job", job.spec().name(), "job_id", Long.toString(job.id().value()));
   }
 

@@ -64,13 +64,19 @@ public record JobMovement(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
         : Optional.empty();
   }
 
-  /** The task that has the least time left; -1 while none is known. */
+  /**
+   * The task that has the least time left; -1 while none is known. A source that emits nothing is
+   * never that task: it may spend its time waiting for input within its polls, and gives nobody
+   * work.
+   */
   public int busiest() {
     int busiest = -1;
     int most = -1;
     for (var entry : tasks.entrySet()) {
       int percent = entry.getValue().lately().busyPercent();
-      if (percent > most) {
+      boolean waits =
+          graph.isSource(entry.getKey()) && entry.getValue().lately().emittedPerSecond() == 0;
+      if (percent > most && !waits) {
         busiest = entry.getKey();
         most = percent;
       }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * again within seconds. Any thread; bounded by {@link #MAX_TASKS}.
  */
 public final class LiveMovement {
-  /** 65,536 tasks with three words each, of about 150 bytes: 30 MB. */
+  /** 65,536 tasks with three words each, of about 150 bytes: 30 MB. Sinks add their texts. */
   static final int MAX_TASKS = 1 << 16;
 
   /** An agent says it every two seconds. What it does not repeat holds no more. */

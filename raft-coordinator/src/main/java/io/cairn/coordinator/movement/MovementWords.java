@@ -1,5 +1,6 @@
 package io.cairn.coordinator.movement;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,6 +27,23 @@ public final class MovementWords {
             .orElse(job.isHeldUp() ? "records wait, though no task is busy" : "it keeps up");
     String when = when(job);
     return when.isEmpty() ? who : who + "; " + when;
+  }
+
+  /** The same for a job with troubles: it does not keep up while its output is delayed. */
+  public static String of(JobMovement job, List<Trouble> troubles) {
+    return troubles.stream()
+        .filter(trouble -> trouble.kind().delaysOutput())
+        .findFirst()
+        .map(trouble -> trouble.what() + ", for " + Spans.inWords(trouble.forMillis()) + " now")
+        .orElseGet(() -> of(job));
+  }
+
+  /** Such as {@code 1,204 so far, now 3.5 records/s}, or {@code 1 so far, the last 3 min ago}. */
+  static String count(JobHealth.Count count) {
+    String total = String.format(Locale.ROOT, "%,d so far, ", count.total());
+    return count.perSecond() > 0
+        ? total + "now " + rate(count.perSecond())
+        : total + "the last " + Spans.inWords(count.agoMillis()) + " ago";
   }
 
   private static String slowest(JobMovement job, JobMovement.Slowest slowest) {

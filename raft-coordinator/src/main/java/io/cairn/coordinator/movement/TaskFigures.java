@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param input of a source that knows it; else null
  * @param time of the task's stream; null: it has none
  * @param queuePercent of the buffers that may wait for it, so many do
+ * @param health what keeps its input from being read, or its output from arriving
  */
 public record TaskFigures(
     long attempt,
@@ -26,7 +27,8 @@ public record TaskFigures(
     Still still,
     @Nullable Input input,
     @Nullable Time time,
-    int queuePercent) {
+    int queuePercent,
+    TaskHealth health) {
 
   /**
    * How far the time of the task's stream has come.

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.movement;
 
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param now what it said last
  * @param lately between two words of it, some ten seconds apart
+ * @param before what it said at the beginning of that time
  */
-public record TaskPace(TaskFigures now, Lately lately) {
+public record TaskPace(TaskFigures now, Lately lately, TaskHealth before) {
 
   /**
    * Of a stretch of time.
@@ -44,7 +46,14 @@ public record TaskPace(TaskFigures now, Lately lately) {
             percent(now.blockedMillis() - before.blockedMillis(), millis),
             left == null || then == null || before.equals(now)
                 ? null
-                : (left.left() - then.left()) / seconds));
+                : (left.left() - then.left()) / seconds),
+        before.health());
+  }
+
+  /** By how much one of its counts has grown per second, lately. */
+  double perSecond(ToLongFunction<TaskHealth> count) {
+    long more = count.applyAsLong(now.health()) - count.applyAsLong(before);
+    return lately.overMillis() == 0 ? 0 : Math.max(0, more) * 1_000.0 / lately.overMillis();
   }
 
   private static int percent(long part, double all) {

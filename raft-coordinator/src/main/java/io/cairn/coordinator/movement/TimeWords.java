@@ -4,11 +4,8 @@ import io.cairn.coordinator.movement.TaskFigures.Time;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How far the time of a job's streams has come, and who holds it up, in a line for people. Pure.
@@ -20,6 +17,9 @@ public final class TimeWords {
   private static final DateTimeFormatter FORMAT =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
 
+  /** Clocks that are kept in step differ by less. */
+  private static final long SAME_MILLIS = 1_000;
+
   private TimeWords() {}
 
   /**
@@ -28,18 +28,14 @@ public final class TimeWords {
    */
   public static String of(JobMovement job, long nowMillis) {
     int task = least(job);
-    Time time = timeOf(job, task);
+    Time time = Watermarks.timeOf(job, task);
     if (time == null) {
       return "";
     }
     if (time.millis() == Time.ENDED) {
       return "it has ended, with the input";
     }
-    Set<Integer> seen = new HashSet<>();
-    while (seen.add(task)) { // as long as the answers lead on: they are not of one moment
-      Time here = timeOf(job, task);
-      task = here == null || timeOf(job, here.heldBy()) == null ? task : here.heldBy();
-    }
+    task = Watermarks.origin(job, task);
     String by = job.graph().taskName(task);
     if (time.millis() == Time.SILENT) {
       return "it begins with the first record";
@@ -47,26 +43,23 @@ public final class TimeWords {
     if (time.millis() == Time.UNKNOWN) {
       return "it has not begun; held by " + by + ", which has read no record yet";
     }
-    Time source = timeOf(job, task);
-    String part = source == null || source.part().isEmpty() ? "" : ": " + source.part();
-    long behind = Math.max(0, nowMillis - time.millis());
-    return FORMAT.format(Instant.ofEpochMilli(time.millis()))
+    long behind = nowMillis - time.millis();
+    return moment(time.millis())
         + ", "
-        + Spans.inWords(behind)
-        + " behind; held by "
-        + by
-        + part;
+        + Spans.inWords(Math.abs(behind))
+        + (behind < -SAME_MILLIS ? " ahead of the clock" : " behind")
+        + "; held by "
+        + Watermarks.name(job, task);
+  }
+
+  static String moment(long millis) {
+    return FORMAT.format(Instant.ofEpochMilli(millis));
   }
 
   /** How far the time of its streams has come, since 1970; empty where a clock cannot show it. */
   public static OptionalLong millis(JobMovement job) {
-    Time time = timeOf(job, least(job));
+    Time time = Watermarks.timeOf(job, least(job));
     return time == null || !time.isTime() ? OptionalLong.empty() : OptionalLong.of(time.millis());
-  }
-
-  private static @Nullable Time timeOf(JobMovement job, int task) {
-    TaskPace pace = job.tasks().get(task);
-    return pace == null ? null : pace.now().time();
   }
 
   /** The task whose time is least; of those that nobody waits for only if there are no others. */

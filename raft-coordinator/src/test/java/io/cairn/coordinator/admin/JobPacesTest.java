@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.movement.RecentPaces;
 import io.cairn.coordinator.movement.TaskFigures;
+import io.cairn.coordinator.movement.TaskHealth;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -50,7 +51,8 @@ class JobPacesTest {
                 TaskFigures.Still.NOT,
                 input,
                 null,
-                0));
+                0,
+                TaskHealth.NONE));
   }
 
   private JsonNode ask(String path) throws Exception {

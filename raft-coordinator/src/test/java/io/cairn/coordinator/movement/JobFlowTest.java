@@ -45,7 +45,7 @@ class JobFlowTest {
 
   private static TaskFigures figures(long read, long emitted, long busy, long idle, int queue) {
     return new TaskFigures(
-        1, read, emitted, busy, 0, idle, TaskFigures.Still.NOT, null, null, queue);
+        1, read, emitted, busy, 0, idle, TaskFigures.Still.NOT, null, null, queue, TaskHealth.NONE);
   }
 
   private JobFlow flow() {

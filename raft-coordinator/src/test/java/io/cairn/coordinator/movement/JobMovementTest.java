@@ -64,12 +64,13 @@ final class JobMovementTest {
         Still.NOT,
         input,
         null,
-        0);
+        0,
+        TaskHealth.NONE);
   }
 
   private static TaskFigures standing(int seconds, Doing doing, int longest, Input input) {
     Still still = new Still(seconds * 1_000L, doing, longest * 1_000L);
-    return new TaskFigures(1, 5, 5, 0, 0, seconds * 1_000L, still, input, null, 0);
+    return new TaskFigures(1, 5, 5, 0, 0, seconds * 1_000L, still, input, null, 0, TaskHealth.NONE);
   }
 
   @Test
@@ -88,7 +89,17 @@ final class JobMovementTest {
 
   private static TaskFigures timed(long millis, int heldBy, String part) {
     return new TaskFigures(
-        1, 0, 0, 0, 0, 1_000, Still.NOT, null, new TaskFigures.Time(millis, heldBy, part), 0);
+        1,
+        0,
+        0,
+        0,
+        0,
+        1_000,
+        Still.NOT,
+        null,
+        new TaskFigures.Time(millis, heldBy, part),
+        0,
+        TaskHealth.NONE);
   }
 
   @Test

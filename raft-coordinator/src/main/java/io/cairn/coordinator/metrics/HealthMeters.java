@@ -1,0 +1,158 @@
+package io.cairn.coordinator.metrics;
+
+import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.movement.JobHealth;
+import io.cairn.coordinator.movement.JobHealth.Count;
+import io.cairn.coordinator.movement.JobMovement;
+import io.cairn.coordinator.movement.Trouble;
+import io.cairn.coordinator.movement.Watermarks;
+import io.cairn.process.metrics.Metrics;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Metrics of what arrives at the stores of jobs. They come from heartbeats, so only the leader
+ * shows them. Set anew for each page, under the page's lock.
+ */
+public final class HealthMeters {
+  /** As in the other metrics of jobs. */
+  private static final long UNKNOWN = -1;
+
+  private final Heard heard;
+  private final Map<Gauge, MultiGauge> gauges = new EnumMap<>(Gauge.class);
+  private final Map<Gauge, List<MultiGauge.Row<?>>> rows = new EnumMap<>(Gauge.class);
+
+  /** What the leader knows. Any thread. */
+  public interface Heard {
+    /** The replicated state while this coordinator leads; else an empty one. */
+    ClusterState led();
+
+    /** What was heard of a job's tasks lately. */
+    JobMovement of(JobState job);
+
+    /** What keeps a job's output from arriving. */
+    List<Trouble> troubles(JobState job);
+  }
+
+  private enum Gauge {
+    SINK_WAITING_SECONDS("Age of the oldest output that waits for the store"),
+    SINK_WAITING_BYTES("Size of the output that waits for the store"),
+    SINK_DELIVERED_RECORDS("Records that the store has taken since the tasks began"),
+    SINK_FAILING("1 while a call to the store has failed and is tried again"),
+    JOB_INPUT_UNREACHABLE_SECONDS("For how long a source has been unable to read"),
+    JOB_WATERMARK_STALLED_SECONDS("For how long records have come while a watermark stood still"),
+    JOB_WATERMARK_AHEAD_SECONDS("How far a watermark is ahead of the clock"),
+    JOB_LATE_RECORDS("Late records that were dropped since the tasks began"),
+    JOB_LATE_RECORDS_PER_SECOND("Late records that are dropped, over the last ten seconds or so"),
+    JOB_FUTURE_RECORDS("Records with timestamps far ahead of the clock since the tasks began"),
+    JOB_BAD_RECORDS("Records skipped or written as dead letters since the tasks began"),
+    JOB_ALARM("1 while the job has a warning of this kind, 2 while it is critical");
+
+    private final String what;
+
+    Gauge(String what) {
+      this.what = what;
+    }
+  }
+
+  private HealthMeters(Heard heard, Metrics metrics) {
+    this.heard = heard;
+    for (Gauge gauge : Gauge.values()) {
+      String name = "cairn." + gauge.name().toLowerCase(Locale.ROOT).replace('_', '.');
+      gauges.put(
+          gauge, MultiGauge.builder(name).description(gauge.what).register(metrics.registry()));
+    }
+  }
+
+  /** Registers them. */
+  public static void register(Metrics metrics, Heard heard) {
+    metrics.source(new HealthMeters(heard, metrics)::look);
+  }
+
+  private void look() {
+    for (JobState job : JobMeters.shown(heard.led())) {
+      if (!job.status().isEnded()) {
+        JobMovement movement = heard.of(job);
+        JobHealth health = JobHealth.of(movement);
+        Tags tags = JobMeters.tags(job);
+        sinks(movement, health, tags);
+        records(movement, health, tags);
+        alarms(heard.troubles(job), tags);
+      }
+    }
+    gauges.forEach((gauge, meter) -> meter.register(rows.getOrDefault(gauge, List.of()), true));
+    rows.clear();
+  }
+
+  private void add(Gauge gauge, Tags tags, double value) {
+    rows.computeIfAbsent(gauge, any -> new ArrayList<>()).add(MultiGauge.Row.of(tags, value));
+  }
+
+  private void sinks(JobMovement movement, JobHealth health, Tags ofJob) {
+    for (OperatorNode node : movement.graph().operators()) {
+      if (node.kind() != OperatorNode.Kind.SINK) {
+        continue;
+      }
+      JobHealth.Sink sink =
+          health.sinks().stream()
+              .filter(of -> of.operator().equals(node.id()))
+              .findAny()
+              .orElse(null);
+      Tags tags = ofJob.and("operator", node.id(), "store", sink == null ? "" : sink.store());
+      Long bytes = sink == null ? null : sink.waitingBytes();
+      Long delivered = sink == null ? null : sink.deliveredRecords();
+      add(Gauge.SINK_WAITING_SECONDS, tags, sink == null ? UNKNOWN : sink.waitingMillis() / 1e3);
+      add(Gauge.SINK_WAITING_BYTES, tags, Objects.requireNonNullElse(bytes, UNKNOWN).doubleValue());
+      add(
+          Gauge.SINK_DELIVERED_RECORDS,
+          tags,
+          Objects.requireNonNullElse(delivered, UNKNOWN).doubleValue());
+      add(Gauge.SINK_FAILING, tags, sink == null || sink.lastError().isEmpty() ? 0 : 1);
+    }
+  }
+
+  private void records(JobMovement movement, JobHealth health, Tags tags) {
+    long unreachable =
+        health.unreachableInputs().stream()
+            .mapToLong(JobHealth.UnreachableInput::forMillis)
+            .max()
+            .orElse(0);
+    long stalled = Watermarks.stall(movement).map(Watermarks.Stall::millis).orElse(0L);
+    long ahead = Watermarks.aheadMillis(movement, System.currentTimeMillis());
+    add(Gauge.JOB_INPUT_UNREACHABLE_SECONDS, tags, unreachable / 1e3);
+    add(Gauge.JOB_WATERMARK_STALLED_SECONDS, tags, stalled / 1e3);
+    add(Gauge.JOB_WATERMARK_AHEAD_SECONDS, tags, ahead / 1e3);
+    add(Gauge.JOB_LATE_RECORDS, tags, total(health.lateRecords()));
+    add(
+        Gauge.JOB_LATE_RECORDS_PER_SECOND,
+        tags,
+        health.lateRecords().stream().mapToDouble(Count::perSecond).sum());
+    add(Gauge.JOB_FUTURE_RECORDS, tags, total(health.futureRecords()));
+    add(Gauge.JOB_BAD_RECORDS, tags, total(health.badRecords()));
+  }
+
+  private static double total(List<Count> counts) {
+    return (double) counts.stream().mapToLong(Count::total).sum();
+  }
+
+  private void alarms(List<Trouble> troubles, Tags tags) {
+    for (Trouble.Kind kind : Trouble.Kind.values()) {
+      int severity =
+          troubles.stream()
+              .filter(trouble -> trouble.kind() == kind)
+              .mapToInt(trouble -> trouble.critical() ? 2 : 1)
+              .max()
+              .orElse(0);
+      add(Gauge.JOB_ALARM, tags.and("kind", AlarmKind.valueOf(kind.name()).word()), severity);
+    }
+  }
+}
