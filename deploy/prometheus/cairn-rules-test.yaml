@@ -212,3 +212,129 @@ tests:
             exp_annotations:
               summary: "Cairn main: job flights fails and restarts, again and again"
               next: "cairn job show flights"
+
+  - name: the leader raises output-waits for a while for one job, and never for another with the same measure
+    interval: 1m
+    input_series:
+      - {series: 'cairn_sink_waiting_seconds{cluster="main",instance="c1",job="orders",job_id="7",operator="table",store="jdbc:postgresql://db/shop"}', values: "0 0 90x5"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="orders",job_id="7",kind="output-waits"}', values: "0 0 1 1 0x3"}
+      - {series: 'cairn_sink_waiting_seconds{cluster="main",instance="c1",job="clicks",job_id="8",operator="table",store="jdbc:postgresql://db/shop"}', values: "90x7"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="clicks",job_id="8",kind="output-waits"}', values: "0x7"}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CairnOutputWaits}
+      - eval_time: 3m
+        alertname: CairnOutputWaits
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main, job: orders, job_id: "7", operator: table, store: "jdbc:postgresql://db/shop"}
+            exp_annotations:
+              summary: "Cairn main: output of job orders has waited 1m 30s for the store of table jdbc:postgresql://db/shop"
+              next: "cairn job show orders; docs/troubleshooting.md#output-waits"
+      - {eval_time: 5m, alertname: CairnOutputWaits}
+
+  - name: the leader raises input-unreachable for a while for one job, and never for another with the same measure
+    interval: 1m
+    input_series:
+      - {series: 'cairn_job_input_unreachable_seconds{cluster="main",instance="c1",job="orders",job_id="7"}', values: "0 0 90x5"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="orders",job_id="7",kind="input-unreachable"}', values: "0 0 1 1 0x3"}
+      - {series: 'cairn_job_input_unreachable_seconds{cluster="main",instance="c1",job="clicks",job_id="8"}', values: "90x7"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="clicks",job_id="8",kind="input-unreachable"}', values: "0x7"}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CairnInputUnreachable}
+      - eval_time: 3m
+        alertname: CairnInputUnreachable
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main, job: orders, job_id: "7"}
+            exp_annotations:
+              summary: "Cairn main: job orders has been unable to read its input for 1m 30s"
+              next: "cairn job show orders; docs/troubleshooting.md#a-source-cannot-read"
+      - {eval_time: 5m, alertname: CairnInputUnreachable}
+
+  - name: the leader raises watermark-stalled for a while for one job, and never for another with the same measure
+    interval: 1m
+    input_series:
+      - {series: 'cairn_job_watermark_stalled_seconds{cluster="main",instance="c1",job="orders",job_id="7"}', values: "0 0 90x5"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="orders",job_id="7",kind="watermark-stalled"}', values: "0 0 1 1 0x3"}
+      - {series: 'cairn_job_watermark_stalled_seconds{cluster="main",instance="c1",job="clicks",job_id="8"}', values: "90x7"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="clicks",job_id="8",kind="watermark-stalled"}', values: "0x7"}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CairnWatermarkStalled}
+      - eval_time: 3m
+        alertname: CairnWatermarkStalled
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main, job: orders, job_id: "7"}
+            exp_annotations:
+              summary: "Cairn main: the watermark of job orders has stood still for 1m 30s while records come"
+              next: "cairn job show orders; docs/troubleshooting.md#the-watermark-stands-still"
+      - {eval_time: 5m, alertname: CairnWatermarkStalled}
+
+  - name: the leader raises watermark-ahead for a while for one job, and never for another with the same measure
+    interval: 1m
+    input_series:
+      - {series: 'cairn_job_watermark_ahead_seconds{cluster="main",instance="c1",job="orders",job_id="7"}', values: "0 0 90x5"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="orders",job_id="7",kind="watermark-ahead"}', values: "0 0 1 1 0x3"}
+      - {series: 'cairn_job_watermark_ahead_seconds{cluster="main",instance="c1",job="clicks",job_id="8"}', values: "90x7"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="clicks",job_id="8",kind="watermark-ahead"}', values: "0x7"}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CairnWatermarkAhead}
+      - eval_time: 3m
+        alertname: CairnWatermarkAhead
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main, job: orders, job_id: "7"}
+            exp_annotations:
+              summary: "Cairn main: the watermark of job orders is 1m 30s ahead of the clock"
+              next: "cairn job show orders; docs/troubleshooting.md#timestamps-are-ahead-of-the-clock"
+      - {eval_time: 5m, alertname: CairnWatermarkAhead}
+
+  - name: the leader raises future-timestamps for a while for one job, and never for another with the same measure
+    interval: 1m
+    input_series:
+      - {series: 'cairn_job_future_records{cluster="main",instance="c1",job="orders",job_id="7"}', values: "0 0 90x5"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="orders",job_id="7",kind="future-timestamps"}', values: "0 0 1 1 0x3"}
+      - {series: 'cairn_job_future_records{cluster="main",instance="c1",job="clicks",job_id="8"}', values: "90x7"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="clicks",job_id="8",kind="future-timestamps"}', values: "0x7"}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CairnFutureTimestamps}
+      - eval_time: 3m
+        alertname: CairnFutureTimestamps
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main, job: orders, job_id: "7"}
+            exp_annotations:
+              summary: "Cairn main: job orders has read 90 records with timestamps far ahead of the clock"
+              next: "cairn job show orders; docs/troubleshooting.md#timestamps-are-ahead-of-the-clock"
+      - {eval_time: 5m, alertname: CairnFutureTimestamps}
+
+  - name: the leader raises late-records for a while for one job, and never for another with the same measure
+    interval: 1m
+    input_series:
+      - {series: 'cairn_job_late_records{cluster="main",instance="c1",job="orders",job_id="7"}', values: "0 0 90x5"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="orders",job_id="7",kind="late-records"}', values: "0 0 1 1 0x3"}
+      - {series: 'cairn_job_late_records{cluster="main",instance="c1",job="clicks",job_id="8"}', values: "90x7"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="clicks",job_id="8",kind="late-records"}', values: "0x7"}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CairnLateRecordsDropped}
+      - eval_time: 3m
+        alertname: CairnLateRecordsDropped
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main, job: orders, job_id: "7"}
+            exp_annotations:
+              summary: "Cairn main: job orders has dropped 90 late records"
+              next: "cairn job show orders; docs/troubleshooting.md#late-records-are-dropped"
+      - {eval_time: 5m, alertname: CairnLateRecordsDropped}
+
+  - name: the leader raises bad-records for a while for one job, and never for another with the same measure
+    interval: 1m
+    input_series:
+      - {series: 'cairn_job_bad_records{cluster="main",instance="c1",job="orders",job_id="7"}', values: "0 0 90x5"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="orders",job_id="7",kind="bad-records"}', values: "0 0 1 1 0x3"}
+      - {series: 'cairn_job_bad_records{cluster="main",instance="c1",job="clicks",job_id="8"}', values: "90x7"}
+      - {series: 'cairn_job_alarm{cluster="main",instance="c1",job="clicks",job_id="8",kind="bad-records"}', values: "0x7"}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: CairnBadRecords}
+      - eval_time: 3m
+        alertname: CairnBadRecords
+        exp_alerts:
+          - exp_labels: {severity: ticket, cluster: main, job: orders, job_id: "7"}
+            exp_annotations:
+              summary: "Cairn main: job orders has skipped 90 bad records, or written them as dead letters"
+              next: "cairn job show orders; docs/troubleshooting.md#bad-records"
+      - {eval_time: 5m, alertname: CairnBadRecords}

@@ -131,3 +131,71 @@ groups:
         annotations:
           summary: "Cairn {{ $labels.cluster }}: job {{ $labels.job }} fails and restarts, again and again"
           next: "cairn job show {{ $labels.job }}"
+
+  # Only the leader has these metrics. Each rule takes its value from a measure, and leaves it to
+  # the leader whether that is an alarm: it knows the job's checkpoint interval, and tells a replay
+  # from a stall. The critical ones have already woken somebody by CairnUsersLose.
+  - name: cairn-output
+    rules:
+      - alert: CairnOutputWaits
+        expr: |
+          max by (cluster, job, job_id, operator, store) (cairn_sink_waiting_seconds) >= 15
+            and on (cluster, job_id) cairn_job_alarm{kind="output-waits"} > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: output of job {{ $labels.job }} has waited {{ $value | humanizeDuration }} for the store of {{ $labels.operator }} {{ $labels.store }}"
+          next: "cairn job show {{ $labels.job }}; docs/troubleshooting.md#output-waits"
+
+      - alert: CairnInputUnreachable
+        expr: |
+          max by (cluster, job, job_id) (cairn_job_input_unreachable_seconds)
+            and on (cluster, job_id) cairn_job_alarm{kind="input-unreachable"} > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: job {{ $labels.job }} has been unable to read its input for {{ $value | humanizeDuration }}"
+          next: "cairn job show {{ $labels.job }}; docs/troubleshooting.md#a-source-cannot-read"
+
+      - alert: CairnWatermarkStalled
+        expr: |
+          max by (cluster, job, job_id) (cairn_job_watermark_stalled_seconds)
+            and on (cluster, job_id) cairn_job_alarm{kind="watermark-stalled"} > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: the watermark of job {{ $labels.job }} has stood still for {{ $value | humanizeDuration }} while records come"
+          next: "cairn job show {{ $labels.job }}; docs/troubleshooting.md#the-watermark-stands-still"
+
+      - alert: CairnWatermarkAhead
+        expr: |
+          max by (cluster, job, job_id) (cairn_job_watermark_ahead_seconds)
+            and on (cluster, job_id) cairn_job_alarm{kind="watermark-ahead"} > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: the watermark of job {{ $labels.job }} is {{ $value | humanizeDuration }} ahead of the clock"
+          next: "cairn job show {{ $labels.job }}; docs/troubleshooting.md#timestamps-are-ahead-of-the-clock"
+
+      - alert: CairnFutureTimestamps
+        expr: |
+          max by (cluster, job, job_id) (cairn_job_future_records)
+            and on (cluster, job_id) cairn_job_alarm{kind="future-timestamps"} > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: job {{ $labels.job }} has read {{ $value }} records with timestamps far ahead of the clock"
+          next: "cairn job show {{ $labels.job }}; docs/troubleshooting.md#timestamps-are-ahead-of-the-clock"
+
+      - alert: CairnLateRecordsDropped
+        expr: |
+          max by (cluster, job, job_id) (cairn_job_late_records)
+            and on (cluster, job_id) cairn_job_alarm{kind="late-records"} > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: job {{ $labels.job }} has dropped {{ $value }} late records"
+          next: "cairn job show {{ $labels.job }}; docs/troubleshooting.md#late-records-are-dropped"
+
+      - alert: CairnBadRecords
+        expr: |
+          max by (cluster, job, job_id) (cairn_job_bad_records)
+            and on (cluster, job_id) cairn_job_alarm{kind="bad-records"} > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cairn {{ $labels.cluster }}: job {{ $labels.job }} has skipped {{ $value }} bad records, or written them as dead letters"
+          next: "cairn job show {{ $labels.job }}; docs/troubleshooting.md#bad-records"

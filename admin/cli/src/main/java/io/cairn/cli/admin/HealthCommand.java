@@ -53,13 +53,14 @@ public final class HealthCommand implements Callable<Integer> {
     for (JsonNode alarm : answer.path("alarms")) {
       if (alarm.path("severity").asText().equals("critical")) {
         String why = alarm.path("why").asText();
-        lines.add(
-            look.cut(
+        lines.addAll(
+            Words.wrap(
                 "critical: "
                     + alarm.path("subject").asText()
                     + ": "
                     + alarm.path("what").asText()
-                    + (why.isEmpty() ? "" : ": " + why)));
+                    + (why.isEmpty() ? "" : ": " + why),
+                look.wide() ? Integer.MAX_VALUE : look.columns()));
       }
     }
     String churn = answer.path("churn").path("what").asText("");

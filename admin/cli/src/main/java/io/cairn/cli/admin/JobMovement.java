@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A job's tasks, and how they get on. */
@@ -19,7 +20,9 @@ final class JobMovement {
   /** The job, with the answer of its route {@code movement} where the cluster has that. */
   static JsonNode with(AdminClient client, String path) throws InterruptedException {
     JsonNode job = client.get(path);
-    if (job instanceof ObjectNode shown && job.path("state").asText().equals("RUNNING")) {
+    // A job that stops may wait long for a store to take its last output.
+    boolean runs = Set.of("RUNNING", "STOPPING").contains(job.path("state").asText());
+    if (job instanceof ObjectNode shown && runs) {
       try {
         shown.set("movement", client.get("jobs/id:" + job.path("id").asLong() + "/movement"));
       } catch (AdminException unknown) {

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
+import io.cairn.process.Advice;
 import io.cairn.process.ExitCode;
+import io.cairn.process.VisibleText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +24,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Show a job: its state and why, its operators, where its tasks are and how fast.",
       "",
-      "'pace' names the task that the others wait for, and says when the job will have caught up."
+      "'pace' names the task that the others wait for, and says when the job will have caught up.",
+      "'sink' says what a store has taken and what waits for it; '!!' and '!' mark alarms."
     },
     footer = {"", "Example:  cairn job show word-count"},
     mixinStandardHelpOptions = true)
@@ -62,10 +66,7 @@ final class JobShowCommand implements Callable<Integer> {
     if (job.path("since").isNumber()) {
       lines.add(job.path("state").asText() + " since " + look.since(job.path("since").asLong()));
     }
-    String reason = job.path("reason").asText("");
-    if (!reason.isEmpty()) {
-      lines.addAll(Words.wrap("reason: " + reason, Table.WIDTH));
-    }
+    lines.addAll(reason(job.path("reason").asText("")));
     String lack = job.path("waitsFor").asText("");
     if (!lack.isEmpty()) {
       lines.addAll(Words.wrap("waits: " + lack, Table.WIDTH));
@@ -106,6 +107,7 @@ final class JobShowCommand implements Callable<Integer> {
     if (!time.isEmpty()) {
       lines.addAll(Words.wrap("time: " + time, Table.WIDTH));
     }
+    lines.addAll(JobHealthLines.of(job.path("movement")));
     lines.add("");
     JsonNode placement = job.path("placement");
     if (placement.isEmpty()) {
@@ -113,6 +115,18 @@ final class JobShowCommand implements Callable<Integer> {
       return lines;
     }
     JobMovement.table(placement, job.path("movement"), look).forEach(lines::add);
+    return lines;
+  }
+
+  /** A command that helps has a line of its own, so that it can be copied. */
+  private static List<String> reason(String reason) {
+    if (reason.isEmpty()) {
+      return List.of();
+    }
+    Optional<Advice> advice = Advice.in(reason);
+    String failure = advice.map(Advice::failure).orElse(reason);
+    List<String> lines = new ArrayList<>(Words.wrap("reason: " + failure, Table.WIDTH));
+    advice.ifPresent(cure -> lines.add(VisibleText.of(cure.purpose() + ": " + cure.command())));
     return lines;
   }
 

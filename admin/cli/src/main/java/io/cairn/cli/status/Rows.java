@@ -6,10 +6,11 @@ import io.cairn.cli.terminal.Look;
  * How many of each fit on the screen, alarms first. Without a limit when wide.
  *
  * @param alarms of two lines each
+ * @param wholeAlarms how many of the first ones take more lines instead of being cut off
  * @param agents a line each
  * @param jobs a line each
  */
-record Rows(int alarms, int agents, int jobs) {
+record Rows(int alarms, int wholeAlarms, int agents, int jobs) {
   private static final int LEAST_ALARMS = 3;
   private static final int LEAST_AGENTS = 1;
   private static final int LEAST_JOBS = 2;
@@ -21,7 +22,7 @@ record Rows(int alarms, int agents, int jobs) {
 
   static Rows of(Picture picture, Look look) {
     if (look.wide()) {
-      return new Rows(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
+      return new Rows(Integer.MAX_VALUE, 0, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
     int members = Math.max(picture.members().size(), picture.cluster().path("members").size());
     int left = look.rows() - FRAME - members - picture.problems().size();
@@ -29,6 +30,19 @@ record Rows(int alarms, int agents, int jobs) {
     int agents = Math.min(picture.cluster().path("agents").size(), LEAST_AGENTS);
     int jobs = Math.min(picture.jobs().size(), LEAST_JOBS);
     left -= 2 * alarms + agents + jobs;
+    int whole = 0;
+    while (whole < alarms) {
+      int more = AlarmLines.moreLines(picture.alarms().get(whole), look);
+      if (whole > 0 && more > Math.max(0, left)) {
+        break;
+      }
+      left -= more;
+      whole++;
+    }
+    while (left < 0 && alarms > Math.max(1, whole)) { // the cause of the worst is worth more
+      alarms--;
+      left += 2;
+    }
     int moreAlarms = between(left / 2, Math.min(picture.alarms().size(), MOST_ALARMS) - alarms);
     left -= 2 * moreAlarms;
     int moreAgents =
@@ -36,7 +50,7 @@ record Rows(int alarms, int agents, int jobs) {
     left -= moreAgents;
     int moreJobs =
         between(left, Math.min(picture.jobs().size(), PictureReader.MAX_DETAILED) - jobs);
-    return new Rows(alarms + moreAlarms, agents + moreAgents, jobs + moreJobs);
+    return new Rows(alarms + moreAlarms, whole, agents + moreAgents, jobs + moreJobs);
   }
 
   private static int between(int wanted, int most) {

@@ -30,7 +30,7 @@ final class StatusLines {
   static List<String> of(Picture picture, Look look) {
     StatusLines drawn = new StatusLines(picture, look);
     drawn.head();
-    drawn.lines.addAll(AlarmLines.of(picture, drawn.rows.alarms(), look));
+    drawn.lines.addAll(AlarmLines.of(picture, drawn.rows, look));
     drawn.lines.add("");
     drawn.members();
     drawn.agents();

@@ -59,7 +59,20 @@ class StatusLinesTest {
   }
 
   @Test
-  void an_alarm_has_two_lines_and_its_job_comes_first() {
+  void a_long_command_has_a_line_of_its_own_at_80_columns() {
+    String command = "cairn job bad-records 12 revenue-by-shop-and-day skip";
+    ReportedAlarm failing = alarm("orders");
+    ((ObjectNode) failing.told()).put("next", command);
+    Picture one = picture(3, 3, 300, 0);
+    Picture with =
+        new Picture(
+            one.cluster(), one.members(), List.of(failing), one.jobs(), List.of(), List.of());
+    List<String> lines = StatusLines.of(with, SCREEN);
+    assertEquals("   " + command, lines.get(4));
+  }
+
+  @Test
+  void an_alarm_shows_its_whole_cause_and_its_job_comes_first() {
     List<String> lines = StatusLines.of(picture(3, 3, 300, 0), SCREEN);
     assertEquals("Nothing needs attention.", lines.get(1));
     Picture one = picture(3, 3, 300, 0);
@@ -73,12 +86,13 @@ class StatusLinesTest {
             List.of());
     lines = StatusLines.of(with, SCREEN);
     assertEquals(
-        "!! job-300: does not run: because of something that takes many words, and then …",
+        "!! job-300: does not run: because of something that takes many words, and then",
         lines.get(1));
+    assertEquals("   many more of them", lines.get(2));
     assertEquals(
-        "   since 1970-01-01T00:00:30Z (1 min 00 s ago); cairn job show job-300", lines.get(2));
+        "   since 1970-01-01T00:00:30Z (1 min 00 s ago); cairn job show job-300", lines.get(3));
     int head = lines.indexOf("") + 1;
-    assertEquals(4, head);
+    assertEquals(5, head);
     assertTrue(lines.stream().anyMatch(line -> line.startsWith("job-300 ")), lines.toString());
   }
 }

@@ -1,0 +1,86 @@
+package io.cairn.cli.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.cli.terminal.Table;
+import io.cairn.cli.terminal.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The lines of {@code cairn job show} about what arrives at a job's stores. Pure. */
+final class JobHealthLines {
+  private static final String INDENT = "   ";
+
+  private JobHealthLines() {}
+
+  /** Of the answer of the route {@code movement}; none if the coordinator is too old to say. */
+  static List<String> of(JsonNode movement) {
+    List<String> lines = new ArrayList<>();
+    JsonNode health = movement.path("health");
+    health.path("sinks").forEach(sink -> add(lines, "", sink(sink)));
+    counts(lines, "late records dropped", health.path("lateRecords"));
+    counts(lines, "timestamps far ahead of the clock", health.path("futureRecords"));
+    counts(lines, "bad records left out", health.path("badRecords"));
+    for (JsonNode trouble : movement.path("troubles")) {
+      String mark = trouble.path("severity").asText().equals("critical") ? "!! " : " ! ";
+      add(lines, mark, trouble.path("what").asText() + ": " + trouble.path("why").asText());
+      add(lines, INDENT, trouble.path("next").asText());
+    }
+    return lines;
+  }
+
+  private static void add(List<String> lines, String mark, String text) {
+    String before = mark;
+    for (String line : Words.wrap(text, Table.WIDTH - INDENT.length())) {
+      lines.add(before + line);
+      before = INDENT;
+    }
+  }
+
+  private static String sink(JsonNode sink) {
+    String store = sink.path("store").asText();
+    List<String> parts = new ArrayList<>();
+    if (sink.has("deliveredRecords")) {
+      parts.add(
+          Words.count(sink.path("deliveredRecords").asLong(), "record")
+              + " delivered, now "
+              + rate(sink.path("deliveredPerSecond")));
+    }
+    long bytes = sink.path("waitingBytes").asLong();
+    long millis = sink.path("waitingMillis").asLong();
+    if (bytes > 0) {
+      parts.add(Words.bytes(bytes) + " wait, the oldest for " + Words.millis(millis));
+    } else {
+      parts.add(millis > 0 ? "waiting for " + Words.millis(millis) : "nothing waits");
+    }
+    String error = sink.path("lastError").asText();
+    if (!error.isEmpty()) {
+      parts.add("last error: " + error);
+    }
+    return "sink "
+        + sink.path("operator").asText()
+        + (store.isEmpty() ? "" : " to " + store)
+        + ": "
+        + String.join("; ", parts);
+  }
+
+  private static void counts(List<String> lines, String what, JsonNode counts) {
+    for (JsonNode count : counts) {
+      add(
+          lines,
+          "",
+          String.format(
+              Locale.ROOT,
+              "%s: %,d at %s, now %s",
+              what,
+              count.path("total").asLong(),
+              count.path("operator").asText(),
+              rate(count.path("perSecond"))));
+    }
+  }
+
+  private static String rate(JsonNode perSecond) {
+    double rate = perSecond.asDouble();
+    return String.format(Locale.ROOT, rate < 10 ? "%.1f/s" : "%,.0f/s", rate);
+  }
+}

@@ -1,0 +1,46 @@
+package io.cairn.cli.admin;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class JobHealthLinesTest {
+  private static List<String> lines(String movement) throws Exception {
+    return JobHealthLines.of(new ObjectMapper().readTree(movement));
+  }
+
+  @Test
+  void anOlderCoordinatorHasNothingToSay() throws Exception {
+    assertEquals(List.of(), lines("{\"told\": \"it keeps up\"}"));
+  }
+
+  @Test
+  void sinksCountsAndAlarmsAreReadableAt80Columns() throws Exception {
+    assertEquals(
+        List.of(
+            "sink table to jdbc:postgresql://db:5432/shop: 1,204 records delivered, now",
+            "   0.0/s; 2.0 KiB wait, the oldest for 21.0 s; last error: Connection refused",
+            "sink files: nothing waits",
+            "late records dropped: 7 at daily, now 0.5/s",
+            "timestamps far ahead of the clock: 1 at orders, now 0.0/s",
+            "bad records left out: 2,000 at orders, now 25/s",
+            "!! output waits for jdbc:postgresql://db:5432/shop: Connection refused",
+            "   look at that store"),
+        lines(
+            """
+            {"health": {
+               "sinks": [
+                 {"operator": "table", "store": "jdbc:postgresql://db:5432/shop",
+                  "waitingMillis": 21000, "waitingBytes": 2048, "deliveredRecords": 1204,
+                  "deliveredPerSecond": 0, "lastError": "Connection refused"},
+                 {"operator": "files", "store": "", "waitingMillis": 0, "lastError": ""}],
+               "lateRecords": [{"operator": "daily", "total": 7, "perSecond": 0.5}],
+               "futureRecords": [{"operator": "orders", "total": 1, "perSecond": 0}],
+               "badRecords": [{"operator": "orders", "total": 2000, "perSecond": 25}]},
+             "troubles": [
+               {"severity": "critical", "what": "output waits for jdbc:postgresql://db:5432/shop",
+                "why": "Connection refused", "next": "look at that store"}]}"""));
+  }
+}
