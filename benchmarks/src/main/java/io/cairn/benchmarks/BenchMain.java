@@ -4,6 +4,7 @@ import io.cairn.benchmarks.coordinator.CoordinatorBench;
 import io.cairn.benchmarks.formats.FormatsCommand;
 import io.cairn.benchmarks.kafka.KafkaCommand;
 import io.cairn.benchmarks.nexmark.NexmarkCommand;
+import io.cairn.benchmarks.release.ReleaseCommand;
 import io.cairn.benchmarks.runtime.RuntimeCommand;
 import io.cairn.benchmarks.storage.StorageCommand;
 import io.cairn.process.CommonPool;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Command;
       StorageCommand.class,
       RuntimeCommand.class,
       NexmarkCommand.class,
+      ReleaseCommand.class,
       FormatsCommand.class,
       KafkaCommand.class
     })

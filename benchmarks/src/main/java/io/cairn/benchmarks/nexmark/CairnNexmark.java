@@ -57,7 +57,7 @@ final class CairnNexmark {
     System.exit(0);
   }
 
-  private static Job job(int query, long count, Events events) {
+  static Job job(int query, long count, Events events) {
     return (builder, arguments) -> {
       Queries queries = new Queries(PARALLELISM);
       Stream<Event> all =

@@ -1,0 +1,39 @@
+package io.cairn.benchmarks.kafka;
+
+import io.cairn.benchmarks.report.Worker;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * A {@link Worker} for the jobs of the Kafka benchmark; its rates are messages a second. The
+ * request {@code ADDRESS fill MESSAGES} makes the topic that {@code ADDRESS read} reads, and {@code
+ * ADDRESS write MESSAGES} writes to a topic of its own.
+ */
+public final class KafkaWorker {
+  private static final String INPUT = "input";
+  private static final int PARTITIONS = 4;
+
+  private KafkaWorker() {}
+
+  public static void main(String[] args) throws Exception {
+    Worker.serve(request -> measure(request.split(" ", -1)));
+  }
+
+  private static double measure(String[] request) throws Exception {
+    Plain plain = new Plain(request[0]);
+    Jobs jobs = new Jobs(request[0]);
+    if (request[1].equals("read")) {
+      return jobs.read(INPUT);
+    }
+    int messages = Integer.parseInt(request[2]);
+    if (request[1].equals("fill")) {
+      plain.make(INPUT, PARTITIONS);
+      return plain.produce(INPUT, messages);
+    }
+    String topic = "output-" + UUID.randomUUID();
+    plain.make(topic, PARTITIONS);
+    double rate = jobs.write(topic, messages);
+    plain.remove(List.of(topic));
+    return rate;
+  }
+}

@@ -1,0 +1,34 @@
+package io.cairn.benchmarks.nexmark;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.cairn.api.Job;
+import io.cairn.benchmarks.report.Worker;
+import io.cairn.examples.nexmark.Events;
+import io.cairn.local.LocalJob;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * A {@link Worker} that runs the request {@code QUERY EVENTS} with a checkpoint each second. Its
+ * rates are events for each second that a processor works.
+ */
+public final class NexmarkWorker {
+  /** How many events happen in a second of event time. */
+  private static final long PER_SECOND = 100_000;
+
+  private NexmarkWorker() {}
+
+  public static void main(String[] args) throws Exception {
+    Worker.serve(request -> measure(request.split(" ", -1)));
+  }
+
+  private static double measure(String[] request) throws Exception {
+    long events = Long.parseLong(request[1]);
+    Job job = CairnNexmark.job(Integer.parseInt(request[0]), events, new Events(PER_SECOND));
+    var process = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+    long before = process.getProcessCpuTime();
+    LocalJob.run(job, Map.of(), Duration.ofSeconds(1));
+    return events * 1e9 / (process.getProcessCpuTime() - before);
+  }
+}
