@@ -22,7 +22,7 @@ public final class PostgresServer implements Closeable {
 
   /** Ends the server when our end of its input is closed, however we end. */
   private static final String UNTIL_INPUT_ENDS =
-      "\"$@\" & server=$!; cat >/dev/null; kill -QUIT $server; wait $server";
+      "\"$@\" & server=$!; cat >/dev/null; kill -%s $server; wait $server";
 
   private final Path data;
   private final int port;
@@ -85,13 +85,20 @@ public final class PostgresServer implements Closeable {
     }
   }
 
+  /** Starts a server as PostgreSQL's user. It gets the signal when its input is closed. */
+  static Process untilInputEnds(String signal, String... server) throws IOException {
+    List<String> command = asUser("sh", "-c", UNTIL_INPUT_ENDS.formatted(signal), "sh");
+    command.addAll(List.of(server));
+    return new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .directory(Path.of("/").toFile())
+        .start();
+  }
+
   private Process run() throws IOException {
-    List<String> command =
-        asUser(
-            "sh",
-            "-c",
-            UNTIL_INPUT_ENDS,
-            "sh",
+    Process started =
+        untilInputEnds(
+            "QUIT",
             program("postgres"),
             "-D",
             data.toString(),
@@ -103,11 +110,6 @@ public final class PostgresServer implements Closeable {
             "listen_addresses=127.0.0.1",
             "-c",
             "wal_level=logical"); // so that connectors can read its changes
-    Process started =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .directory(Path.of("/").toFile())
-            .start();
     BufferedReader out = started.inputReader(UTF_8);
     StringBuilder said = new StringBuilder();
     for (String line = out.readLine(); line != null; line = out.readLine()) {
@@ -125,6 +127,11 @@ public final class PostgresServer implements Closeable {
   /** Where drivers find its database; the user is {@code cairn}, without a password. */
   public String url() {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=cairn";
+  }
+
+  /** Its port at 127.0.0.1. */
+  public int port() {
+    return port;
   }
 
   /** Ends all connections and transactions, as a crash does, and starts it again. */
