@@ -4,27 +4,92 @@ import java.sql.Connection;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
- * What a table's columns are called.
+ * The columns of a table.
  *
- * @param names as the database writes them, in its quotes
+ * @param table as the job names it
+ * @param schema of the table as the database stores it; empty if the driver does not tell
+ * @param stored the table's name as the database stores it; empty if the driver does not tell
  */
-record Columns(String table, List<String> names, String quote) {
+record Columns(String table, String schema, String stored, List<Column> all) {
+
+  /** Types among which databases convert values without reading them as text. */
+  enum Family {
+    NUMBER,
+    TIME,
+    BYTES,
+    /** Text, and all that is written as text, such as JSON and enums. */
+    TEXT;
+
+    static Family ofType(int jdbcType) {
+      return switch (jdbcType) {
+        case Types.BIT, Types.BOOLEAN, Types.TINYINT, Types.SMALLINT, Types.INTEGER -> NUMBER;
+        case Types.BIGINT, Types.REAL, Types.FLOAT, Types.DOUBLE -> NUMBER;
+        case Types.NUMERIC, Types.DECIMAL -> NUMBER;
+        case Types.DATE, Types.TIME, Types.TIMESTAMP -> TIME;
+        case Types.TIME_WITH_TIMEZONE, Types.TIMESTAMP_WITH_TIMEZONE -> TIME;
+        case Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB -> BYTES;
+        default -> TEXT;
+      };
+    }
+
+    static Family ofValue(Object value) {
+      if (value instanceof Number || value instanceof Boolean) {
+        return NUMBER;
+      }
+      return value instanceof Temporal ? TIME : value instanceof byte[] ? BYTES : TEXT;
+    }
+  }
+
+  /**
+   * One column.
+   *
+   * @param quoted its name for statements
+   * @param type as the database writes it, such as {@code varchar(3)}
+   */
+  record Column(String name, String quoted, String type, Family family) {}
 
   static Columns of(Connection connection, String table) throws SQLException {
-    List<String> names = new ArrayList<>();
+    String quote = connection.getMetaData().getIdentifierQuoteString().strip();
+    List<Column> all = new ArrayList<>();
     try (Statement none = connection.createStatement();
         var rows = none.executeQuery("select * from " + table + " where 1 = 0")) {
       ResultSetMetaData columns = rows.getMetaData();
       for (int i = 1; i <= columns.getColumnCount(); i++) {
-        names.add(columns.getColumnName(i));
+        String name = columns.getColumnName(i);
+        String quoted = quote + name.replace(quote, quote + quote) + quote;
+        all.add(
+            new Column(name, quoted, type(columns, i), Family.ofType(columns.getColumnType(i))));
       }
+      if (all.isEmpty()) {
+        return new Columns(table, "", "", all);
+      }
+      String schema = Objects.requireNonNullElse(columns.getSchemaName(1), "");
+      return new Columns(
+          table,
+          schema.isEmpty() ? Objects.requireNonNullElse(columns.getCatalogName(1), "") : schema,
+          Objects.requireNonNullElse(columns.getTableName(1), ""),
+          all);
     }
-    return new Columns(table, names, connection.getMetaData().getIdentifierQuoteString().strip());
+  }
+
+  private static String type(ResultSetMetaData columns, int i) throws SQLException {
+    String name = columns.getColumnTypeName(i);
+    int size = columns.getPrecision(i);
+    return switch (size > 0 && size < Short.MAX_VALUE ? columns.getColumnType(i) : Types.OTHER) {
+      case Types.CHAR, Types.VARCHAR -> name + "(" + size + ")";
+      case Types.NUMERIC, Types.DECIMAL -> name + "(" + size + "," + columns.getScale(i) + ")";
+      default -> name;
+    };
   }
 
   /**
@@ -32,20 +97,42 @@ record Columns(String table, List<String> names, String quote) {
    *
    * @throws IllegalArgumentException if there is none, or more than one may be meant
    */
-  String of(String component) {
-    List<String> same =
-        names.stream().filter(name -> simple(name).equals(simple(component))).toList();
+  Column of(String component) {
+    List<Column> same =
+        all.stream().filter(column -> simple(column.name()).equals(simple(component))).toList();
     if (same.size() != 1) {
       throw new IllegalArgumentException(
-          "table %s has %s for the component '%s'; its columns are %s"
+          "table %s has %s for the component '%s'; its columns are %s; %s"
               .formatted(
-                  table, same.isEmpty() ? "no column" : "several columns", component, names));
+                  table,
+                  same.isEmpty() ? "no column" : "several columns",
+                  component,
+                  all.stream().map(Column::name).toList(),
+                  same.isEmpty() ? "add the column" : "rename one of them"));
     }
-    return quote + same.get(0).replace(quote, quote + quote) + quote;
+    return same.get(0);
   }
 
+  /** The names of the columns of components, for statements. */
   List<String> of(List<String> components) {
-    return components.stream().map(this::of).toList();
+    return components.stream().map(component -> of(component).quoted()).toList();
+  }
+
+  boolean has(String name) {
+    return all.stream().anyMatch(column -> column.name().equalsIgnoreCase(name));
+  }
+
+  /** The column that an error of PostgreSQL, MariaDB or H2 speaks of. */
+  Optional<Column> namedIn(SQLException error) {
+    String message = String.valueOf(error.getMessage());
+    String before = "(?i)(column (`[^`]*`\\.){0,2}[\"'`]|: \"\")";
+    return all.stream()
+        .filter(
+            column ->
+                Pattern.compile(before + Pattern.quote(column.name()) + "[\"'` ]")
+                    .matcher(message)
+                    .find())
+        .findFirst();
   }
 
   private static String simple(String name) {

@@ -1,16 +1,12 @@
 package io.cairn.jdbc;
 
+import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.Change;
 import io.cairn.api.Secret;
 import io.cairn.api.Sink;
 import io.cairn.api.outbox.Outbox;
-import java.io.IOException;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
-import java.util.Properties;
-import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -25,14 +21,14 @@ import java.util.function.Supplier;
  * }</pre>
  */
 public final class Database {
-  private final String url;
-  private final Map<String, String> properties;
-  private final Map<String, Secret> secrets;
+  private final Login login;
+  private final BadRecordPolicy policy;
+  private final String deadLetterTable;
 
-  private Database(String url, Map<String, String> properties, Map<String, Secret> secrets) {
-    this.url = url;
-    this.properties = properties;
-    this.secrets = secrets;
+  private Database(Login login, BadRecordPolicy policy, String deadLetterTable) {
+    this.login = login;
+    this.policy = policy;
+    this.deadLetterTable = deadLetterTable;
   }
 
   /**
@@ -41,24 +37,40 @@ public final class Database {
    * @param url as its driver wants it, such as {@code jdbc:postgresql://host/name}
    */
   public static Database at(String url) {
-    if (!url.startsWith("jdbc:")) {
+    if (!url.startsWith("jdbc:")) { // It is not repeated, because it may hold a password.
       throw new IllegalArgumentException(
-          "'" + url + "' is no address of a database; write jdbc:postgresql://host/name");
+          "the address of a database must begin with jdbc:, as in jdbc:postgresql://host/name");
     }
-    return new Database(url, Map.of(), Map.of());
+    return new Database(new Login(url), BadRecordPolicy.fail(), DeadLetterTable.DEFAULT_NAME);
   }
 
   public Database login(String user, Secret password) {
-    Map<String, Secret> more = new TreeMap<>(secrets);
-    more.put("password", password);
-    return new Database(url, properties, more).property("user", user);
+    return new Database(login.as(user, password), policy, deadLetterTable);
   }
 
   /** Sets a property of the driver. */
   public Database property(String name, String value) {
-    Map<String, String> more = new TreeMap<>(properties);
-    more.put(name, value);
-    return new Database(url, more, secrets);
+    return new Database(login.with(name, value), policy, deadLetterTable);
+  }
+
+  /**
+   * Chooses what the sinks that are made from the result do with a row that the database refuses
+   * because of its values. By default the task fails. {@code cairn job bad-records} overrides the
+   * choice for a running job.
+   */
+  public Database onBadRecord(BadRecordPolicy policy) {
+    return new Database(login, policy, deadLetterTable);
+  }
+
+  /**
+   * Names the table for dead letters, in place of {@code cairn_dead_letters}. It is made at the
+   * first dead letter if it is missing. Whether there are any, {@link #onBadRecord} says.
+   */
+  public Database deadLetterTable(String table) {
+    if (table.isBlank()) {
+      throw new IllegalArgumentException("the table for dead letters needs a name");
+    }
+    return new Database(login, policy, table);
   }
 
   /**
@@ -71,11 +83,30 @@ public final class Database {
 
   /**
    * Writes each record over the row that has the same key, or as a new one. PostgreSQL, H2, SQLite,
-   * MySQL and MariaDB can; for others say {@link #execute}.
+   * MySQL and MariaDB can; for others say {@link #execute}. A record with an empty key component is
+   * a bad record, unless the index is {@code NULLS NOT DISTINCT} in PostgreSQL.
    *
    * @param keys components of the record; the table has a unique index on their columns
    */
   public <T extends Record> Supplier<Sink<T>> upsert(Class<T> type, String table, String... keys) {
+    return sink(type, Writing.upsert(table, RowForm.names(type), checked(type, table, keys)));
+  }
+
+  /**
+   * Applies changes to a table in their order, so that it becomes a copy of the table that they
+   * come from. A complete upsert is written as by {@link #upsert}, an incomplete one updates the
+   * columns that it knows, and a delete removes the row of its key if there is one.
+   *
+   * @param keys components of the record; the table has a unique index on their columns
+   */
+  public <T extends Record> Supplier<Sink<Change<T>>> applyChanges(
+      Class<T> type, String table, String... keys) {
+    Writing writing = Writing.changes(table, RowForm.names(type), checked(type, table, keys));
+    RowForm<T> form = new RowForm<>(type, writing);
+    return sink(writing, form::changeRow, form::keyHashOfChange);
+  }
+
+  private static List<String> checked(Class<? extends Record> type, String table, String... keys) {
     List<String> names = RowForm.names(type);
     for (String key : keys) {
       if (!names.contains(key)) {
@@ -86,7 +117,7 @@ public final class Database {
     if (keys.length == 0) {
       throw new IllegalArgumentException("upsert into " + table + " needs a key");
     }
-    return sink(type, Writing.upsert(table, names, List.of(keys)));
+    return List.of(keys);
   }
 
   /**
@@ -108,30 +139,34 @@ public final class Database {
   }
 
   private <T extends Record> Supplier<Sink<T>> sink(Class<T> type, Writing writing) {
-    RowForm<T> form = new RowForm<>(type, writing.id());
+    RowForm<T> form = new RowForm<>(type, writing);
+    return sink(writing, form::row, form::keyHash);
+  }
+
+  private <T> Supplier<Sink<T>> sink(
+      Writing writing, Outbox.Staging<T, Row> staging, Function<T, Integer> keyHash) {
     return new TableOutput<>(
         this,
         writing,
-        () -> new Outbox<>(form::row, new RowOctets(), new TableStore(this, writing)));
+        keyHash,
+        () -> new Outbox<>(staging, new RowOctets(), new TableStore(this, writing)));
   }
 
-  /**
-   * Connects.
-   *
-   * @throws IOException if the password is not there
-   */
-  Connection connect() throws SQLException, IOException {
-    Properties given = new Properties();
-    properties.forEach(given::setProperty);
-    for (Map.Entry<String, Secret> secret : secrets.entrySet()) {
-      given.setProperty(secret.getKey(), secret.getValue().value());
-    }
-    return DriverManager.getConnection(url, given);
+  Login access() {
+    return login;
+  }
+
+  BadRecordPolicy policy() {
+    return policy;
+  }
+
+  String deadLetters() {
+    return deadLetterTable;
   }
 
   /** Its address, without what may be secret. */
   @Override
   public String toString() {
-    return url.replaceAll("[?;].*", "").replaceAll("//[^/@]*@", "//");
+    return login.toString();
   }
 }

@@ -3,35 +3,40 @@ package io.cairn.jdbc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** How a kind of database writes a row over the one with the same key. */
+/** The SQL that differs between kinds of databases: upserts, and the types of Cairn's tables. */
 enum Dialect {
-  /** PostgreSQL and those that follow it. */
-  ON_CONFLICT("postgresql|sqlite|duckdb|cockroach") {
+  POSTGRESQL("postgresql", "bigint", "timestamp with time zone", "text"),
+
+  /** Those that have PostgreSQL's {@code on conflict}, but not its catalog. */
+  ON_CONFLICT("sqlite|duckdb|cockroach", "bigint", "timestamp", "text"),
+
+  MARIADB("mysql|mariadb", "bigint", "datetime", "longtext") {
+    /**
+     * The update fires for a conflict on any unique index, and would overwrite the row of another
+     * key. SQL has no expression that raises an error, so a subquery with two rows does it then.
+     */
     @Override
     String upsert(String table, List<String> columns, List<String> keys) {
+      String sameKey =
+          keys.stream()
+              .map(key -> key + " <=> values(" + key + ")")
+              .collect(Collectors.joining(" and "));
       List<String> others = new ArrayList<>(columns);
-      others.removeAll(keys);
-      String change =
-          others.isEmpty()
-              ? "nothing"
-              : "update set " + each(others, column -> column + " = excluded." + column);
-      return "%s on conflict (%s) do %s"
-          .formatted(insert(table, columns), String.join(", ", keys), change);
+      others.remove(keys.get(0));
+      return "%1$s on duplicate key update %2$s = if(%3$s, values(%2$s), (%4$s))%5$s"
+          .formatted(
+              insert(table, columns),
+              keys.get(0),
+              sameKey,
+              "select null union all select null",
+              others.isEmpty() ? "" : ", " + each(others, one -> one + " = values(" + one + ")"));
     }
   },
 
-  ON_DUPLICATE("mysql|mariadb") {
-    @Override
-    String upsert(String table, List<String> columns, List<String> keys) {
-      return insert(table, columns)
-          + " on duplicate key update "
-          + each(columns, column -> column + " = values(" + column + ")");
-    }
-  },
-
-  MERGE_KEY("h2") {
+  H2("h2", "bigint", "timestamp with time zone", "clob") {
     @Override
     String upsert(String table, List<String> columns, List<String> keys) {
       return "merge into %s (%s) key (%s) values (%s)"
@@ -40,25 +45,30 @@ enum Dialect {
     }
   },
 
-  /** Of which nothing is known. */
-  OTHER(".*") {
-    @Override
-    String upsert(String table, List<String> columns, List<String> keys) {
-      throw new IllegalArgumentException(
-          "how this database writes over rows of %s is not known; say it by Database.execute"
-              .formatted(table));
-    }
-  };
+  /** Its {@code timestamp} is a row version, not a time. */
+  SQL_SERVER("sql ?server", "bigint", "datetime2", "varchar(max)"),
+
+  /** Standard SQL, without {@code bigint}, which Oracle lacks. */
+  OTHER(".*", "numeric(19)", "timestamp", "clob");
 
   /** What their names contain, as a regular expression. */
   private final String products;
 
-  Dialect(String products) {
+  private final String longType;
+  private final String timeType;
+  private final String textType;
+
+  Dialect(String products, String longType, String timeType, String textType) {
     this.products = products;
+    this.longType = longType;
+    this.timeType = timeType;
+    this.textType = textType;
   }
 
   /**
-   * @param product as the driver calls it
+   * The dialect of a database.
+   *
+   * @param product as the driver calls it, or the scheme of its URL
    */
   static Dialect of(String product) {
     String name = product.toLowerCase(Locale.ROOT);
@@ -72,21 +82,43 @@ enum Dialect {
 
   /** Whether drivers take them as they are; else they are text. */
   boolean hasUuid() {
-    return this == ON_CONFLICT || this == MERGE_KEY;
+    return this == POSTGRESQL || this == ON_CONFLICT || this == H2;
   }
 
-  abstract String upsert(String table, List<String> columns, List<String> keys);
+  /**
+   * The statement that makes one of Cairn's tables.
+   *
+   * @param columns in which LONG, TIME and TEXT stand for this dialect's types
+   */
+  String createTable(String table, String columns) {
+    String typed =
+        columns.replace("LONG", longType).replace("TIME", timeType).replace("TEXT", textType);
+    return "create table %s (%s)%s"
+        .formatted(table, typed, this == MARIADB ? " engine=InnoDB" : "");
+  }
+
+  String upsert(String table, List<String> columns, List<String> keys) {
+    if (this != POSTGRESQL && this != ON_CONFLICT) {
+      throw new IllegalArgumentException(
+          "how this database writes over rows of %s is not known; say it by Database.execute"
+              .formatted(table));
+    }
+    List<String> others = new ArrayList<>(columns);
+    others.removeAll(keys);
+    String change =
+        others.isEmpty()
+            ? "nothing"
+            : "update set " + each(others, column -> column + " = excluded." + column);
+    return "%s on conflict (%s) do %s"
+        .formatted(insert(table, columns), String.join(", ", keys), change);
+  }
 
   static String insert(String table, List<String> columns) {
     return "insert into %s (%s) values (%s)"
         .formatted(table, String.join(", ", columns), each(columns, column -> "?"));
   }
 
-  private interface Part {
-    String of(String column);
-  }
-
-  private static String each(List<String> columns, Part part) {
-    return columns.stream().map(part::of).collect(Collectors.joining(", "));
+  static String each(List<String> columns, UnaryOperator<String> part) {
+    return columns.stream().map(part).collect(Collectors.joining(", "));
   }
 }

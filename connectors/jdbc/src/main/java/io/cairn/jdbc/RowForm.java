@@ -1,5 +1,6 @@
 package io.cairn.jdbc;
 
+import io.cairn.api.Change;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes rows of records. Immutable.
@@ -16,13 +18,15 @@ import java.util.Optional;
 final class RowForm<T extends Record> {
   private final int writing;
   private final List<Method> components = new ArrayList<>();
+  private final List<Method> keys = new ArrayList<>();
 
   /**
-   * @param writing {@link Writing#id}
+   * The form of the rows of one writing.
+   *
    * @throws IllegalArgumentException if a component is of a type that no column has
    */
-  RowForm(Class<T> type, int writing) {
-    this.writing = writing;
+  RowForm(Class<T> type, Writing writing) {
+    this.writing = writing.id();
     for (RecordComponent component : type.getRecordComponents()) {
       if (!RowOctets.canWrite(component.getGenericType())) {
         throw new IllegalArgumentException(
@@ -35,6 +39,9 @@ final class RowForm<T extends Record> {
       Method accessor = component.getAccessor();
       accessor.setAccessible(true); // the record may be private to the job
       components.add(accessor);
+      if (writing.keys().contains(component.getName())) {
+        keys.add(accessor);
+      }
     }
   }
 
@@ -43,15 +50,66 @@ final class RowForm<T extends Record> {
   }
 
   Row row(T record) {
-    List<Object> values = new ArrayList<>(components.size());
-    for (Method component : components) {
-      try {
-        Object value = component.invoke(record);
-        values.add(value instanceof Optional<?> optional ? optional.orElse(null) : value);
-      } catch (IllegalAccessException | InvocationTargetException e) {
-        throw new IllegalStateException(component.getName() + " cannot be read", e);
+    return new Row(writing, values(record));
+  }
+
+  /** The values of a change, with null for those that it does not know, and then its shape. */
+  Row changeRow(Change<T> change) {
+    List<@Nullable Object> values;
+    RowShape shape = change.isDelete() ? RowShape.DELETE : RowShape.UPSERT;
+    if (change.isComplete()) {
+      values = values(change.row());
+    } else {
+      values = new ArrayList<>(components.size() + 1);
+      for (Method component : components) {
+        boolean known = change.has(component.getName());
+        values.add(known ? unwrapped(change.get(component.getName())) : null);
+        shape = shape.followedBy(known);
       }
     }
+    values.add(shape.code());
     return new Row(writing, values);
+  }
+
+  private static @Nullable Object unwrapped(@Nullable Object value) {
+    return value instanceof Optional<?> optional ? optional.orElse(null) : value;
+  }
+
+  private List<@Nullable Object> values(T record) {
+    List<@Nullable Object> values = new ArrayList<>(components.size() + 1);
+    for (Method component : components) {
+      values.add(value(component, record));
+    }
+    return values;
+  }
+
+  private static @Nullable Object value(Method component, Record record) {
+    try {
+      return unwrapped(component.invoke(record));
+    } catch (IllegalAccessException | InvocationTargetException e) {
+      throw new IllegalStateException(component.getName() + " cannot be read", e);
+    }
+  }
+
+  /** Hashes the key of a record. */
+  int keyHash(T record) {
+    int hash = 0;
+    for (Method key : keys) {
+      hash = 31 * hash + KeyHash.of(value(key, record));
+    }
+    return hash;
+  }
+
+  /** Hashes the key of a change as that of its row; an unknown component counts as null. */
+  int keyHashOfChange(Change<T> change) {
+    if (change.isComplete()) {
+      return keyHash(change.row());
+    }
+    int hash = 0;
+    for (Method key : keys) {
+      String name = key.getName();
+      hash = 31 * hash + KeyHash.of(change.has(name) ? unwrapped(change.get(name)) : null);
+    }
+    return hash;
   }
 }

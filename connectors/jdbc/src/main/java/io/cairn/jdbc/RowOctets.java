@@ -10,6 +10,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -175,10 +176,19 @@ final class RowOctets implements Serializer<Row> {
       case DAY -> LocalDate.ofEpochDay(in.readLong());
       case TIME -> LocalTime.ofNanoOfDay(in.readLong());
       case DAY_TIME -> LocalDateTime.ofInstant(instant(in), ZoneOffset.UTC);
-      case INSTANT -> instant(in).atOffset(ZoneOffset.UTC);
+      case INSTANT -> inUtc(instant(in));
       case UUIDS -> new UUID(in.readLong(), in.readLong());
       default -> throw new IOException("a value of kind '" + kind + "' is not known");
     };
+  }
+
+  /** An instant beyond the calendar stays as it is, so that its row can be named as a bad one. */
+  private static Object inUtc(Instant instant) {
+    try {
+      return instant.atOffset(ZoneOffset.UTC);
+    } catch (DateTimeException beyondTheCalendar) {
+      return instant;
+    }
   }
 
   private static Instant instant(DataInput in) throws IOException {

@@ -1,100 +1,125 @@
 package io.cairn.jdbc;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Writes rows over one connection, in batches. Of one thread. */
+/** Writes rows over one connection, in their order and in batches. Of one thread. */
 final class RowWriter {
-  private static final int ROWS_IN_BATCH = 1_000;
+  static final int ROWS_IN_BATCH = 1_000;
 
-  private final Connection connection;
-  private final Dialect dialect;
+  /** Tables are checked again after this time, because people drop indexes under running jobs. */
+  private static final long CHECKS_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private final Session session;
   private final Map<Integer, Writing> writings;
-  private final Map<Integer, Prepared> prepared = new HashMap<>();
+  private final Map<Integer, Target> targets = new HashMap<>();
+
+  /** Whether the driver may join a batch into one statement, in which no key may come twice. */
+  private final boolean joinsBatches;
+
+  private long checkedNanos = System.nanoTime();
 
   /**
-   * A statement that is ready.
+   * Prepares nothing before the first row.
    *
-   * @param places for each of its parameters, which value of a row it is
-   */
-  private record Prepared(PreparedStatement statement, List<Integer> places) {}
-
-  /**
    * @param writings by their ids
    */
-  RowWriter(Connection connection, Map<Integer, Writing> writings) throws SQLException {
-    this.connection = connection;
+  RowWriter(Session session, Map<Integer, Writing> writings) {
+    this.session = session;
     this.writings = writings;
-    this.dialect = Dialect.of(connection.getMetaData().getDatabaseProductName());
+    this.joinsBatches = session.login().sets("reWriteBatchedInserts");
   }
 
+  /**
+   * Writes the rows of a transaction. Of those that a later one overwrites, some may be left out.
+   */
   void write(Iterable<Row> rows) throws SQLException {
-    Prepared current = null;
-    int id = 0;
-    int waiting = 0;
-    for (Row row : rows) {
-      if (current == null || row.writing() != id || waiting == ROWS_IN_BATCH) {
-        execute(current);
-        id = row.writing();
-        current = prepare(id);
-        waiting = 0;
+    if (System.nanoTime() - checkedNanos > CHECKS_NANOS
+        || targets.values().stream().anyMatch(Target::isCrowded)) {
+      for (Target target : targets.values()) {
+        target.close();
       }
-      add(row, current);
-      waiting++;
+      targets.clear();
+      checkedNanos = System.nanoTime();
     }
-    execute(current);
+    write(rows, joinsBatches);
   }
 
-  private static void execute(@Nullable Prepared batch) throws SQLException {
-    if (batch != null) {
-      var unused = batch.statement().executeBatch();
+  /** Writes each of the rows. */
+  void writeEach(Iterable<Row> rows) throws SQLException {
+    write(rows, false);
+  }
+
+  private void write(Iterable<Row> rows, boolean lastOfKey) throws SQLException {
+    List<Row> batch = new ArrayList<>();
+    Target target = null;
+    RowStatement current = null;
+    int id = 0;
+    for (Row row : rows) {
+      if (target == null || row.writing() != id) {
+        id = row.writing();
+        target = targetOf(row);
+      }
+      RowStatement next = target.isPartialUpdate(row) ? null : target.statementFor(row);
+      if (current != null && (!current.equals(next) || batch.size() == ROWS_IN_BATCH)) {
+        execute(current, batch, lastOfKey);
+        batch.clear();
+      }
+      current = next;
+      if (next == null) {
+        target.updatePartly(row);
+      } else {
+        batch.add(row);
+      }
+    }
+    if (current != null) {
+      execute(current, batch, lastOfKey);
     }
   }
 
-  private Prepared prepare(int id) throws SQLException {
-    Prepared known = prepared.get(id);
-    if (known != null) {
-      return known;
+  private void execute(RowStatement to, List<Row> batch, boolean lastOfKey) throws SQLException {
+    Target target = targetOf(batch.get(0));
+    to.statement().clearBatch(); // A bad row may have ended the last one early.
+    long bytes = 0;
+    for (Row row : lastOfKey && target.isUpsert(to) ? lastOfEachKey(target, batch) : batch) {
+      long more = to.bind(row);
+      if (bytes > 0 && bytes + more > session.statementBytes()) {
+        var unused = to.statement().executeBatch(); // Drivers may send a batch as one statement.
+        bytes = 0;
+        more = to.bind(row);
+      }
+      to.statement().addBatch();
+      bytes += more;
     }
-    Writing writing = writings.get(id);
+    var unused = to.statement().executeBatch();
+  }
+
+  private static Iterable<Row> lastOfEachKey(Target target, List<Row> batch) {
+    Map<List<@Nullable Object>, Row> last = new LinkedHashMap<>();
+    batch.forEach(row -> last.put(target.keyOf(row), row));
+    return last.values();
+  }
+
+  Target targetOf(Row row) throws SQLException {
+    Target known = targets.get(row.writing());
+    if (known == null) {
+      known = new Target(session, writingOf(row));
+      targets.put(row.writing(), known);
+    }
+    return known;
+  }
+
+  Writing writingOf(Row row) {
+    Writing writing = writings.get(row.writing());
     if (writing == null) {
       throw new IllegalStateException("rows wait that an unknown version of the job has staged");
     }
-    List<String> names = writing.names();
-    Prepared made;
-    if (writing.table().isEmpty()) {
-      NamedSql sql = NamedSql.parse(writing.sql());
-      List<Integer> places = sql.names().stream().map(names::indexOf).toList();
-      made = new Prepared(connection.prepareStatement(sql.sql()), places);
-    } else {
-      List<Integer> places = names.stream().map(names::indexOf).toList();
-      made = new Prepared(connection.prepareStatement(sql(writing)), places);
-    }
-    prepared.put(id, made);
-    return made;
-  }
-
-  private String sql(Writing writing) throws SQLException {
-    Columns columns = Columns.of(connection, writing.table());
-    List<String> all = columns.of(writing.names());
-    return writing.keys().isEmpty()
-        ? Dialect.insert(writing.table(), all)
-        : dialect.upsert(writing.table(), all, columns.of(writing.keys()));
-  }
-
-  private void add(Row row, Prepared to) throws SQLException {
-    int parameter = 1;
-    for (int place : to.places()) {
-      Object value = row.values().get(place);
-      boolean asText = value instanceof UUID && !dialect.hasUuid();
-      to.statement().setObject(parameter++, asText ? value.toString() : value);
-    }
-    to.statement().addBatch();
+    return writing;
   }
 }

@@ -1,6 +1,9 @@
 package io.cairn.jdbc;
 
+import io.cairn.api.KeyBy;
+import io.cairn.api.KeyedOutput;
 import io.cairn.api.ReadableOutput;
+import io.cairn.api.Serializers;
 import io.cairn.api.Sink;
 import java.io.IOException;
 import java.sql.Connection;
@@ -9,15 +12,25 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A table that a job writes rows to, and that a trial of the job reads back. */
-record TableOutput<T>(Database database, Writing writing, Supplier<Sink<T>> sink)
-    implements Supplier<Sink<T>>, ReadableOutput {
+record TableOutput<T>(
+    Database database, Writing writing, Function<T, Integer> keyHash, Supplier<Sink<T>> sink)
+    implements Supplier<Sink<T>>, ReadableOutput, KeyedOutput<T> {
   @Override
   public Sink<T> get() {
     return sink.get();
+  }
+
+  @Override
+  public Optional<KeyBy<T, ?>> outputKey() {
+    return writing.keys().isEmpty()
+        ? Optional.empty()
+        : Optional.of(new KeyBy<>(keyHash, Serializers.integers()));
   }
 
   @Override
@@ -28,12 +41,12 @@ record TableOutput<T>(Database database, Writing writing, Supplier<Sink<T>> sink
   /** Only with the columns that the job writes: a serial number would differ from run to run. */
   @Override
   public void makeLike(String model) throws SQLException, IOException {
-    try (Connection connection = database.connect();
+    try (Connection connection = database.access().connect();
         Statement statement = connection.createStatement()) {
       Columns columns = Columns.of(connection, model);
       statement.execute(
           "create table %s as select %s from %s where 1 = 0"
-              .formatted(place(), String.join(", ", columns.of(writing.names())), model));
+              .formatted(place(), String.join(", ", columns.of(writing.components())), model));
       if (!writing.keys().isEmpty()) {
         statement.execute(
             "alter table %s add unique (%s)"
@@ -45,12 +58,12 @@ record TableOutput<T>(Database database, Writing writing, Supplier<Sink<T>> sink
   @Override
   public List<String> committed() throws SQLException, IOException {
     List<String> rows = new ArrayList<>();
-    try (Connection connection = database.connect();
+    try (Connection connection = database.access().connect();
         Statement statement = connection.createStatement();
         ResultSet found = statement.executeQuery("select * from " + place())) {
       while (found.next()) {
         StringJoiner row = new StringJoiner(", ");
-        for (int column = 1; column <= writing.names().size(); column++) {
+        for (int column = 1; column <= writing.components().size(); column++) {
           row.add(found.getString(column));
         }
         rows.add(row.toString());
@@ -61,7 +74,7 @@ record TableOutput<T>(Database database, Writing writing, Supplier<Sink<T>> sink
 
   @Override
   public void remove() throws SQLException, IOException {
-    try (Connection connection = database.connect();
+    try (Connection connection = database.access().connect();
         Statement statement = connection.createStatement()) {
       statement.execute("drop table " + place());
     }

@@ -1,16 +1,16 @@
 package io.cairn.jdbc;
 
+import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
 import io.cairn.api.TaskList;
+import io.cairn.api.outbox.DeadLetter;
 import io.cairn.api.outbox.OutboxStore;
+import io.cairn.api.outbox.RefusedRecordsException;
+import io.cairn.api.outbox.RefusedRecordsException.Refusal;
 import java.io.IOException;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,32 +19,38 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an outbox to tables. The mark is a row of {@code cairn_outbox}, and is only changed from
- * what it was: so of two writers one succeeds.
+ * Writes an outbox to tables. Each transaction changes the mark, then writes the dead letters and
+ * the rows. The mark comes first because its lock keeps other writers of the outbox away, whose
+ * rows would otherwise make ours look like duplicates.
  */
 final class TableStore implements OutboxStore<Row> {
-  private static final String MARKS = "cairn_outbox";
-
-  /** A call that is not answered by then has failed, where the driver can say so. */
-  private static final int PATIENCE_MILLIS = 60_000;
-
   /** How many ways of writing are remembered, of older versions of the job too. */
   private static final int MOST_WRITINGS = 100;
 
   private final Database database;
+  private final Login login;
   private final Writing writing;
   private final Map<Integer, Writing> known = new HashMap<>();
+
+  /** Any thread may close it. */
+  private volatile @Nullable Connection connection;
 
   private volatile @Nullable Opened opened;
 
   /** Of the outbox that was taken over last. */
   private long mark;
 
-  private record Opened(Connection connection, RowWriter rows) {}
+  private record Opened(
+      Session session, MarkTable marks, DeadLetterTable deadLetters, RowWriter rows) {}
+
+  private record Transaction(
+      String outbox, long part, Iterable<Row> rows, List<DeadLetter<Row>> deadLetters) {}
 
   TableStore(Database database, Writing writing) {
     this.database = database;
+    this.login = database.access();
     this.writing = writing;
+    known.put(writing.id(), writing);
   }
 
   @Override
@@ -59,80 +65,50 @@ final class TableStore implements OutboxStore<Row> {
   }
 
   @Override
+  public String describe() {
+    return login.describe();
+  }
+
+  @Override
+  public BadRecordPolicy badRecordPolicy() {
+    return database.policy();
+  }
+
+  /** Always, because a person may choose dead letters for a job that is stuck. */
+  @Override
+  public boolean takesDeadLetters() {
+    return true;
+  }
+
+  @Override
   public OptionalLong takeOver(String outbox) throws Exception {
     close();
+    Connection open = login.connect();
+    connection = open;
+    Session session;
     try {
-      Connection open = connect();
-      OptionalLong found = read(open, outbox);
+      session = Session.on(login, open, !writing.keys().isEmpty());
+    } catch (SQLException e) {
+      throw Failures.told(login, login.dialect(), "setting up the connection", e);
+    }
+    try {
+      MarkTable marks = new MarkTable(session);
+      DeadLetterTable deadLetters = new DeadLetterTable(session, database.deadLetters());
+      opened = new Opened(session, marks, deadLetters, new RowWriter(session, known));
+      OptionalLong found = marks.read(outbox);
       mark = found.orElse(-1);
       return found;
     } catch (SQLException e) {
-      throw Failures.told(database, "connecting", e);
+      throw ofMarks(session, e);
     }
   }
 
-  private Connection connect() throws SQLException, IOException {
-    Connection open = database.connect();
-    opened = new Opened(open, new RowWriter(open, known));
-    try {
-      open.setNetworkTimeout(Runnable::run, PATIENCE_MILLIS);
-    } catch (SQLFeatureNotSupportedException e) {
-      // Then it waits for as long as the driver likes.
-    }
-    if (open.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
-      // An agent that is frozen would hold its rows for ever.
-      update(open, "set idle_in_transaction_session_timeout = " + PATIENCE_MILLIS);
-    }
-    open.setAutoCommit(false);
-    return open;
-  }
-
-  private static void update(Connection open, String sql) throws SQLException {
-    try (Statement statement = open.createStatement()) {
-      var unused = statement.execute(sql);
-    }
-  }
-
-  private OptionalLong read(Connection open, String outbox) throws SQLException {
-    try {
-      return select(open, outbox);
-    } catch (SQLException e) {
-      open.rollback();
-      try {
-        update(
-            open,
-            "create table "
-                + MARKS
-                + " (outbox varchar(250) not null primary key, part bigint not null)");
-        open.commit();
-      } catch (SQLException refused) {
-        open.rollback(); // another sink may have made it meanwhile; if not, this tells why
-        refused.addSuppressed(e);
-        return selectOr(open, outbox, refused);
-      }
-      return OptionalLong.empty();
-    }
-  }
-
-  private static OptionalLong selectOr(Connection open, String outbox, SQLException otherwise)
-      throws SQLException {
-    try {
-      return select(open, outbox);
-    } catch (SQLException e) {
-      throw otherwise;
-    }
-  }
-
-  private static OptionalLong select(Connection open, String outbox) throws SQLException {
-    try (PreparedStatement select =
-        open.prepareStatement("select part from " + MARKS + " where outbox = ?")) {
-      select.setString(1, outbox);
-      try (ResultSet found = select.executeQuery()) {
-        OptionalLong part = found.next() ? OptionalLong.of(found.getLong(1)) : OptionalLong.empty();
-        open.commit();
-        return part;
-      }
-    }
+  private Exception ofMarks(Session session, SQLException thrown) {
+    Dialect dialect = session.dialect();
+    String doing = "using the table " + MarkTable.NAME;
+    return Failures.isOfPool(thrown)
+        ? Failures.told(login, dialect, doing, thrown)
+        : Failures.told(login, dialect, doing, thrown, MarkTable.cure(dialect));
   }
 
   private Opened opened() throws IOException {
@@ -145,58 +121,122 @@ final class TableStore implements OutboxStore<Row> {
 
   @Override
   public boolean has(Map<String, Long> parts) throws Exception {
+    Opened open = opened();
     try {
       for (Map.Entry<String, Long> part : parts.entrySet()) {
-        if (select(opened().connection(), part.getKey()).orElse(0) < part.getValue()) {
+        if (open.marks().read(part.getKey()).orElse(0) < part.getValue()) {
           return false;
         }
       }
       return true;
     } catch (SQLException e) {
-      throw Failures.told(database, "reading marks", e);
+      throw ofMarks(open.session(), e);
     }
   }
 
   @Override
   public void write(String outbox, long part, Iterable<Row> rows) throws Exception {
+    write(outbox, part, rows, List.of());
+  }
+
+  @Override
+  public void write(String outbox, long part, Iterable<Row> rows, List<DeadLetter<Row>> deadLetters)
+      throws Exception {
     Opened open = opened();
+    Transaction transaction = new Transaction(outbox, part, rows, deadLetters);
+    boolean committed = false;
     try {
-      mark(open.connection(), outbox, part);
-      open.rows().write(rows);
-      open.connection().commit();
+      writeRows(open, transaction);
+      commit(open, transaction);
       mark = part;
+      committed = true;
     } catch (SQLException e) {
-      throw Failures.told(database, "writing", e);
+      throw Failures.told(login, open.session().dialect(), "writing", e);
+    } finally {
+      if (!committed) {
+        close(); // Nobody should wait for our locks until the next try.
+      }
     }
   }
 
-  private void mark(Connection open, String outbox, long part) throws SQLException, IOException {
-    String sql =
-        mark < 0
-            ? "insert into " + MARKS + " (part, outbox) values (?, ?)"
-            : "update " + MARKS + " set part = ? where outbox = ? and part = ?";
-    try (PreparedStatement change = open.prepareStatement(sql)) {
-      change.setLong(1, part);
-      change.setString(2, outbox);
-      if (mark >= 0) {
-        change.setLong(3, mark);
+  private void writeRows(Opened open, Transaction transaction) throws Exception {
+    begin(open, transaction);
+    try {
+      open.rows().write(transaction.rows());
+    } catch (SQLException e) {
+      if (!RowErrors.concernsRow(open.session().dialect(), e)) {
+        throw e;
       }
-      if (change.executeUpdate() != 1) {
-        throw new IOException("another writer of " + outbox + " was faster");
+      search(open, transaction, false); // If it finds no bad row, it has written them all.
+    }
+  }
+
+  private void commit(Opened open, Transaction transaction) throws Exception {
+    Dialect dialect = open.session().dialect();
+    try {
+      // COMMIT POINT: from here on others see the rows, the dead letters and the mark.
+      open.session().connection().commit();
+    } catch (SQLException e) {
+      if (dialect != Dialect.POSTGRESQL || !RowErrors.concernsRow(dialect, e)) {
+        throw e;
       }
+      search(open, transaction, true);
+      throw new IOException(login + ": committing: " + RowErrors.reason(dialect, e));
+    }
+  }
+
+  private void search(Opened open, Transaction transaction, boolean deferred) throws Exception {
+    open.session().connection().rollback();
+    begin(open, transaction);
+    List<Refusal> refusals =
+        new RefusalSearch(open.session(), open.rows(), transaction.rows(), deferred).run();
+    if (!refusals.isEmpty()) {
+      throw new RefusedRecordsException(refusals);
+    }
+  }
+
+  /** Begins a transaction with all but its rows. */
+  private void begin(Opened open, Transaction transaction) throws Exception {
+    DeadLetterTable letters = open.deadLetters();
+    boolean hasLetters = !transaction.deadLetters().isEmpty();
+    try {
+      if (hasLetters) {
+        letters.prepare();
+      }
+      changeMark(open, transaction);
+      if (hasLetters) {
+        letters.write(transaction.deadLetters(), open.rows());
+      }
+    } catch (SQLException e) {
+      Dialect dialect = open.session().dialect();
+      throw Failures.told(login, dialect, "writing dead letters", e, letters.cure());
+    }
+  }
+
+  private void changeMark(Opened open, Transaction transaction) throws Exception {
+    try {
+      open.session().begin();
+      open.marks().change(transaction.outbox(), mark, transaction.part());
+    } catch (SQLException e) {
+      throw ofMarks(open.session(), e);
     }
   }
 
   @Override
   public void close() {
-    Opened open = opened;
+    Connection open = connection;
+    connection = null;
     opened = null;
-    if (open != null) {
-      try {
-        open.connection().close();
-      } catch (SQLException e) {
-        // What was not committed is undone, whoever closes it.
+    if (open == null) {
+      return;
+    }
+    try (open) {
+      // Oracle's driver commits at a close. Others roll back, and must not wait for a server here.
+      if (login.dialect() == Dialect.OTHER && !open.getAutoCommit()) {
+        open.rollback();
       }
+    } catch (SQLException e) {
+      // The connection is broken, so the server undoes what was not committed.
     }
   }
 }

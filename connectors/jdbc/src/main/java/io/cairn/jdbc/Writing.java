@@ -1,5 +1,6 @@
 package io.cairn.jdbc;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -12,6 +13,11 @@ import java.util.List;
  * @param sql with names for values, if there is no table
  */
 record Writing(String table, List<String> names, List<String> keys, String sql) {
+  /**
+   * Names the last value of a change, its {@link RowShape}. No component can have this name, so a
+   * release that knows no changes fails on such rows and does not take a delete for an upsert.
+   */
+  private static final String SHAPE = "(change)";
 
   static Writing insert(String table, List<String> names) {
     return new Writing(table, names, List.of(), "");
@@ -23,6 +29,27 @@ record Writing(String table, List<String> names, List<String> keys, String sql) 
 
   static Writing statement(String sql, List<String> names) {
     return new Writing("", names, List.of(), sql);
+  }
+
+  static Writing changes(String table, List<String> components, List<String> keys) {
+    List<String> names = new ArrayList<>(components);
+    names.add(SHAPE);
+    return new Writing(table, List.copyOf(names), keys, "");
+  }
+
+  boolean ofChanges() {
+    return !names.isEmpty() && names.get(names.size() - 1).equals(SHAPE);
+  }
+
+  /** The names of the record's components. */
+  List<String> components() {
+    return ofChanges() ? names.subList(0, names.size() - 1) : names;
+  }
+
+  RowShape shapeOf(Row row) {
+    return ofChanges()
+        ? new RowShape(String.valueOf(row.values().get(names.size() - 1)))
+        : RowShape.UPSERT;
   }
 
   /** Stands for it in each row; the same in each process. */

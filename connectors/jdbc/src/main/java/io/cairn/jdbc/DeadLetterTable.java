@@ -1,0 +1,120 @@
+package io.cairn.jdbc;
+
+import io.cairn.api.outbox.DeadLetter;
+import java.math.BigDecimal;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The table of rows that the database has refused. Nothing in a dead letter can be refused in its
+ * turn: all of it is printable ASCII in columns of unlimited text, cut to what the server takes,
+ * and the table has no constraints. One thread uses it.
+ */
+final class DeadLetterTable {
+  static final String DEFAULT_NAME = "cairn_dead_letters";
+  private static final String COLUMNS =
+      "outbox_position TEXT, target TEXT, row_json TEXT, error_text TEXT, written_at TIME";
+
+  /** For each column but the row. */
+  private static final int MOST_CHARACTERS = 4_000;
+
+  private static final int MOST_ROW_CHARACTERS = 64 << 20;
+
+  private final Session session;
+  private final String table;
+  private boolean found;
+
+  DeadLetterTable(Session session, String table) {
+    this.session = session;
+    this.table = table;
+  }
+
+  /** The way out of a lasting error with this table. */
+  String cure() {
+    return "the job's user needs select and insert on %s, which is made by: %s"
+        .formatted(table, session.dialect().createTable(table, COLUMNS));
+  }
+
+  /** Makes the table if it is missing. Call it between transactions, because this may commit. */
+  void prepare() throws SQLException {
+    if (!found) {
+      Columns columns = session.findOrCreate(table, session.dialect().createTable(table, COLUMNS));
+      new TableChecks(session, columns).requireTransactions();
+      found = true;
+    }
+  }
+
+  /** Adds dead letters to the current transaction. */
+  void write(List<DeadLetter<Row>> letters, RowWriter rows) throws SQLException {
+    // Escapes can double the row, and the other columns need room too.
+    int room = (int) Math.min(MOST_ROW_CHARACTERS, session.statementBytes() / 3);
+    String sql =
+        "insert into %s (outbox_position, target, row_json, error_text, written_at)"
+                .formatted(table)
+            + " values (?, ?, ?, ?, current_timestamp)";
+    try (PreparedStatement insert = session.connection().prepareStatement(sql)) {
+      for (DeadLetter<Row> letter : letters) {
+        Writing writing = rows.writingOf(letter.record());
+        String json = json(writing, letter.record());
+        String cut = json.length() > room ? "(row_json is cut at " + room + " characters) " : "";
+        insert.setString(1, plain(letter.position()));
+        insert.setString(2, plain(writing.table().isEmpty() ? writing.sql() : writing.table()));
+        insert.setString(3, json.substring(0, Math.min(room, json.length())));
+        insert.setString(4, plain(cut + letter.error()));
+        insert.executeUpdate();
+      }
+    }
+  }
+
+  /** The known values of a row by the names of their components, and the kind of a change. */
+  static String json(Writing writing, Row row) {
+    RowShape shape = writing.shapeOf(row);
+    StringJoiner json = new StringJoiner(",", "{", "}");
+    List<String> names = writing.components();
+    for (int place = 0; place < names.size(); place++) {
+      if (shape.knows(place)) {
+        json.add(jsonValue(names.get(place)) + ":" + jsonValue(row.values().get(place)));
+      }
+    }
+    if (writing.ofChanges()) {
+      json.add("\"(change)\":" + jsonValue(shape.isDelete() ? "delete" : "upsert"));
+    }
+    return json.toString();
+  }
+
+  private static String jsonValue(@Nullable Object value) {
+    if (value == null
+        || value instanceof Boolean
+        || value instanceof BigDecimal
+        || (value instanceof Number number && Double.isFinite(number.doubleValue()))) {
+      return String.valueOf(value);
+    }
+    String text =
+        value instanceof byte[] bytes ? Base64.getEncoder().encodeToString(bytes) : "" + value;
+    return '"' + ascii(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
+  }
+
+  private static String plain(String text) {
+    String start = text.substring(0, Math.min(text.length(), MOST_CHARACTERS));
+    String line = ascii(start.replaceAll("\\s*\n\\s*", " "));
+    return line.substring(0, Math.min(line.length(), MOST_CHARACTERS));
+  }
+
+  private static String ascii(String text) {
+    StringBuilder ascii = new StringBuilder(text.length());
+    for (int i = 0; i < text.length(); i++) {
+      char one = text.charAt(i);
+      if (one >= ' ' && one <= '~') {
+        ascii.append(one);
+      } else {
+        ascii.append("\\u").append(HexFormat.of().toHexDigits(one));
+      }
+    }
+    return ascii.toString();
+  }
+}

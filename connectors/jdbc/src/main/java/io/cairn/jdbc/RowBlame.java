@@ -1,0 +1,101 @@
+package io.cairn.jdbc;
+
+import io.cairn.api.outbox.RefusedRecordsException.Refusal;
+import io.cairn.jdbc.Columns.Column;
+import io.cairn.jdbc.Columns.Family;
+import java.sql.SQLException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether the error of a single row is that row's fault. A table that does not fit the job
+ * refuses each row with the same errors that a bad value causes, and skipping would lose them all.
+ */
+record RowBlame(Session session, Target target, Row row, SQLException error) {
+
+  /**
+   * The refusal of the row. The transaction must be usable.
+   *
+   * @throws IllegalStateException if the fault is in the table or the job
+   */
+  Refusal refusal(int index) throws SQLException {
+    Columns columns = target.columns();
+    Optional<Column> named = columns == null ? Optional.empty() : columns.namedIn(error);
+    if (RowErrors.isNullViolation(error)) {
+      checkIsWritten(columns, named);
+    } else if (columns != null && RowErrors.isConversion(error) && !RowErrors.isRaised(error)) {
+      checkTypes(columns, named);
+    }
+    String where = columns == null ? "" : "table " + columns.table();
+    where += named.map(column -> ", column " + column.name() + " " + column.type()).orElse("");
+    String reason = RowErrors.reason(session.dialect(), error);
+    return new Refusal(
+        index, where.isEmpty() ? reason : where + ": " + reason, "" + error.getMessage());
+  }
+
+  private void checkIsWritten(@Nullable Columns columns, Optional<Column> named)
+      throws SQLException {
+    String name = RowErrors.nullColumn(error);
+    boolean written;
+    if (columns != null && named.isPresent()) {
+      written =
+          places().mapToObj(target::column).anyMatch(named.get()::equals)
+              || new TableChecks(session, columns).isComputed(named.get());
+    } else {
+      written = mayComeFromRow(name);
+    }
+    if (!written) {
+      throw new IllegalStateException(
+          ("%s: the column '%s'%s is NOT NULL, and the job does not write it; give the column a"
+                  + " default, or let the job write it")
+              .formatted(session.login(), name, columns == null ? "" : " of " + columns.table()));
+    }
+  }
+
+  /** For a job's own statement, or a column of another table that a trigger writes. */
+  private boolean mayComeFromRow(String column) {
+    String sql = target.writing().sql();
+    Pattern named = Pattern.compile("(?i)(?<!\\w)" + Pattern.quote(column) + "(?!\\w)");
+    if (!column.isEmpty() && sql.matches("(?is)\\s*insert\\s+into\\s+[^\\s(]+\\s*\\(.*")) {
+      return named.matcher(sql).find(); // The statement lists its columns.
+    }
+    return row.values().stream().anyMatch(Objects::isNull)
+        || sql.matches("(?is).*\\b(select|nullif|case|call)\\b.*");
+  }
+
+  /**
+   * Text may well be meant for a number or a date, where the database converts it. So text is taken
+   * for the wrong type only if the column has never accepted a value.
+   */
+  private void checkTypes(Columns columns, Optional<Column> named) throws SQLException {
+    for (int place : places().toArray()) {
+      Column column = target.column(place);
+      Object value = row.values().get(place);
+      if (value == null
+          || !named.orElse(column).equals(column)
+          || (column.family() != Family.NUMBER && column.family() != Family.TIME)
+          || column.family() == Family.ofValue(value)) {
+        continue;
+      }
+      if (!(value instanceof String) || !new TableChecks(session, columns).holdsValues(column)) {
+        throw new IllegalStateException(
+            ("%s: the column '%s' of %s has the type %s, and the job writes a %s to it; change the"
+                    + " type of the column or of the component '%s'")
+                .formatted(
+                    session.login(),
+                    column.name(),
+                    columns.table(),
+                    column.type(),
+                    value instanceof Number ? "number" : value.getClass().getSimpleName(),
+                    target.writing().names().get(place)));
+      }
+    }
+  }
+
+  private IntStream places() {
+    return IntStream.range(0, target.writing().components().size());
+  }
+}

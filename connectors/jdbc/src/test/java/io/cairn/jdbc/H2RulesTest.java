@@ -1,0 +1,37 @@
+package io.cairn.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.cairn.api.Job;
+import io.cairn.api.Serializers;
+import io.cairn.api.generator.GeneratorSource;
+import io.cairn.local.LocalJob;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The rules on H2, and those that do not depend on the database. */
+class H2RulesTest extends TableRules {
+  @Override
+  Tables tables() {
+    return new Tables("jdbc:h2:mem:rules;DB_CLOSE_DELAY=-1");
+  }
+
+  @Test
+  void theLastRecordOfEachKeyStaysWhenTheSinkIsWiderThanItsInput() throws Exception {
+    tables().execute("create table latest (id int primary key, body varchar)");
+    Job job =
+        (define, arguments) ->
+            define
+                .source(
+                    "notes",
+                    1,
+                    () -> new GeneratorSource<>(i -> new Note((int) i % 50, "" + i / 50), 500, 0),
+                    Serializers.records(Note.class))
+                .sink("out", 3, database().upsert(Note.class, "latest", "id"));
+
+    LocalJob.run(job, Map.of());
+
+    assertEquals(List.of("9:50"), tables().rows("select body, count(*) from latest group by body"));
+  }
+}
