@@ -1,6 +1,7 @@
 package io.cairn.coordinator.alarm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
@@ -13,7 +14,10 @@ import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.Attempt;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
+import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -84,6 +88,28 @@ class StateAlarmsTest {
     assertEquals("critical orders: no checkpoint completes; none is in progress", after(11, ahead));
     Scenario restarts = ahead.then(Samples.status(1, 1, 0, TaskPhase.FAILED, 0)).at(hour * 9);
     assertEquals("warning orders: is RESTARTING", after(1, restarts).replaceAll(";.*", ""));
+  }
+
+  @Test
+  void a_bad_record_is_told_with_its_position_and_the_command_that_skips_it() {
+    String position = "bad record at topic orders-of-all-shops, partition 12, offset 1234567890";
+    String command = "cairn job bad-records 1 in skip";
+    String reason =
+        "IllegalStateException: %s: %s; to go on without it: %s"
+            .formatted(position, "it cannot be read ".repeat(10), command);
+    Scenario failed =
+        Scenario.running(JOB)
+            .then(
+                new Event.TaskStatusUpdate(
+                    new JobId(1),
+                    new Attempt(1),
+                    0,
+                    TaskPhase.FAILED,
+                    new CheckpointId(0),
+                    reason));
+    Alarm alarm = StateAlarms.of(failed.state(), Ages.first(failed.state())).get(0);
+    assertEquals(command, alarm.next());
+    assertTrue(alarm.why().contains(position + ": it cannot be read"), alarm.why());
   }
 
   @Test
