@@ -1,7 +1,7 @@
 // A job as its graph: how busy each operator is, what flows between them, and where it is held up.
 import { html, svg } from '../vendor/lit-html.js';
 import { layout } from './layers.js';
-import { compact, duration } from './format.js';
+import { AHEAD_MILLIS, compact, duration } from './format.js';
 
 const USUAL = { width: 188, height: 64, gap: 104, side: 22, bend: 18 };
 const SMALL = { width: 146, height: 42, gap: 52, side: 14, bend: 12 };
@@ -66,7 +66,11 @@ const shapeOf = (operators, edges, available) => {
   return shape;
 };
 
-const behind = (millis) => (millis === undefined ? '' : `${duration(Math.max(0, Date.now() - millis))} behind`);
+const behind = (millis) => {
+  if (millis === undefined) return '';
+  const lag = Date.now() - millis;
+  return lag < -AHEAD_MILLIS ? `${duration(-lag)} ahead` : `${duration(Math.max(0, lag))} behind`;
+};
 
 const thickness = (rate, most) => (rate ? 1.5 + ((THICKEST - 1.5) * Math.log10(1 + rate)) / Math.log10(1 + most) : 1.5);
 
@@ -89,16 +93,19 @@ const edgeView = (way, edge, { from, to, rate, most, small, slow }) => {
 
 const bars = (pace) => html`<span class="bars" aria-hidden="true">${pace.busy.length > 1 ? pace.busy.map((percent) => html`<i .style=${`height:${Math.max(6, percent)}%`}></i>`) : ''}</span>`;
 
-const nodeView = (job, operator, place, { pace, slow, selected, shape }) => {
-  const rate = pace ? pace.readPerSecond || pace.emittedPerSecond : 0;
-  const tone = slow ? 'slow' : (pace?.busyPercent ?? 0) >= 80 ? 'full' : '';
-  const told = pace ? `busy ${pace.busyPercent} %, ${compact(rate)} records/s` : 'nothing is known of it';
+const nodeView = (job, operator, place, { pace, sink, trouble, slow, selected, shape }) => {
+  // A sink shows what its store has taken; the edge before it shows what it was given.
+  const delivered = sink?.deliveredPerSecond !== undefined;
+  const rate = delivered ? sink.deliveredPerSecond : pace ? pace.readPerSecond || pace.emittedPerSecond : 0;
+  const tone = trouble ? 'stuck' : slow ? 'slow' : (pace?.busyPercent ?? 0) >= 80 ? 'full' : '';
+  const measured = pace ? `busy ${pace.busyPercent} %, ${compact(rate)} records/s${delivered ? ' delivered' : ''}` : 'nothing is known of it';
+  const told = trouble ? `${measured}; ${trouble.what}` : measured;
   const link = job.id === undefined ? '#/submit' : selected ? `#/jobs/${job.id}` : `#/jobs/${job.id}/operators/${operator.id}`;
   return html`<a class="operator ${tone} ${operator.kind.toLowerCase()} ${shape.size === SMALL ? 'small' : ''}" href=${link} aria-current=${selected ? 'true' : 'false'} title="${operator.id}: ${told}${slow ? '; the others wait for it' : ''}" .style=${`left:${place.x}px;top:${place.y}px;width:${shape.size.width}px;height:${shape.size.height}px`}>
     <span class="fill" .style=${`width:${pace?.busyPercent ?? 0}%`}></span>
     <span class="name">${operator.id}</span>
     <span class="share">${pace ? `${pace.busyPercent} %` : ''}</span>
-    <span class="rate">${pace ? `${compact(rate)}/s` : ''} <span class="tasks">×${operator.parallelism}</span></span>
+    <span class="rate">${pace ? `${compact(rate)}/s${delivered ? ' delivered' : ''}` : ''} <span class="tasks">×${operator.parallelism}</span></span>
     ${pace ? bars(pace) : ''}
   </a>`;
 };
@@ -117,12 +124,14 @@ export const graph = (job, movement, selected, available) => {
   const rates = new Map((movement?.flow?.edges ?? []).map((edge) => [`${edge.from} ${edge.to}`, edge.recordsPerSecond]));
   const most = Math.max(10, ...[...rates.values()].filter((rate) => rate !== undefined));
   const slow = operatorOf(movement?.slowest);
+  const sinks = new Map((movement?.health?.sinks ?? []).map((sink) => [sink.operator, sink]));
+  const troubles = new Map((movement?.troubles ?? []).filter(({ severity }) => severity === 'critical').map((trouble) => [trouble.operator, trouble]));
   const zoom = Math.max(LEAST_ZOOM, Math.min(1, available / shape.width));
   const small = shape.size === SMALL;
   return html`<div class="graph" role="group" aria-label="The operators of ${job.name}; the table below has the same numbers" .style=${`height:${Math.ceil(shape.height * zoom) + 24}px`}>
     <div class="sheet" .style=${`width:${shape.width}px;height:${shape.height}px;transform:scale(${zoom});margin-left:${Math.max(0, (available - shape.width * zoom) / 2)}px`}>
       <svg width=${shape.width} height=${shape.height}>${edges.map((edge, i) => edgeView(shape.ways[i], edge, { from: paces.get(edge.from), to: paces.get(edge.to), rate: rates.get(`${edge.from} ${edge.to}`), most, small, slow }))}</svg>
-      ${job.operators.map((operator) => nodeView(job, operator, shape.nodes.get(operator.id), { pace: paces.get(operator.id), slow: operator.id === slow, selected: operator.id === selected, shape }))}
+      ${job.operators.map((operator) => nodeView(job, operator, shape.nodes.get(operator.id), { pace: paces.get(operator.id), sink: sinks.get(operator.id), trouble: troubles.get(operator.id), slow: operator.id === slow, selected: operator.id === selected, shape }))}
     </div>
   </div>`;
 };

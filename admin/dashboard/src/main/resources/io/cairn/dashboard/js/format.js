@@ -88,3 +88,6 @@ const TONES = {
 };
 
 export const tone = (state) => Object.keys(TONES).find((name) => TONES[name].includes(state)) ?? '';
+
+/** A watermark counts as ahead of the clock from here on; clocks that are kept in step differ by less. */
+export const AHEAD_MILLIS = 1000;

@@ -2,6 +2,7 @@
 import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import * as curves from '../curves.js';
+import { delivery, troubles } from '../delivery.js';
 import { graph } from '../flow.js';
 import { plot } from '../plots.js';
 import { offered } from '../session.js';
@@ -106,6 +107,7 @@ const figures = (job, movement, list) => html`<dl class="figures">
 
 const story = (job, movement) => html`
   ${movement?.told ? html`<p class="lead">${movement.told}</p>` : ''}
+  ${troubles(movement)}
   ${movement?.time ? html`<p><strong>Time:</strong> ${movement.time}</p>` : ''}
   ${job.waitsFor ? html`<p class="trouble"><strong>Waits:</strong> ${job.waitsFor}</p>` : ''}
   ${job.reason ? html`<p class=${job.state === 'RUNNING' ? '' : 'trouble'}><strong>Last failure:</strong> ${job.reason}</p>` : ''}`;
@@ -141,6 +143,7 @@ export const view = ({ job, list, movement }, { operator }) => {
     ${figures(job, movement, list)}
     <section class="card flow">${graph(job, movement, operator, available)}</section>
     ${chosen ? tasksView(job, movement, chosen) : ''}
+    ${delivery(movement)}
     <section class="card">
       <div class="heading"><h2>Checkpoints</h2> ${badge(job.checkpointing)} <span class="quiet">${job.pace?.reason ?? ''}</span><span class="spacer"></span>
         <a href="#/jobs/${job.id}/settings">Settings</a> <a href="#/jobs/${job.id}/savepoints">Savepoints</a></div>

@@ -7,7 +7,7 @@ import * as curves from '../curves.js';
 import { ASK } from '../live.js';
 import { offered } from '../session.js';
 import { announce, badge, lately, table, when } from '../parts.js';
-import { ago, compact, count, duration } from '../format.js';
+import { AHEAD_MILLIS, ago, compact, count, duration } from '../format.js';
 
 const POINT_MILLIS = 20_000;
 const PACE_MILLIS = 2000;
@@ -77,6 +77,8 @@ const attention = (cluster, jobs, health) => {
 };
 
 const behind = (pace) => {
+  if (pace?.delayed) return ['output is delayed', 'bad'];
+  if (pace?.aheadMillis > AHEAD_MILLIS) return [`${duration(pace.aheadMillis)} ahead`, ''];
   if (pace?.behindMillis !== undefined && pace.left === undefined) return [duration(pace.behindMillis), ''];
   if (pace?.left === undefined) return ['–', 'quiet'];
   if (pace.left === 0) return ['caught up', 'quiet'];
@@ -99,7 +101,7 @@ const lastCheckpoint = (job) => {
 const row = (job, pace, troubled) => {
   const [text, tone] = behind(pace);
   const points = curves.of(job.id);
-  const why = job.waitsFor ?? (troubled ? job.reason || pace?.told : '');
+  const why = job.waitsFor ?? (troubled ? (pace?.delayed ? pace.told : job.reason || pace?.told) : '');
   return html`<tr class=${troubled ? 'troubled' : ''}>
     <td class="job"><a href="#/jobs/${job.id}">${job.name}</a> ${badge(job.state)}${why ? html`<div class="why" title=${why}>${why}</div>` : ''}</td>
     <td data-label="records/s"><div class="pace"><span class="figure">${pace?.recordsPerSecond === undefined ? '' : compact(pace.recordsPerSecond)}</span>${curves.spark(points, 'rate', 110, 26)}</div></td>

@@ -1,0 +1,38 @@
+// What arrives at a job's stores, what waits for them, and which records the job leaves out.
+import { html } from '../vendor/lit-html.js';
+import { table } from './parts.js';
+import { bytes, compact, count, duration } from './format.js';
+
+const known = (value, show) => (value === undefined ? '–' : show(value));
+
+const SINK_COLUMNS = [
+  ['sink', (sink) => sink.operator],
+  ['store', (sink) => sink.store || '–', 'reason'],
+  ['delivered', (sink) => known(sink.deliveredRecords, count), 'number'],
+  ['records/s', (sink) => known(sink.deliveredPerSecond, compact), 'number'],
+  ['waiting', (sink) => known(sink.waitingBytes, bytes), 'number'],
+  ['oldest', (sink) => (sink.waitingMillis ? duration(sink.waitingMillis) : '–'), 'number'],
+  ['last error', (sink) => sink.lastError, 'reason'],
+];
+
+const LEFT_OUT = [
+  ['lateRecords', 'Late records dropped'],
+  ['futureRecords', 'Timestamps far ahead of the clock'],
+  ['badRecords', 'Bad records left out'],
+];
+
+const counts = (health) => LEFT_OUT.flatMap(([field, name]) =>
+  health[field].map((of) => html`<p><strong>${name}:</strong> ${count(of.total)} at ${of.operator}, now ${compact(of.perSecond)}/s</p>`));
+
+/** The job's alarms about its output, each with what to do. A coordinator of an older release tells none. */
+export const troubles = (movement) => (movement?.troubles?.length
+  ? html`<ul class="alarms">${movement.troubles.map((trouble) => html`<li class=${trouble.severity}><div>${trouble.what}: ${trouble.why}</div><div class="then">${trouble.next}</div></li>`)}</ul>`
+  : '');
+
+/** A card with a row for each sink, and the counts of records that were left out. */
+export const delivery = (movement) => {
+  const health = movement?.health;
+  const lines = health ? counts(health) : [];
+  if (!health?.sinks.length && lines.length === 0) return '';
+  return html`<section class="card">${health.sinks.length ? table('Delivery since the tasks began', SINK_COLUMNS, health.sinks, '') : ''}${lines}</section>`;
+};
