@@ -28,6 +28,7 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
 
   static {
     registerAsParallelCapable();
+    JobSaslProvider.install();
   }
 
   private static final String LOGGING = "org.slf4j.";

@@ -1,6 +1,7 @@
 package io.cairn.agent.app;
 
 import io.cairn.agent.OneLine;
+import java.lang.reflect.Constructor;
 import java.security.Provider;
 import java.security.Security;
 import java.sql.Driver;
@@ -82,8 +83,9 @@ final class JobLibraries {
         Security.removeProvider(all[place].getName());
         Optional<Class<?>> next = JobClassLoader.anyOpenWith(own.getName());
         if (next.isPresent()) {
-          Security.insertProviderAt(
-              (Provider) next.get().getConstructor().newInstance(), place + 1);
+          Constructor<?> make = next.get().getDeclaredConstructor();
+          make.setAccessible(true); // those of Kafka's providers are not public
+          Security.insertProviderAt((Provider) make.newInstance(), place + 1);
         }
       }
     }
