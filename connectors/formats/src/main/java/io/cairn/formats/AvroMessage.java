@@ -5,9 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
-import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.BinaryEncoder;
-import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +15,7 @@ final class AvroMessage<T extends Record> implements MessageForm<T> {
   private final AvroInput.Value parts;
   private final AvroOutput.Column column;
   private final ByteArrayOutputStream octets = new ByteArrayOutputStream();
-  private @Nullable BinaryDecoder decoder;
+  private final MessageDecoder in = new MessageDecoder();
   private @Nullable BinaryEncoder encoder;
 
   AvroMessage(RecordMapping<T> mapping, Schema written) {
@@ -38,21 +36,25 @@ final class AvroMessage<T extends Record> implements MessageForm<T> {
 
   /** Reads a record behind so many octets. */
   T read(byte[] from, int begin) throws IOException, BrokenRecordException {
-    BinaryDecoder in =
-        DecoderFactory.get().binaryDecoder(from, begin, from.length - begin, decoder);
-    decoder = in;
+    in.begin(from, begin);
     Object found;
     try {
       found = parts.read(in);
       if (!in.isEnd()) {
-        throw new BrokenRecordException("something stands after its end: it has another schema");
+        throw BrokenMessage.because("something stands after its end: it has another schema");
       }
     } catch (IOException | AvroRuntimeException | IndexOutOfBoundsException e) {
-      throw new BrokenRecordException("it is no record of this schema: " + e.getMessage());
+      String reason = "it is no record of this schema";
+      throw BrokenMessage.summarized(
+          new BrokenRecordException(reason + ": " + e.getMessage()), reason);
     }
-    return mapping.make(
-        found instanceof @Nullable Object[] record ? record : new Object[0],
-        mapping.calledInFile());
+    try {
+      return mapping.make(
+          found instanceof @Nullable Object[] record ? record : new Object[0],
+          mapping.calledInFile());
+    } catch (BrokenRecordException e) {
+      throw BrokenMessage.unfit(e, mapping);
+    }
   }
 
   @Override

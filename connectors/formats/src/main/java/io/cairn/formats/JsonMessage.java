@@ -24,12 +24,21 @@ final class JsonMessage<T extends Record> implements MessageForm<T> {
 
   @Override
   public T read(byte[] octets) throws BrokenRecordException {
-    Object found = input.parse(json -> json.createParser(octets), mapping.record());
+    Object found;
+    try {
+      found = input.parse(json -> json.createParser(octets), mapping.record());
+    } catch (BrokenRecordException e) {
+      throw BrokenMessage.summarized(e, "it is not valid JSON");
+    }
     if (found instanceof @Nullable Object[] parts
         && parts.length == mapping.record().components().size()) {
-      return mapping.make(parts, mapping.calledInFile());
+      try {
+        return mapping.make(parts, mapping.calledInFile());
+      } catch (BrokenRecordException e) {
+        throw BrokenMessage.unfit(e, mapping);
+      }
     }
-    throw new BrokenRecordException("it is no object of JSON");
+    throw BrokenMessage.because("it is no object of JSON");
   }
 
   @Override

@@ -66,7 +66,7 @@ public final class Messages {
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(octets)).toString();
     } catch (CharacterCodingException e) {
-      throw new BrokenRecordException("it is no text in UTF-8");
+      throw BrokenMessage.because("it is no text in UTF-8");
     }
   }
 

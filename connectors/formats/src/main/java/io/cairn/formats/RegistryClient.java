@@ -2,6 +2,7 @@ package io.cairn.formats;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.formats.SchemaRegistry.Login;
 import java.io.IOException;
@@ -13,119 +14,268 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
-import org.apache.avro.SchemaParseException;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a schema registry, by Confluent's interface. Any thread. */
+/**
+ * Asks a schema registry, by Confluent's interface. A request is repeated after errors that pass,
+ * for as long as the client's patience lasts. Any thread may use it.
+ */
 final class RegistryClient {
-  private static final Duration BOUND = Duration.ofSeconds(10);
-  private static final int TRIES = 3;
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+  private static final long FIRST_PAUSE_MILLIS = 100;
+  private static final long LONGEST_PAUSE_MILLIS = 2_000;
+
+  /** Bounds the requests for one schema, and the depth of the recursion. */
+  private static final int MAX_REFERENCES = 1_000;
+
+  private static final int MAX_CHARACTERS = 300;
   private static final int OK = 200;
-  private static final int FAILED = 500;
+  private static final int FIRST_SERVER_ERROR = 500;
+  private static final int SCHEMA_NOT_FOUND = 40403;
+  private static final String BY_ID = "schemas/ids/";
   private static final JsonMapper JSON = new JsonMapper();
 
   private final URI place;
+  private final String name;
   private final Optional<Login> login;
+  private final Duration patience;
   private volatile @Nullable HttpClient client;
 
-  RegistryClient(URI place, Optional<Login> login) {
+  /**
+   * @param name of the registry in messages, without a password
+   */
+  RegistryClient(URI place, String name, Optional<Login> login, Duration patience) {
     this.place = place;
+    this.name = name;
     this.login = login;
+    this.patience = patience;
   }
 
-  /** The schema with this number, and with those that it refers to. */
-  Schema schema(int id) throws IOException {
-    return parse(ask("schemas/ids/" + id, null), new Schema.Parser());
+  /** The registry is well, but has no schema with this id that a message could be read by. */
+  static final class UnusableSchemaException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    UnusableSchemaException(String reason) {
+      super(reason);
+    }
   }
 
-  private Schema parse(JsonNode answer, Schema.Parser parser) throws IOException {
+  /**
+   * The schema with this id, and with those that it refers to.
+   *
+   * @param waiting is told of each error after which the request is repeated
+   * @throws UnusableSchemaException if there is none, or it is not one of Avro
+   */
+  Schema schema(int id, Consumer<RegistryException> waiting) throws IOException {
+    return parse(ask(BY_ID + id, null, waiting), new Schema.Parser(), new HashSet<>(), waiting);
+  }
+
+  /** Avro refuses a second definition of a name, so {@code seen} has what the parser has got. */
+  private Schema parse(
+      JsonNode answer, Schema.Parser parser, Set<String> seen, Consumer<RegistryException> waiting)
+      throws IOException {
     String type = answer.path("schemaType").asText("AVRO");
     if (!type.equals("AVRO")) {
-      throw new IllegalArgumentException("it is one of " + type + ", not of Avro");
+      throw new UnusableSchemaException("it is one of " + type + ", not of Avro");
     }
-    for (JsonNode other : answer.path("references")) {
-      String version = other.path("version").asText();
-      Schema unused =
-          parse(
-              ask(subject(other.path("subject").asText()) + "/versions/" + version, null), parser);
+    for (JsonNode reference : answer.path("references")) {
+      String path =
+          subject(reference.path("subject").asText())
+              + "/versions/"
+              + reference.path("version").asInt();
+      if (seen.size() > 2 * MAX_REFERENCES) { // a path and a text for each
+        throw new UnusableSchemaException("it has more than " + MAX_REFERENCES + " references");
+      }
+      if (seen.add(path)) {
+        JsonNode other = ask(path, null, waiting);
+        if (seen.add(other.path("schema").asText())) { // two subjects may have the same schema
+          Schema unused = parse(other, parser, seen, waiting);
+        }
+      }
     }
     try {
       return parser.parse(answer.path("schema").asText());
-    } catch (SchemaParseException e) {
-      throw new RegistryException(place + " has a schema that is none: " + e.getMessage(), e);
+    } catch (AvroRuntimeException e) {
+      throw new UnusableSchemaException("it is no valid schema: " + line(e.getMessage()));
     }
   }
 
-  /** Its number, which it has already if it is known. */
+  /** Its id, which it has already if it is known. */
   int register(String subject, Schema schema) throws IOException {
     ObjectNode body = JSON.createObjectNode().put("schema", schema.toString());
-    return ask(subject(subject) + "/versions", body).path("id").asInt();
+    return ask(subject(subject) + "/versions", body, error -> {}).path("id").asInt();
   }
 
   private static String subject(String name) {
     return "subjects/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
-  private JsonNode ask(String path, @Nullable JsonNode body) throws IOException {
+  private JsonNode ask(String path, @Nullable JsonNode body, Consumer<RegistryException> waiting)
+      throws IOException {
+    HttpRequest request = request(path, body);
+    long deadline = System.nanoTime() + patience.toNanos();
+    try {
+      for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
+        long millis = pause;
+        try {
+          HttpResponse<String> answer = send(request);
+          millis = Math.max(pause, retryAfterMillis(answer));
+          return content(path, answer, body == null ? "schema" : "id");
+        } catch (RegistryException e) {
+          long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+          if (!e.isTransient() || left <= 0) {
+            throw e;
+          }
+          waiting.accept(e);
+          Thread.sleep(Math.min(millis, left));
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while asking " + name);
+    }
+  }
+
+  private HttpRequest request(String path, @Nullable JsonNode body) throws RegistryException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(place.resolve(path))
-            .timeout(BOUND)
             .header("Accept", "application/vnd.schemaregistry.v1+json, application/json");
     if (login.isPresent()) {
-      String both = login.get().user() + ":" + login.get().password().value();
-      byte[] octets = both.getBytes(StandardCharsets.UTF_8);
-      request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(octets));
+      request.header("Authorization", "Basic " + credentials(login.get()));
     }
     if (body != null) {
       request.header("Content-Type", "application/vnd.schemaregistry.v1+json");
       request.POST(BodyPublishers.ofString(body.toString()));
     }
-    for (int left = TRIES - 1; ; left--) {
-      try {
-        HttpResponse<String> answer =
-            client().send(request.build(), HttpResponse.BodyHandlers.ofString());
-        if (answer.statusCode() == OK) {
-          return JSON.readTree(answer.body());
-        }
-        if (answer.statusCode() < FAILED || left == 0) {
-          throw new RegistryException(
-              "%s answers %s with status %d: %s"
-                  .formatted(place, path, answer.statusCode(), reason(answer.body())));
-        }
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new InterruptedIOException("interrupted while asking " + place);
-      } catch (RegistryException e) {
-        throw e;
-      } catch (IOException e) {
-        if (left == 0) {
-          throw new RegistryException(place + " does not answer: " + e, e);
-        }
-      }
+    return request.build();
+  }
+
+  private String credentials(Login known) throws RegistryException {
+    byte[] both = (known.user() + ":" + password(known)).getBytes(StandardCharsets.UTF_8);
+    return Base64.getEncoder().encodeToString(both);
+  }
+
+  private String password(Login known) throws RegistryException {
+    try {
+      return known.password().value();
+    } catch (IOException e) {
+      throw RegistryException.lasting("the password for " + name + ": " + e.getMessage(), e);
     }
   }
 
-  private static String reason(String body) {
-    String text = body;
+  /** A request's own timeout would end with the headers, and not bound a body that stalls. */
+  private HttpResponse<String> send(HttpRequest request)
+      throws RegistryException, InterruptedException {
+    CompletableFuture<HttpResponse<String>> answer =
+        client().sendAsync(request, HttpResponse.BodyHandlers.ofString());
     try {
-      text = JSON.readTree(body).path("message").asText(body);
-    } catch (IOException plain) {
-      // then it is the reason itself
+      return answer.get(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      throw RegistryException.passing(
+          name + " does not answer within " + REQUEST_TIMEOUT.toSeconds() + " s", null);
+    } catch (ExecutionException e) {
+      for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
+        if (cause instanceof CertificateException) {
+          throw RegistryException.lasting(
+              "the certificate of %s is refused (%s): check the address and the agents' truststore"
+                  .formatted(name, line(cause.getMessage())),
+              cause);
+        }
+      }
+      throw RegistryException.passing(name + " does not answer: " + e.getCause(), e.getCause());
+    } finally {
+      answer.cancel(true);
     }
-    String line = text.replaceAll("\\s+", " ").strip();
-    return line.length() > 300 ? line.substring(0, 300) + "…" : line;
+  }
+
+  private static long retryAfterMillis(HttpResponse<?> answer) {
+    return answer
+        .headers()
+        .firstValue("Retry-After")
+        .filter(seconds -> seconds.matches("[0-9]{1,6}"))
+        .map(seconds -> TimeUnit.SECONDS.toMillis(Long.parseLong(seconds)))
+        .orElse(0L);
+  }
+
+  /** The answer, if it is a success that has the expected field. */
+  private JsonNode content(String path, HttpResponse<String> answer, String expected)
+      throws IOException {
+    int status = answer.statusCode();
+    JsonNode json = json(answer.body());
+    if (status == OK && json.has(expected)) {
+      return json;
+    }
+    // A plain 404 comes from a wrong address too, with which every message would be skipped.
+    if (json.path("error_code").asInt() == SCHEMA_NOT_FOUND && path.startsWith(BY_ID)) {
+      throw new UnusableSchemaException(name + " has no schema with this id");
+    }
+    String said =
+        "%s answers %s with status %d: %s"
+            .formatted(name, path, status, reason(json.path("message").asText(answer.body())));
+    if (status >= FIRST_SERVER_ERROR || status == 408 || status == 429) {
+      throw RegistryException.passing(said, null);
+    }
+    throw RegistryException.lasting(said + "; " + cure(status, json.has("error_code")), null);
+  }
+
+  private static String cure(int status, boolean isFromRegistry) {
+    return switch (status) {
+      case 401 -> "check the user and the password that the job gives to login(…)";
+      case 403 -> "grant the job's user this right in the registry";
+      case 409 -> "make the record compatible with the subject's schemas, or name another subject";
+      case 422 -> "check the record's schema, and the mode of the subject";
+      default ->
+          isFromRegistry
+              ? "restore the subject and its version in the registry"
+              : "check that the address is that of a schema registry";
+    };
+  }
+
+  private static JsonNode json(String body) {
+    try {
+      return JSON.readTree(body);
+    } catch (IOException plainText) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  /** The error page of a proxy may repeat the request's credentials. */
+  private String reason(String text) throws RegistryException {
+    if (login.isEmpty() || password(login.get()).isEmpty()) {
+      return line(text);
+    }
+    return line(text.replace(credentials(login.get()), "…").replace(password(login.get()), "…"));
+  }
+
+  private static String line(@Nullable String text) {
+    String line = String.valueOf(text).replaceAll("\\s+", " ").strip();
+    return line.length() > MAX_CHARACTERS ? line.substring(0, MAX_CHARACTERS) + "…" : line;
   }
 
   private HttpClient client() {
     HttpClient open = client;
     if (open == null) {
-      open = HttpClient.newBuilder().connectTimeout(BOUND).build();
+      open = HttpClient.newBuilder().connectTimeout(REQUEST_TIMEOUT).build();
       client = open;
     }
     return open;
+  }
+
+  @Override
+  public String toString() {
+    return name;
   }
 }
