@@ -2,203 +2,107 @@ package io.cairn.kafka;
 
 import io.cairn.api.InputPart;
 import io.cairn.api.TaskContext;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import org.apache.kafka.clients.consumer.Consumer;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
-/** The partitions that one instance reads, and how far. Of the task's thread. */
+/**
+ * The partitions of one instance, as its task sees them: how far each has been emitted, and whether
+ * it holds the watermark. Only the task's thread uses it.
+ */
 final class Partitions {
-  private final TopicInput<?> input;
-  private final TaskContext context;
-  private final Consumer<byte[], byte[]> consumer;
-  private final Map<TopicPartition, Reading> own = new LinkedHashMap<>();
+  /** The split of an instance without partitions, which is idle only while that is known. */
+  private static final String PLACEHOLDER = "no-partition";
 
-  /** Topics whose new partitions came later than the job. */
-  private final Set<String> topics = new TreeSet<>();
+  /** From this format level on, every agent knows {@link InputPart#idle(long)}. */
+  private static final int AGED_PROOF_LEVEL = 7;
+
+  /** A proof counts for so long if the runtime is told its age, and so allows for it. */
+  private static final long AGED_PROOF_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** Otherwise it counts for so long: until three later answers are missing. */
+  private static final long FRESH_PROOF_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final TaskContext context;
+  private final boolean tellsAge;
+  private final EndOffsets ends;
+  private final Map<TopicPartition, Reading> own = new LinkedHashMap<>();
+  private @Nullable InputPart placeholder;
 
   /** One partition. */
   static final class Reading {
-    private final TopicPartition partition;
     private final InputPart part;
-    private final long end;
+    private EndOffsets.Evidence evidence;
+    private ReadPosition placed;
     private long next;
-    private long fetched;
+    private Optional<Integer> leaderEpoch;
 
-    Reading(TopicPartition partition, InputPart part, long next, long end) {
-      this.partition = partition;
+    private Reading(InputPart part, EndOffsets.Evidence evidence, ReadPosition at) {
       this.part = part;
-      this.next = next;
-      this.fetched = next;
-      this.end = end;
+      this.evidence = evidence;
+      this.placed = at;
+      this.next = at.offset();
+      this.leaderEpoch = at.leaderEpoch();
+    }
+
+    private void moveTo(ReadPosition at) {
+      placed = at;
+      next = at.offset();
+      leaderEpoch = at.leaderEpoch();
+    }
+
+    private ReadPosition position() {
+      return placed.at(next, leaderEpoch);
     }
 
     InputPart part() {
       return part;
     }
 
-    /** Everything before this offset is read. */
-    void readTo(long offset) {
-      next = offset;
-    }
-
-    boolean hasEnd() {
-      return end != PartitionOffset.NEVER;
+    /** This message and all before it are read. */
+    void passed(ConsumerRecord<?, ?> message) {
+      next = message.offset() + 1;
+      leaderEpoch = message.leaderEpoch();
     }
 
     boolean isAfterEnd(long offset) {
-      return offset >= end;
+      return offset >= placed.end();
     }
   }
 
-  Partitions(TopicInput<?> input, TaskContext context, Consumer<byte[], byte[]> consumer) {
-    this.input = input;
+  Partitions(TaskContext context, EndOffsets ends) {
     this.context = context;
-    this.consumer = consumer;
+    this.tellsAge = context.formatLevel() >= AGED_PROOF_LEVEL;
+    this.ends = ends;
   }
 
-  /** By a rule that all instances know, so that each partition is read by one of them. */
-  private boolean isOwn(TopicPartition partition) {
-    int first = Math.floorMod(partition.topic().hashCode(), context.parallelism());
-    return (first + partition.partition()) % context.parallelism() == context.instance();
-  }
-
-  /** Begins, or goes on where the checkpoint was taken, which knows of all instances. */
-  void begin(List<PartitionOffset> restored, Set<TopicPartition> all) {
-    Map<TopicPartition, PartitionOffset> before = new HashMap<>();
-    for (PartitionOffset one : restored) {
-      if (one.partition() == PartitionOffset.TOPIC) {
-        topics.add(one.topic());
-      } else {
-        before.put(one.place(), one);
-      }
+  /** Adds a partition, or moves its position. */
+  void place(ReadPosition at) {
+    Reading reading = own.get(at.partition());
+    EndOffsets.Evidence evidence = ends.of(at.partition());
+    if (reading == null) {
+      InputPart part = context.inputPart(at.partition().toString());
+      own.put(at.partition(), new Reading(part, evidence, at));
+    } else {
+      reading.evidence = evidence;
+      reading.moveTo(at);
     }
-    Set<TopicPartition> fresh = new HashSet<>();
-    for (TopicPartition partition : all) {
-      PartitionOffset known = before.get(partition);
-      if (known == null) {
-        fresh.add(partition);
-      } else if (isOwn(partition)) {
-        read(partition, known.offset(), known.end());
-      }
-    }
-    // A topic that fits a pattern was made since the checkpoint; one that is named was added to the
-    // job.
-    boolean begun = !restored.isEmpty() || context.restored().isPresent();
-    if (!begun) {
-      checkOffsets(all);
-    }
-    Set<TopicPartition> later = new HashSet<>(fresh);
-    if (!begun || !input.named().isEmpty()) {
-      later.removeIf(partition -> !topics.contains(partition.topic()));
-    }
-    fresh.removeAll(later);
-    List<TopicPartition> beginning = take(fresh);
-    Map<TopicPartition, Long> ends = input.ends() ? consumer.endOffsets(beginning) : Map.of();
-    start(beginning)
-        .forEach((p, from) -> read(p, from, ends.getOrDefault(p, PartitionOffset.NEVER)));
-    add(later);
-  }
-
-  private void checkOffsets(Set<TopicPartition> all) {
-    Set<String> unknown = new TreeSet<>(input.start().offsets().keySet());
-    all.forEach(partition -> unknown.remove(partition.toString()));
-    if (!unknown.isEmpty()) {
-      throw new IllegalArgumentException(
-          "Start.offsets names "
-              + unknown
-              + ", which the source does not read; write TOPIC-PARTITION, as in orders-0");
+    if (placeholder != null) {
+      placeholder.end();
+      placeholder = null;
     }
   }
 
-  /** Partitions that came later than the job: all that is in them is new to it. */
-  void add(Set<TopicPartition> found) {
-    List<TopicPartition> later = take(found);
-    if (!input.ends()) {
-      consumer.beginningOffsets(later).forEach((p, from) -> read(p, from, PartitionOffset.NEVER));
-    }
-    assign();
-  }
-
-  /** Notes their topics; returns those that are read here. */
-  private List<TopicPartition> take(Set<TopicPartition> found) {
-    found.forEach(partition -> topics.add(partition.topic()));
-    return found.stream().filter(this::isOwn).toList();
-  }
-
-  /** The consumer has come so far. */
-  void fetched(Map<TopicPartition, OffsetAndMetadata> next) {
-    next.forEach((partition, offset) -> of(partition).fetched = offset.offset());
-  }
-
-  /**
-   * All that was fetched is emitted. The ends of transactions, and aborted ones, take offsets too:
-   * they would count as left to read for ever.
-   */
-  void emitted() {
-    own.values().forEach(reading -> reading.next = Math.max(reading.next, reading.fetched));
-  }
-
-  private void read(TopicPartition partition, long from, long end) {
-    own.put(partition, new Reading(partition, context.inputPart(partition.toString()), from, end));
-  }
-
-  private void assign() {
-    consumer.assign(own.keySet());
-    own.forEach((partition, reading) -> consumer.seek(partition, reading.next));
-  }
-
-  private Map<TopicPartition, Long> start(Collection<TopicPartition> partitions) {
-    if (partitions.isEmpty()) {
-      return Map.of();
-    }
-    return switch (input.start().from()) {
-      case EARLIEST -> consumer.beginningOffsets(partitions);
-      case LATEST -> consumer.endOffsets(partitions);
-      case OFFSETS -> {
-        Map<TopicPartition, Long> from = new HashMap<>(consumer.beginningOffsets(partitions));
-        from.replaceAll((p, first) -> input.start().offsets().getOrDefault(p.toString(), first));
-        yield from;
-      }
-      case GROUP -> {
-        Map<TopicPartition, Long> from = new HashMap<>(consumer.beginningOffsets(partitions));
-        consumer
-            .committed(Set.copyOf(partitions))
-            .forEach((p, known) -> from.computeIfPresent(p, (q, first) -> offset(known, first)));
-        yield from;
-      }
-      case TIME -> {
-        Map<TopicPartition, Long> times = new HashMap<>();
-        long millis = input.start().millis();
-        partitions.forEach(partition -> times.put(partition, millis));
-        Map<TopicPartition, Long> from = new HashMap<>(consumer.endOffsets(partitions));
-        for (var found : consumer.offsetsForTimes(times).entrySet()) {
-          OffsetAndTimestamp first = found.getValue();
-          if (first != null) {
-            from.put(found.getKey(), first.offset());
-          }
-        }
-        yield from;
-      }
-    };
-  }
-
-  @SuppressWarnings("ConstantValue") // a group need not know each partition
-  private static long offset(OffsetAndMetadata known, long first) {
-    return known == null ? first : Math.max(first, known.offset());
-  }
-
-  boolean areNone() {
-    return own.isEmpty();
+  void remove(TopicPartition partition) {
+    of(partition).part.end();
+    own.remove(partition);
   }
 
   Reading of(TopicPartition partition) {
@@ -209,51 +113,83 @@ final class Partitions {
     return reading;
   }
 
-  /** Those that have nothing now hold no time up. */
-  void noteIdle(Set<TopicPartition> busy) {
+  /**
+   * A batch that ends at these offsets has been emitted. The ends of transactions, and aborted
+   * ones, take offsets too: they would count as left to read for ever.
+   */
+  void emitted(Map<TopicPartition, OffsetAndMetadata> next) {
+    next.forEach(
+        (partition, offset) -> {
+          Reading reading = of(partition);
+          reading.moveTo(reading.position().advancedTo(offset));
+        });
+  }
+
+  /**
+   * Says of each partition whether it is idle. Without proof it holds the watermark.
+   *
+   * @param allAreKnown whether Kafka has said lately that there are no others
+   */
+  void reportIdleness(long nowNanos, boolean allAreKnown) {
+    if (own.isEmpty()) {
+      if (placeholder == null) {
+        placeholder = context.inputPart(PLACEHOLDER);
+      }
+      report(placeholder, allAreKnown ? 0 : Long.MAX_VALUE);
+    }
     for (Reading reading : own.values()) {
-      if (!busy.contains(reading.partition)
-          && consumer.currentLag(reading.partition).orElse(1) == 0) {
-        reading.part.idle();
+      if (reading.isAfterEnd(reading.next)) {
+        reading.part.pause(false);
+      } else {
+        report(reading.part, reading.evidence.ageOfEndAt(reading.next, nowNanos));
       }
     }
   }
 
-  /** Whether all is read, where the input has an end. Nothing that was fetched may be left. */
+  private void report(InputPart part, long proofAgeNanos) {
+    if (tellsAge && proofAgeNanos < AGED_PROOF_NANOS) {
+      part.idle(proofAgeNanos);
+    } else if (proofAgeNanos < FRESH_PROOF_NANOS) {
+      part.idle();
+    } else {
+      part.pause(true);
+    }
+  }
+
+  /** Whether each partition has been read to the end of the input. */
   boolean areEnded() {
     for (Reading reading : own.values()) {
-      if (!reading.hasEnd()
-          || !reading.isAfterEnd(Math.max(reading.next, consumer.position(reading.partition)))) {
+      if (!reading.isAfterEnd(reading.next) && !reading.evidence.isDeletedAt(reading.next)) {
         return false;
       }
     }
-    return input.ends();
+    return true;
   }
 
   /** How many messages are there and not read, as far as the last answers tell. */
   long left() {
     long left = 0;
     for (Reading reading : own.values()) {
-
-      long end =
-          Math.min(reading.end, reading.fetched + consumer.currentLag(reading.partition).orElse(0));
-      left += Math.max(0, end - reading.next);
+      long end = reading.placed.end();
+      long last = end == PartitionOffset.NEVER ? reading.evidence.readable() : end;
+      left += Math.max(0, last - reading.next);
     }
     return left;
   }
 
-  List<PartitionOffset> offsets() {
-    List<PartitionOffset> offsets = new ArrayList<>();
-    topics.forEach(topic -> offsets.add(PartitionOffset.ofTopic(topic)));
-    own.forEach((p, reading) -> offsets.add(PartitionOffset.of(p, reading.next, reading.end)));
-    return offsets;
+  List<ReadPosition> positions() {
+    return own.values().stream().map(Reading::position).toList();
   }
 
-  /** What Kafka is told of a group. */
+  /** The offsets for a consumer group. Kafka refuses those of deleted topics. */
   Map<TopicPartition, OffsetAndMetadata> forGroup() {
     Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
     own.forEach(
-        (partition, reading) -> offsets.put(partition, new OffsetAndMetadata(reading.next)));
+        (partition, reading) -> {
+          if (!reading.evidence.isDeletedAt(reading.next)) {
+            offsets.put(partition, reading.position().forKafka());
+          }
+        });
     return offsets;
   }
 }

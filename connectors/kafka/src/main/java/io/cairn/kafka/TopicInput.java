@@ -1,5 +1,6 @@
 package io.cairn.kafka;
 
+import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.SideOutput;
 import io.cairn.api.Source;
 import io.cairn.api.files.BrokenLine;
@@ -14,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Topics that a job reads, and how. Immutable: each method returns one with one thing changed.
  *
- * <p>Each partition is read by one instance, and is a part of the input with a time of its own. New
- * partitions are found within ten seconds. Offsets are part of each checkpoint. Of transactions
+ * <p>Each partition is read by one instance, and is a split with a watermark of its own. New
+ * partitions are found within five seconds. Offsets are part of each checkpoint. Of transactions
  * only those are read that are committed, if {@code isolation.level} is not set otherwise.
  *
  * @param topics matches the names of topics
  * @param named those that must exist, if they are named one by one
- * @param form of the values; a message without one is left out
+ * @param form makes a record of each message
  * @param start for a job that starts from nothing
  * @param group under which offsets are told to Kafka when their checkpoint is complete, for the
  *     tools that people watch; empty: under none
@@ -48,7 +49,12 @@ public record TopicInput<T>(
    */
   @FunctionalInterface
   public interface Reading<T> {
-    /** Returns null to leave it out. */
+    /**
+     * Returns null to leave it out.
+     *
+     * @throws Exception if it is a bad message. Failures show only the class of the exception,
+     *     unless it is an {@link io.cairn.api.BadRecordException}.
+     */
     @Nullable T read(Message message) throws Exception;
   }
 
@@ -65,7 +71,7 @@ public record TopicInput<T>(
         kafka,
         topics,
         List.of(),
-        () -> values(form.get()),
+        () -> new ValueReading<>(form.get().nonBlocking()),
         Start.earliest(),
         "",
         false,
@@ -73,11 +79,12 @@ public record TopicInput<T>(
         Optional.empty());
   }
 
-  private static <T> Reading<T> values(MessageForm<T> form) {
-    return message -> {
-      byte[] value = message.value();
-      return value == null ? null : form.read(value);
-    };
+  private ReadingOptions<T> options() {
+    return ReadingOptions.of(form);
+  }
+
+  private <R> TopicInput<R> with(ReadingOptions<R> options) {
+    return new TopicInput<>(kafka, topics, named, options, start, group, ends, broken, side);
   }
 
   private TopicInput<T> named(List<String> names) {
@@ -87,7 +94,7 @@ public record TopicInput<T>(
 
   /** Makes records of whole messages, and not of their values alone. */
   public <R> TopicInput<R> reading(Supplier<? extends Reading<R>> reading) {
-    return new TopicInput<>(kafka, topics, named, reading, start, group, ends, broken, side);
+    return with(options().reading(reading));
   }
 
   /** Where a job that starts from nothing begins; if nothing is said, with the oldest message. */
@@ -105,23 +112,84 @@ public record TopicInput<T>(
     return new TopicInput<>(kafka, topics, named, form, start, group, true, broken, side);
   }
 
-  /** What becomes of a message that cannot be read; if nothing is said, the task fails. */
+  /**
+   * What becomes of a bad message; if nothing is said, the task fails. Any number of them may be
+   * skipped; {@link #onBadRecord} sets a limit.
+   */
   public TopicInput<T> onBrokenMessage(BrokenLines policy) {
-    return new TopicInput<>(kafka, topics, named, form, start, group, ends, policy, side);
+    ReadingOptions<T> options = options().onBadRecord(Optional.empty());
+    return new TopicInput<>(kafka, topics, named, options, start, group, ends, policy, side);
   }
 
   /**
-   * Messages that cannot be read go this way. Topic and partition stand in the place of the file,
-   * the offset in that of the octet.
+   * Bad messages go this way as dead letters: any number of them, unless {@link #onBadRecord} says
+   * otherwise. Topic and partition stand in the place of the file, the offset in that of the octet.
    */
   public TopicInput<T> brokenMessagesTo(SideOutput<BrokenLine> output) {
     return new TopicInput<>(
         kafka, topics, named, form, start, group, ends, BrokenLines.SKIP, Optional.of(output));
   }
 
+  /**
+   * What becomes of a bad message: one that cannot be parsed, has no value, names an unknown schema
+   * or has no timestamp. Dead letters need {@link #brokenMessagesTo}.
+   */
+  public TopicInput<T> onBadRecord(BadRecordPolicy policy) {
+    return with(options().onBadRecord(Optional.of(policy)));
+  }
+
+  /**
+   * Leaves out messages without a value, as a compacted topic has them. Without this they are bad
+   * messages, if the job has chosen what becomes of those.
+   */
+  public TopicInput<T> ignoreTombstones() {
+    return with(options().ignoreTombstones());
+  }
+
+  /**
+   * Whether the task fails if retention has deleted unread messages, a log was truncated, or a
+   * topic was deleted and created again; by default it does. Otherwise the source logs a warning,
+   * counts the loss, and goes on with the first message that it has not read and that Kafka still
+   * has.
+   */
+  public TopicInput<T> failOnDataLoss(boolean fails) {
+    return with(options().failOnDataLoss(fails));
+  }
+
+  /** Whether the source reads a topic of this name. */
+  boolean reads(String topic) {
+    return named.isEmpty()
+        ? !topic.equals(Marks.TOPIC) && topics.matcher(topic).matches()
+        : named.contains(topic);
+  }
+
+  boolean failsOnDataLoss() {
+    return options().failsOnDataLoss();
+  }
+
+  /** The policy that the job's code has chosen. */
+  BadRecordPolicy policy() {
+    BadRecordPolicy unlimited =
+        (side.isPresent() ? BadRecordPolicy.deadLetter() : BadRecordPolicy.skip())
+            .upTo(Long.MAX_VALUE);
+    return options()
+        .badRecords()
+        .orElse(broken == BrokenLines.FAIL ? BadRecordPolicy.fail() : unlimited);
+  }
+
+  /** A job that has chosen nothing must be able to read a compacted topic. */
+  boolean refusesTombstones() {
+    return !options().ignoresTombstones()
+        && (options().badRecords().isPresent() || broken == BrokenLines.SKIP);
+  }
+
   /** A source of its own for one instance. */
   @Override
   public Source<T> get() {
+    if (policy().action() == BadRecordPolicy.Action.DEAD_LETTER && side.isEmpty()) {
+      throw new IllegalArgumentException(
+          "dead letters of a Kafka source need a side output: name it with brokenMessagesTo(…)");
+    }
     return new TopicSource<>(this);
   }
 }

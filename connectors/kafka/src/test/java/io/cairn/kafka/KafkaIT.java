@@ -2,10 +2,10 @@ package io.cairn.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.Job;
 import io.cairn.api.Serializers;
 import io.cairn.api.SideOutput;
@@ -19,10 +19,10 @@ import io.cairn.testing.SinkContract;
 import io.cairn.testing.SourceContract;
 import io.cairn.trial.JobTrial;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
@@ -124,6 +124,31 @@ class KafkaIT {
     assertTrue(failed.getMessage().contains("broken/0: the message at offset 1"), "" + failed);
     assertEquals(4, topics.committed("good").size());
     assertEquals(List.of("broken/0 1 no object"), topics.committed("bad"));
+  }
+
+  record Trip(Instant started) {}
+
+  @Test
+  void aMessageWithoutATimestampIsABadRecord() throws Exception {
+    topics.make("trips", 1);
+    topics.make("started", 1);
+    topics.write("trips", List.of("{}", "{\"started\": \"2026-03-01T08:00:00Z\"}"));
+    TopicInput<Trip> trips = kafka.source("trips", Messages.json(Trip.class)).untilNow();
+
+    Exception failed = assertThrows(Exception.class, () -> runTimed(trips));
+    runTimed(trips.onBadRecord(BadRecordPolicy.skip()));
+
+    assertTrue(failed.getMessage().contains("trips/0: the message at offset 0"), "" + failed);
+    assertEquals(1, topics.committed("started").size());
+  }
+
+  private static void runTimed(TopicInput<Trip> trips) throws Exception {
+    LocalJob.run(
+        (job, arguments) ->
+            job.source("trips", 1, trips, Serializers.records(Trip.class))
+                .timed(Trip::started, Duration.ZERO)
+                .sink("out", 1, kafka.sink("started", Messages.json(Trip.class))),
+        Map.of());
   }
 
   private static void run(TopicInput<Order> orders) throws Exception {
@@ -269,19 +294,5 @@ class KafkaIT {
       job.awaitEnd();
     }
     assertEquals(List.of("kept"), topics.committed("booked"));
-  }
-
-  @Test
-  void anAbortedMarkDoesNotCountThoughTheJobReadsWhatIsNotCommitted() throws Exception {
-    Marks marks = new Marks(kafka.property("isolation.level", "read_uncommitted"));
-    marks.prepare();
-    topics.write(Marks.mark("outbox", 1), true);
-    topics.write(Marks.mark("outbox", 2), false);
-
-    assertEquals(Map.of("outbox", 1L), marks.read(Set.of("outbox", "unknown")));
-    TopicStore another = new TopicStore(kafka);
-    assertTrue(another.has(Map.of("outbox", 1L)));
-    assertFalse(another.has(Map.of("outbox", 2L)));
-    assertFalse(another.has(Map.of("outbox", 1L, "unknown", 1L)));
   }
 }

@@ -1,0 +1,291 @@
+package io.cairn.kafka;
+
+import io.cairn.kafka.TopicWatch.Listing;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * The partitions of one instance, as its fetcher sees them: how far each has been handed over to
+ * the task, and whether it can be fetched now. A partition is fetched only while Kafka lists its
+ * topic with the id that its position has. Otherwise it waits, and keeps its position.
+ *
+ * <p>Only the thread that owns the consumer uses it, except for {@link #trouble}.
+ */
+final class Assignment {
+  /** A broker with stale metadata, or a change of rights, hides a topic for less than this. */
+  private static final long MOMENT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  /** A partition that is fetched for so long without a refusal has its rights back. */
+  private static final long ALLOWED_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** Positions in deleted topics of a pattern are dropped after this, or they would pile up. */
+  private static final long FORGET_NANOS = TimeUnit.DAYS.toNanos(1);
+
+  private final boolean named;
+  private final SourceFailures failures;
+  private final DataLosses losses;
+  private final EndOffsets ends;
+  private final Handover handover;
+  private final Map<TopicPartition, Split> splits = new LinkedHashMap<>();
+  private boolean changed;
+  private volatile Optional<String> trouble = Optional.empty();
+
+  private enum State {
+    UNCONFIRMED,
+    LISTED,
+    DENIED,
+    MISSING,
+    DELETED
+  }
+
+  private static final class Split {
+    ReadPosition at;
+    State state = State.UNCONFIRMED;
+    long sinceNanos = System.nanoTime();
+
+    /** Whether the job may have read it before, so that a refusal may be a passing one. */
+    boolean wasRead;
+
+    /** When the present run of refused fetches began, if {@link #refused}. */
+    long refusedNanos;
+
+    boolean refused;
+
+    Split(ReadPosition at) {
+      this.at = at;
+    }
+  }
+
+  Assignment(
+      boolean named,
+      SourceFailures failures,
+      DataLosses losses,
+      EndOffsets ends,
+      Handover handover) {
+    this.named = named;
+    this.failures = failures;
+    this.losses = losses;
+    this.ends = ends;
+    this.handover = handover;
+  }
+
+  /**
+   * Adds a partition. It is fetched once a listing has confirmed it.
+   *
+   * @param jobHasRun whether the job has been running before it came to this partition
+   */
+  void add(ReadPosition at, boolean jobHasRun) {
+    Split split = new Split(at);
+    split.wasRead = jobHasRun;
+    splits.put(at.partition(), split);
+    place(split, at);
+  }
+
+  private void place(Split split, ReadPosition at) {
+    split.at = at;
+    ends.of(at.partition()).beginAt(at.offset());
+    handover.add(new Handover.Placed(at));
+    changed = true;
+  }
+
+  private void remove(TopicPartition partition) {
+    splits.remove(partition);
+    ends.forget(partition);
+    handover.add(new Handover.Removed(partition));
+    changed = true;
+  }
+
+  /**
+   * Compares each position with what Kafka lists.
+   *
+   * @throws IOException if a topic is another one, or a named one stays away
+   */
+  void check(Listing listing) throws IOException {
+    Optional<String> found = Optional.empty();
+    for (Split split : List.copyOf(splits.values())) {
+      TopicPartition partition = split.at.partition();
+      TopicWatch.Topic topic = listing.topics().get(partition.topic());
+      if (split.at.isAtEnd() || (topic != null && !identify(split, topic))) {
+        continue;
+      }
+      Optional<String> problem;
+      if (topic != null && partition.partition() < topic.partitions()) {
+        problem = listed(split);
+      } else if (listing.denied().contains(partition.topic())) {
+        enter(split, State.DENIED);
+        split.refused = false;
+        problem = waitFor(split, failures.denied(List.of(partition.topic())));
+      } else {
+        problem = missing(split, topic != null);
+      }
+      found = found.or(() -> problem);
+    }
+    trouble = found;
+  }
+
+  /** Makes sure that the position is one in this topic; returns false if it has been removed. */
+  private boolean identify(Split split, TopicWatch.Topic topic) throws IOException {
+    ReadPosition at = split.at;
+    if (topic.id().isEmpty() || topic.id().equals(at.topicId())) {
+      return true;
+    }
+    if (at.topicId().isEmpty()) {
+      if (at.partition().partition() < topic.partitions()) {
+        place(split, at.inTopic(topic.id()));
+      }
+      return true;
+    }
+    Optional<ReadPosition> next = losses.recreated(at, topic);
+    next.ifPresentOrElse(moved -> place(split, moved), () -> remove(at.partition()));
+    return next.isPresent();
+  }
+
+  private Optional<String> listed(Split split) {
+    if (split.state != State.LISTED) {
+      ends.of(split.at.partition()).beginAt(split.at.offset());
+      enter(split, State.LISTED);
+    } else if (System.nanoTime() - split.sinceNanos > ALLOWED_NANOS) {
+      split.wasRead = true;
+      split.refused = false;
+    }
+    return split.refused
+        ? Optional.of(failures.denied(List.of(split.at.partition().topic())))
+        : Optional.empty();
+  }
+
+  private Optional<String> missing(Split split, boolean topicExists) throws IOException {
+    TopicPartition partition = split.at.partition();
+    if (split.state != State.DELETED) {
+      enter(split, State.MISSING);
+    }
+    long nanos = System.nanoTime() - split.sinceNanos;
+    if (named || topicExists) {
+      String why =
+          topicExists ? failures.missing(split.at) : failures.missing(List.of(partition.topic()));
+      if (nanos > MOMENT_NANOS) {
+        throw new IOException(why);
+      }
+      return Optional.of(why);
+    }
+    if (split.state == State.MISSING && nanos > MOMENT_NANOS) {
+      losses.gone(split.at, ends.of(partition).readable());
+      enter(split, State.DELETED);
+      ends.of(partition).deleted();
+    } else if (nanos > FORGET_NANOS) {
+      remove(partition);
+    }
+    return Optional.empty();
+  }
+
+  /** The topics of a pattern come and go, so the others are read on. A named one is needed. */
+  private Optional<String> waitFor(Split split, String why) throws IOException {
+    if (named && System.nanoTime() - split.sinceNanos > MOMENT_NANOS) {
+      throw new IOException(why);
+    }
+    return Optional.of(why);
+  }
+
+  private void enter(Split split, State state) {
+    if (split.state != state) {
+      changed |= split.state == State.LISTED || state == State.LISTED;
+      split.state = state;
+      split.sinceNanos = System.nanoTime();
+    }
+  }
+
+  /**
+   * Kafka has refused to let the consumer read these topics. They are tried again after the next
+   * listing.
+   *
+   * @throws IOException if the job has never been allowed to, or has not been for a while
+   */
+  void refused(Set<String> topics) throws IOException {
+    long now = System.nanoTime();
+    for (Split split : splits.values()) {
+      String topic = split.at.partition().topic();
+      if (split.state == State.LISTED && topics.contains(topic)) {
+        if (!split.wasRead || (split.refused && now - split.refusedNanos > MOMENT_NANOS)) {
+          throw new IOException(failures.denied(List.of(topic)));
+        }
+        if (!split.refused) {
+          split.refused = true;
+          split.refusedNanos = now;
+        }
+        enter(split, State.UNCONFIRMED);
+      }
+    }
+    changed = true;
+  }
+
+  /** The broker has refused positions in topics whose ids have been confirmed since. */
+  void outOfRange(OffsetOutOfRangeException refusal) throws IOException {
+    changed = true;
+    for (var refused : refusal.offsetOutOfRangePartitions().entrySet()) {
+      Split split = splits.get(refused.getKey());
+      if (split != null && split.state == State.LISTED && split.at.offset() == refused.getValue()) {
+        place(split, losses.outOfRange(split.at, refusal));
+      }
+    }
+  }
+
+  /** A batch that ends at these offsets has been handed over. */
+  void handedOver(Map<TopicPartition, OffsetAndMetadata> next) {
+    next.forEach(
+        (partition, offset) -> {
+          Split split = splits.get(partition);
+          if (split != null) {
+            split.at = split.at.advancedTo(offset);
+            split.wasRead = true;
+            split.refused = false;
+          }
+        });
+  }
+
+  /** Whether the consumer must be assigned and positioned anew; asking resets it. */
+  boolean takeChange() {
+    boolean was = changed;
+    changed = false;
+    return was;
+  }
+
+  /** The positions of the partitions that can be fetched now. */
+  List<ReadPosition> fetchable() {
+    return splits.values().stream()
+        .filter(split -> split.state == State.LISTED && !split.at.isAtEnd())
+        .map(split -> split.at)
+        .toList();
+  }
+
+  List<ReadPosition> positions() {
+    return splits.values().stream().map(split -> split.at).toList();
+  }
+
+  boolean isAtEnd(TopicPartition partition) {
+    Split split = splits.get(partition);
+    return split != null && split.at.isAtEnd();
+  }
+
+  Set<TopicPartition> partitions() {
+    return splits.keySet();
+  }
+
+  Set<String> topics() {
+    Set<String> topics = new HashSet<>();
+    splits.keySet().forEach(partition -> topics.add(partition.topic()));
+    return topics;
+  }
+
+  /** Why a partition waited at the last listing. Any thread may call it. */
+  Optional<String> trouble() {
+    return trouble;
+  }
+}

@@ -1,0 +1,111 @@
+package io.cairn.kafka;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.WakeupException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Commits the offsets of complete checkpoints to a consumer group. The task's thread calls {@link
+ * #offer}, and the fetcher thread the rest.
+ */
+final class GroupOffsets {
+  private static final Logger log = LoggerFactory.getLogger(GroupOffsets.class);
+
+  /** A task that is closed waits so long for its last commit. */
+  static final Duration LAST_COMMIT = Duration.ofSeconds(5);
+
+  private final String group;
+  private final Consumer<?, ?> consumer;
+  private final AtomicReference<@Nullable Map<TopicPartition, OffsetAndMetadata>> uncommitted =
+      new AtomicReference<>();
+  private @Nullable Object sent;
+  private boolean inFlight;
+  private boolean warned;
+
+  GroupOffsets(String group, Consumer<?, ?> consumer) {
+    this.group = group;
+    this.consumer = consumer;
+  }
+
+  /** These offsets replace those that have not been committed yet. */
+  void offer(Map<TopicPartition, OffsetAndMetadata> offsets) {
+    if (!offsets.isEmpty()) {
+      uncommitted.set(offsets);
+    }
+  }
+
+  /** Sends the newest offsets once, and does not wait. The next checkpoint makes up for a miss. */
+  @SuppressWarnings("ReferenceEquality") // equal offsets are sent again, or the group would expire
+  void commit() {
+    Map<TopicPartition, OffsetAndMetadata> offsets = uncommitted.get();
+    if (offsets == null || offsets == sent || inFlight) {
+      return;
+    }
+    sent = offsets;
+    inFlight = true;
+    consumer.commitAsync(
+        offsets,
+        (done, failure) -> {
+          inFlight = false;
+          if (failure == null) {
+            uncommitted.compareAndSet(offsets, null);
+            warned = false;
+          } else {
+            failed(failure);
+          }
+        });
+  }
+
+  /**
+   * Commits and waits, for a consumer that is not polled. After an error that passes, the next call
+   * tries again.
+   */
+  void commitAndWait() {
+    Map<TopicPartition, OffsetAndMetadata> offsets = uncommitted.get();
+    if (offsets == null) {
+      return;
+    }
+    try {
+      consumer.commitSync(offsets, LAST_COMMIT);
+    } catch (RetriableException | WakeupException e) {
+      return;
+    } catch (KafkaException e) {
+      failed(e);
+    }
+    uncommitted.compareAndSet(offsets, null);
+  }
+
+  /** Waits for the last commit, because a job with {@link Start#group} goes on from it. */
+  void flush() {
+    long deadline = System.nanoTime() + LAST_COMMIT.toNanos();
+    // The wakeup that has ended the fetcher's poll may end the first try too.
+    for (int tries = 0; tries < 2 && System.nanoTime() - deadline < 0; tries++) {
+      commitAndWait();
+    }
+    if (uncommitted.get() != null) {
+      log.warn("the last offsets are not committed to group {}: Kafka does not answer", group);
+    }
+  }
+
+  private void failed(Exception failure) {
+    if (failure instanceof RetriableException || warned) {
+      log.debug("offsets are not committed to group {}", group, failure);
+    } else {
+      warned = true;
+      log.warn(
+          "offsets are not committed to group {}, which needs the right Read and no active"
+              + " members: {}",
+          group,
+          failure.toString());
+    }
+  }
+}

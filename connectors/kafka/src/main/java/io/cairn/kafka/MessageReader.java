@@ -1,0 +1,172 @@
+package io.cairn.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.cairn.api.BadRecordException;
+import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.BadRecords;
+import io.cairn.api.Output;
+import io.cairn.api.TaskContext;
+import io.cairn.api.TaskMetrics;
+import io.cairn.api.files.BrokenLine;
+import io.cairn.formats.RegistryException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes a record of each message and emits it, or applies the policy for bad records. Only the
+ * task's thread uses it.
+ *
+ * <p>Parsers quote their input. So their words go into dead letters only, and failures and logs get
+ * the words of a {@link BadRecordException} or the name of the exception's class.
+ */
+final class MessageReader<T> {
+  private static final Logger log = LoggerFactory.getLogger(MessageReader.class);
+  private static final int MAX_CHARACTERS = 10_000;
+
+  /** A chain of causes may be a circle. */
+  private static final int MAX_CAUSES = 10;
+
+  /** Fetching a schema from a registry that is well takes less than this. */
+  private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final TopicInput<T> input;
+  private final TopicInput.Reading<T> form;
+  private final boolean refusesTombstones;
+  private final BadRecords badRecords;
+  private final TaskMetrics.Counter broken;
+  private final TaskMetrics.Counter leftOut;
+  private @Nullable RegistryException awaited;
+  private long awaitedSinceNanos;
+
+  MessageReader(TopicInput<T> input, TopicInput.Reading<T> form, TaskContext context) {
+    this.input = input;
+    this.form = form;
+    this.refusesTombstones = form instanceof ValueReading && input.refusesTombstones();
+    this.badRecords = new BadRecords(context, input.policy(), input.side().isPresent());
+    this.broken = context.metrics().counter("kafka_broken_messages");
+    this.leftOut = context.metrics().counter("kafka_ignored_messages");
+  }
+
+  /** Returns false if the message has to wait for a schema registry, and must be offered again. */
+  boolean emit(ConsumerRecord<byte[], byte[]> message, Output<T> out) throws Exception {
+    T record;
+    try {
+      record = form.read(known(message));
+    } catch (Exception e) { // each form has its own way to refuse
+      return unread(message, e, out);
+    }
+    awaited = null;
+    if (record == null) {
+      if (refusesTombstones) {
+        bad(message, new BadRecordException("it has no value (a tombstone)"), out);
+      } else {
+        leftOut.increment();
+      }
+      return true;
+    }
+    try {
+      out.emit(record);
+    } catch (BadRecordException e) {
+      bad(message, e, out);
+      return true;
+    }
+    badRecords.good();
+    return true;
+  }
+
+  private boolean unread(ConsumerRecord<byte[], byte[]> message, Exception why, Output<T> out)
+      throws Exception {
+    // With these the message may be in order, so no policy may skip it.
+    for (Throwable cause : causes(why)) {
+      if (cause instanceof RegistryException registry) {
+        if (!registry.isTransient()) {
+          throw registry;
+        }
+        if (awaited == null) {
+          awaitedSinceNanos = System.nanoTime();
+        }
+        awaited = registry;
+        return false;
+      }
+      if (cause instanceof InterruptedException || cause instanceof InterruptedIOException) {
+        throw why;
+      }
+    }
+    awaited = null;
+    bad(message, why, out);
+    return true;
+  }
+
+  private void bad(ConsumerRecord<byte[], byte[]> message, Exception why, Output<T> out)
+      throws Exception {
+    String place = message.topic() + "/" + message.partition();
+    String reason =
+        "the message at offset " + message.offset() + " cannot be read: " + withoutValues(why);
+    badRecords.bad(place, reason);
+    broken.increment();
+    if (badRecords.action() == BadRecordPolicy.Action.DEAD_LETTER) {
+      byte[] value = message.value() == null ? new byte[0] : message.value();
+      String text = new String(value, 0, Math.min(value.length, MAX_CHARACTERS), UTF_8);
+      String whole = why.getMessage() == null ? why.toString() : why.getMessage();
+      out.emit(input.side().orElseThrow(), new BrokenLine(place, message.offset(), text, whole));
+    } else {
+      log.debug("{}: {}; it is skipped", place, reason);
+    }
+  }
+
+  private static String withoutValues(Exception why) {
+    List<Throwable> causes = causes(why);
+    List<Throwable> all = new ArrayList<>(causes);
+    all.addAll(List.of(why.getSuppressed()));
+    return all.stream()
+        .filter(BadRecordException.class::isInstance)
+        .findFirst()
+        .map(Throwable::getMessage)
+        .orElse("its parser threw " + causes.get(causes.size() - 1).getClass().getSimpleName());
+  }
+
+  private static List<Throwable> causes(Exception thrown) {
+    List<Throwable> causes = new ArrayList<>();
+    for (Throwable one = thrown; one != null && causes.size() < MAX_CAUSES; one = one.getCause()) {
+      causes.add(one);
+    }
+    return causes;
+  }
+
+  private static Message known(ConsumerRecord<byte[], byte[]> from) {
+    List<Map.Entry<String, byte[]>> headers = List.of();
+    Header[] given = from.headers().toArray();
+    if (given.length > 0) {
+      headers = new ArrayList<>();
+      for (Header header : given) {
+        byte[] value = header.value();
+        headers.add(Map.entry(header.key(), value == null ? new byte[0] : value));
+      }
+    }
+    return new Message(
+        from.topic(),
+        from.partition(),
+        from.offset(),
+        from.timestamp(),
+        from.key(),
+        from.value(),
+        headers);
+  }
+
+  /** Why a message has been waiting for a schema registry, if one has. */
+  Optional<String> trouble() {
+    return Optional.ofNullable(awaited)
+        .filter(unused -> System.nanoTime() - awaitedSinceNanos > SLOW_NANOS)
+        .map(Throwable::getMessage);
+  }
+}

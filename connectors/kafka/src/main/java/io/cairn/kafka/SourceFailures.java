@@ -1,0 +1,118 @@
+package io.cairn.kafka;
+
+import java.io.IOException;
+import java.util.Collection;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a source says when it cannot read: the server, the cause and the way out. Immutable.
+ *
+ * @param operatorId of the source, for the commands that the messages name
+ */
+record SourceFailures(Kafka kafka, String operatorId) {
+  private static final String GO_ON = "submit the job with failOnDataLoss(false) on source '%s'";
+
+  /** Explains an exception of Kafka's clients. */
+  IOException of(Throwable cause) {
+    if (cause instanceof RetriableException) {
+      return unreachable(cause);
+    }
+    String message;
+    if (cause instanceof SslAuthenticationException) {
+      message =
+          "the TLS handshake with %s failed: check security.protocol and the ssl.* properties"
+              .formatted(kafka);
+    } else if (cause instanceof AuthenticationException) {
+      message =
+          "%s refuses the job's login (%s): check the user, the password and sasl.mechanism"
+              .formatted(kafka, cause.getMessage());
+    } else if (cause instanceof TopicAuthorizationException refused) {
+      message = denied(refused.unauthorizedTopics());
+    } else if (cause instanceof GroupAuthorizationException refused) {
+      message =
+          "%s does not let the job use the group %s: grant its user Read on that group"
+              .formatted(kafka, refused.groupId());
+    } else {
+      Throwable root = cause.getCause();
+      message = "%s cannot be read: %s%s".formatted(kafka, cause, root == null ? "" : ": " + root);
+    }
+    return new IOException(message, cause);
+  }
+
+  IOException unreachable(@Nullable Throwable cause) {
+    return new IOException(
+        kafka + " does not answer: check its address, the network and security.protocol", cause);
+  }
+
+  /** For an outage that the source waits out. */
+  String silent(String about, long nanos, @Nullable Throwable cause) {
+    return "%s has not answered about %s for %d s%s"
+        .formatted(
+            kafka, about, TimeUnit.NANOSECONDS.toSeconds(nanos), cause == null ? "" : ": " + cause);
+  }
+
+  String denied(Collection<String> topics) {
+    return ("%s does not let the job read %s: grant its user Read and Describe there,"
+            + " or take it out of the source's topics")
+        .formatted(kafka, topics);
+  }
+
+  String missing(Collection<String> topics) {
+    return "%s lacks a topic that the job reads: %s; create it, or correct the source's topics"
+        .formatted(kafka, topics);
+  }
+
+  /** For a topic with fewer partitions than it had, where no id tells that it is a new one. */
+  String missing(ReadPosition at) {
+    return ("%s lacks the partition %s, which the job has read up to offset %d, so its topic was"
+            + " probably deleted and created again; to read it as a new topic, submit the job"
+            + " with --drop-state %s")
+        .formatted(kafka, at.partition(), at.offset(), operatorId);
+  }
+
+  String recreated(ReadPosition at, String newId) {
+    return ("topic %s of %s was deleted and created again (its id is %s, not %s), so the job's"
+            + " offsets do not apply to it")
+        .formatted(at.partition().topic(), kafka, newId, at.topicId());
+  }
+
+  IOException refuseRecreated(ReadPosition at, String newId) {
+    return new IOException(
+        ("%s; to read it from its beginning, %s; if it is a copy with the same offsets, submit it"
+                + " with --drop-state %s/%s")
+            .formatted(
+                recreated(at, newId),
+                GO_ON.formatted(operatorId),
+                operatorId,
+                StoredPositions.IDENTITIES));
+  }
+
+  String deleted(ReadPosition at, long first) {
+    return "%s has deleted messages before they were read: offsets %d to %d of %s are gone"
+        .formatted(kafka, at.offset(), first - 1, at.partition());
+  }
+
+  String truncated(ReadPosition at, long divergent) {
+    return ("the log of %s in %s was truncated at offset %d, for example by an unclean leader"
+            + " election, but the job has read it up to offset %d")
+        .formatted(at.partition(), kafka, divergent, at.offset());
+  }
+
+  String unknownOffset(ReadPosition at, long end) {
+    return ("the log of %s in %s ends at offset %d and does not hold the job's offset %d: it was"
+            + " truncated, or its topic was deleted and created again")
+        .formatted(at.partition(), kafka, end, at.offset());
+  }
+
+  /** Refuses to go past a loss; {@code offset} is where the source would go on. */
+  IOException refuseLoss(String loss, long offset) {
+    return new IOException(
+        "%s; to go on at offset %d, %s".formatted(loss, offset, GO_ON.formatted(operatorId)));
+  }
+}

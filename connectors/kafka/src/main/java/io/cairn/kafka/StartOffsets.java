@@ -1,0 +1,62 @@
+package io.cairn.kafka;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.TopicPartition;
+
+/** Turns a {@link Start} into offsets. It waits for Kafka's answers. */
+final class StartOffsets {
+
+  private StartOffsets() {}
+
+  /** Refuses {@link Start#offsets} of partitions that are not among these. */
+  static void check(Start start, Collection<TopicPartition> all) {
+    Set<String> unknown = new TreeSet<>(start.offsets().keySet());
+    all.forEach(partition -> unknown.remove(partition.toString()));
+    if (!unknown.isEmpty()) {
+      throw new IllegalArgumentException(
+          "Start.offsets names "
+              + unknown
+              + ", which the source does not read; write TOPIC-PARTITION, as in orders-0");
+    }
+  }
+
+  /**
+   * Where to begin in each partition. An offset that a person or a group has chosen is returned
+   * even if retention has deleted it, so that the first fetch reports the loss.
+   */
+  static Map<TopicPartition, Long> of(
+      Start start, Collection<TopicPartition> partitions, Consumer<?, ?> consumer) {
+    if (partitions.isEmpty()) {
+      return Map.of();
+    }
+    Map<TopicPartition, Long> from =
+        new HashMap<>(
+            switch (start.from()) {
+              case LATEST, TIME -> consumer.endOffsets(partitions);
+              case EARLIEST, OFFSETS, GROUP -> consumer.beginningOffsets(partitions);
+            });
+    if (start.from() == Start.From.OFFSETS) {
+      from.replaceAll((p, first) -> start.offsets().getOrDefault(p.toString(), first));
+    } else if (start.from() == Start.From.GROUP) {
+      for (var known : consumer.committed(Set.copyOf(partitions)).entrySet()) {
+        if (known.getValue() != null) {
+          from.put(known.getKey(), known.getValue().offset());
+        }
+      }
+    } else if (start.from() == Start.From.TIME) {
+      Map<TopicPartition, Long> times = new HashMap<>();
+      partitions.forEach(partition -> times.put(partition, start.millis()));
+      for (var first : consumer.offsetsForTimes(times).entrySet()) {
+        if (first.getValue() != null) {
+          from.put(first.getKey(), first.getValue().offset());
+        }
+      }
+    }
+    return from;
+  }
+}

@@ -1,0 +1,101 @@
+package io.cairn.kafka;
+
+import io.cairn.api.Serializer;
+import io.cairn.api.Serializers;
+import io.cairn.api.TaskContext;
+import io.cairn.api.TaskList;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The positions of a source in its checkpoints. Offsets and identities are two lists, so that a
+ * release that knows only the first can go on from a checkpoint during a rolling upgrade, and so
+ * that a person can drop the identities alone. Only the task's thread uses it.
+ */
+final class StoredPositions {
+  static final String OFFSETS = "kafka-offsets";
+  static final String IDENTITIES = "kafka-topic-ids";
+  static final Serializer<PartitionIdentity> IDENTITY =
+      Serializers.records(PartitionIdentity.class);
+
+  private static final int IDENTITIES_LEVEL = 7;
+
+  private final TaskList<PartitionOffset> offsets;
+  private final @Nullable TaskList<PartitionIdentity> identities;
+
+  /**
+   * What the restored checkpoint has of all instances.
+   *
+   * @param topics those that the job has begun to read, so that their new partitions are all new
+   * @param hasBegun whether there is a checkpoint at all
+   */
+  record Restored(Set<String> topics, List<ReadPosition> positions, boolean hasBegun) {}
+
+  StoredPositions(TaskContext context) {
+    offsets =
+        context.taskList(
+            OFFSETS, Serializers.records(PartitionOffset.class), TaskList.Sharing.TO_ALL);
+    identities =
+        context.formatLevel() < IDENTITIES_LEVEL
+            ? null
+            : context.taskList(IDENTITIES, IDENTITY, TaskList.Sharing.TO_ALL);
+  }
+
+  /** Call it before the first {@link #store}. */
+  Restored restore(TaskContext context) {
+    Map<TopicPartition, PartitionIdentity> known = new HashMap<>();
+    if (identities != null) {
+      identities.get().forEach(id -> known.put(new TopicPartition(id.topic(), id.partition()), id));
+    }
+    Set<String> topics = new TreeSet<>();
+    List<ReadPosition> positions = new ArrayList<>();
+    for (PartitionOffset stored : offsets.get()) {
+      if (stored.partition() == PartitionOffset.TOPIC) {
+        topics.add(stored.topic());
+      } else {
+        positions.add(position(stored, known.get(stored.place())));
+      }
+    }
+    boolean hasBegun = !topics.isEmpty() || !positions.isEmpty() || context.restored().isPresent();
+    return new Restored(topics, positions, hasBegun);
+  }
+
+  private static ReadPosition position(PartitionOffset stored, @Nullable PartitionIdentity id) {
+    // Release 0.3.0 stored offsets past the end, although it had read nothing there.
+    long offset = Math.min(stored.offset(), stored.end());
+    if (id == null || id.offset() != stored.offset()) {
+      return new ReadPosition(stored.place(), "", offset, Optional.empty(), stored.end());
+    }
+    Optional<Integer> epoch =
+        Optional.of(id.leaderEpoch()).filter(one -> one != PartitionIdentity.NO_EPOCH);
+    return new ReadPosition(stored.place(), id.topicId(), offset, epoch, stored.end());
+  }
+
+  /** Makes these the positions that the next snapshot holds. */
+  void store(Collection<String> topics, List<ReadPosition> positions) {
+    List<PartitionOffset> all = new ArrayList<>();
+    topics.forEach(topic -> all.add(PartitionOffset.ofTopic(topic)));
+    positions.forEach(at -> all.add(PartitionOffset.of(at.partition(), at.offset(), at.end())));
+    offsets.set(all);
+    if (identities != null) {
+      identities.set(positions.stream().map(StoredPositions::identity).toList());
+    }
+  }
+
+  private static PartitionIdentity identity(ReadPosition at) {
+    return new PartitionIdentity(
+        at.partition().topic(),
+        at.partition().partition(),
+        at.offset(),
+        at.topicId(),
+        at.leaderEpoch().orElse(PartitionIdentity.NO_EPOCH));
+  }
+}

@@ -1,0 +1,273 @@
+package io.cairn.kafka;
+
+import io.cairn.api.TaskContext;
+import io.cairn.kafka.TopicWatch.Listing;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread that does all of a source's waiting for Kafka, so that the task's thread does none. It
+ * owns the consumer from {@link #start} on, and passes what it fetches through a {@link Handover}.
+ *
+ * <p>Kafka's consumer carries its offsets over to a new topic of the same name, and does not say
+ * so. That can only follow an update of its metadata. So after each update, what was fetched is
+ * held back until a listing that was asked for later has confirmed the ids of the topics.
+ */
+final class TopicFetcher {
+  private static final Logger log = LoggerFactory.getLogger(TopicFetcher.class);
+
+  /** The longest wait of one round, after which commits and questions get their turn. */
+  private static final Duration ROUND = Duration.ofMillis(50);
+
+  /** Enough for the last commit and for closing the clients. */
+  private static final Duration CLOSING = GroupOffsets.LAST_COMMIT.multipliedBy(2);
+
+  private final SourceClients clients;
+  private final Consumer<byte[], byte[]> consumer;
+  private final SourceFailures failures;
+  private final Handover handover = new Handover();
+  private final EndOffsets ends;
+  private final TopicWatch watch;
+  private final Discovery discovery;
+  private final Assignment assignment;
+  private final GroupOffsets group;
+  private final FetchHealth health;
+  private final Set<String> begun = new HashSet<>();
+  private final Thread thread;
+  private volatile boolean closed;
+  private volatile boolean listed;
+  private List<TopicPartition> assigned = List.of();
+
+  /** When the listing that was checked last had been asked for. */
+  private long confirmedNanos = System.nanoTime();
+
+  /** What the consumer has returned or thrown, until it is confirmed and there is room for it. */
+  private Handover.@Nullable Batch batch;
+
+  private @Nullable OffsetOutOfRangeException refusal;
+
+  /** A listing confirms these if it was asked for after this moment. */
+  private long neededNanos;
+
+  TopicFetcher(TopicInput<?> input, TaskContext context, StoredPositions.Restored restored)
+      throws IOException {
+    failures = new SourceFailures(input.kafka(), context.operatorId());
+    try {
+      clients = new SourceClients(input, context);
+    } catch (KafkaException e) {
+      throw failures.of(e);
+    }
+    consumer = clients.consumer();
+    ends = new EndOffsets(clients.admin(), clients.readsCommitted());
+    watch = new TopicWatch(input, clients.admin(), failures);
+    discovery = new Discovery(input, context, restored, consumer);
+    DataLosses losses = new DataLosses(input.failsOnDataLoss(), clients, failures, handover);
+    assignment = new Assignment(!input.named().isEmpty(), failures, losses, ends, handover);
+    group = new GroupOffsets(input.group(), consumer);
+    health = new FetchHealth(failures, watch, ends);
+    thread = new Thread(this::run, "kafka-" + context.operatorId() + "/" + context.instance());
+    thread.setDaemon(true);
+  }
+
+  /**
+   * Hands the first positions over. It waits for Kafka only if the job has to find out where it
+   * begins, so a job restarts and takes checkpoints during an outage.
+   */
+  void prepare() throws IOException, InterruptedException {
+    discovery.restoredPositions().forEach(at -> assignment.add(at, true));
+    if (discovery.hasNewTopics()) {
+      try {
+        Listing listing = watch.first(assignment.topics());
+        discovery.start(listing, failures).forEach(at -> assignment.add(at, false));
+        take(listing);
+      } catch (KafkaException e) {
+        throw failures.of(e);
+      }
+    }
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  private void run() {
+    try {
+      while (!closed) {
+        round();
+      }
+    } catch (KafkaException e) {
+      handover.fail(failures.of(e));
+    } catch (IOException | InterruptedException | RuntimeException | Error e) {
+      handover.fail(e);
+    } finally {
+      try {
+        group.flush();
+      } finally {
+        clients.close();
+      }
+    }
+  }
+
+  private void round() throws IOException, InterruptedException {
+    try {
+      boolean urgent = !listed || ((batch != null || refusal != null) && !isConfirmed());
+      Optional<Listing> listing = watch.next(assignment::topics, urgent, ROUND.toMillis());
+      if (listing.isPresent()) {
+        take(listing.get());
+      }
+      if (assignment.takeChange()) {
+        reassign();
+      }
+      ends.refresh(assigned);
+      if (batch == null && refusal == null) {
+        fetch();
+      }
+      if (isConfirmed()) {
+        passOn();
+      }
+    } catch (TopicAuthorizationException e) {
+      assignment.refused(e.unauthorizedTopics());
+    } catch (RetriableException e) {
+      log.warn("{} does not answer; the source tries again: {}", failures.kafka(), e.toString());
+      reassign();
+      LockSupport.parkNanos(ROUND.toNanos());
+    }
+  }
+
+  private boolean isConfirmed() {
+    return confirmedNanos - neededNanos > 0;
+  }
+
+  private void take(Listing listing) throws IOException {
+    assignment.check(listing);
+    confirmedNanos = listing.askedNanos();
+    List<ReadPosition> added = discovery.added(listing, assignment.partitions());
+    if (!added.isEmpty()) {
+      added.forEach(at -> assignment.add(at, true));
+      assignment.check(listing);
+    }
+    if (begun.addAll(listing.topics().keySet())) {
+      handover.add(new Handover.Begun(Set.copyOf(listing.topics().keySet())));
+    }
+    begun.retainAll(listing.topics().keySet());
+    listed = true;
+  }
+
+  /** Drops what has not been handed over, and has the consumer fetch it again. */
+  private void reassign() {
+    batch = null;
+    refusal = null;
+    assignment.positions().forEach(at -> ends.of(at.partition()).fetchedTo(at.offset()));
+    List<ReadPosition> positions = assignment.fetchable();
+    assigned = positions.stream().map(ReadPosition::partition).toList();
+    consumer.assign(assigned);
+    positions.forEach(at -> consumer.seek(at.partition(), at.forKafka()));
+    health.watch(assigned);
+  }
+
+  private void fetch() {
+    if (assigned.isEmpty()) {
+      group.commitAndWait();
+      LockSupport.parkNanos(ROUND.toNanos());
+      return;
+    }
+    group.commit();
+    try {
+      ConsumerRecords<byte[], byte[]> messages = consumer.poll(ROUND);
+      neededNanos = clients.metadataUpdatedNanos();
+      if (!messages.nextOffsets().isEmpty()) {
+        messages.nextOffsets().forEach((p, next) -> ends.of(p).fetchedTo(next.offset()));
+        batch = Handover.Batch.of(messages);
+      }
+    } catch (OffsetOutOfRangeException e) {
+      // The cause may be a new topic, which the next listing would show.
+      neededNanos = System.nanoTime();
+      refusal = e;
+    }
+  }
+
+  private void passOn() throws IOException {
+    OffsetOutOfRangeException refused = refusal;
+    if (refused != null) {
+      assignment.outOfRange(refused);
+    }
+    Handover.Batch fetched = batch;
+    if (fetched == null) {
+      return;
+    }
+    health.delivering();
+    if (handover.awaitRoom(ROUND.toMillis())) {
+      batch = null;
+      Map<TopicPartition, OffsetAndMetadata> next = fetched.messages().nextOffsets();
+      assignment.handedOver(next);
+      handover.add(fetched);
+      List<TopicPartition> ended = next.keySet().stream().filter(assignment::isAtEnd).toList();
+      if (!ended.isEmpty()) {
+        assigned = assigned.stream().filter(partition -> !ended.contains(partition)).toList();
+        consumer.assign(assigned);
+        health.watch(assigned);
+      }
+    }
+  }
+
+  Handover handover() {
+    return handover;
+  }
+
+  EndOffsets ends() {
+    return ends;
+  }
+
+  GroupOffsets group() {
+    return group;
+  }
+
+  /** Whether Kafka has said lately which partitions there are. Any thread may call it. */
+  boolean knowsAllPartitions(long nowNanos) {
+    return listed && health.isListingFresh(nowNanos);
+  }
+
+  /** Why the source cannot read, if it cannot. Any thread may call it. */
+  Optional<String> trouble() {
+    return assignment.trouble().or(health::trouble);
+  }
+
+  /** Ends the thread and closes the clients. The task's thread calls it. */
+  void close() {
+    closed = true;
+    if (thread.getState() == Thread.State.NEW) {
+      clients.close();
+      return;
+    }
+    consumer.wakeup();
+    LockSupport.unpark(thread);
+    // A cancelled task is interrupted, but its class loader must outlive the clients.
+    boolean interrupted = Thread.interrupted();
+    try {
+      TimeUnit.NANOSECONDS.timedJoin(thread, CLOSING.toNanos());
+    } catch (InterruptedException e) {
+      interrupted = true;
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

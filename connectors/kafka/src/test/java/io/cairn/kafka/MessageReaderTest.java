@@ -1,0 +1,168 @@
+package io.cairn.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.Serializers;
+import io.cairn.api.SideOutput;
+import io.cairn.api.files.BrokenLine;
+import io.cairn.api.files.BrokenLines;
+import io.cairn.formats.Messages;
+import io.cairn.formats.RegistryException;
+import io.cairn.formats.SchemaRegistry;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.Test;
+
+class MessageReaderTest {
+  /** No test here connects to it. */
+  private static final Kafka KAFKA = Kafka.at("unused");
+
+  private static final TopicInput<Order> ORDERS = KAFKA.source("t", Messages.json(Order.class));
+  private static final SideOutput<BrokenLine> DEAD =
+      new SideOutput<>("dead", Serializers.records(BrokenLine.class));
+
+  record Order(int id) {}
+
+  private static <T> SourceRun<T> run(TopicInput<T> input) {
+    return new SourceRun<>(input, Map.of());
+  }
+
+  private static ConsumerRecord<byte[], byte[]> message(long offset, byte[] value) {
+    return new ConsumerRecord<>("t", 3, offset, null, value);
+  }
+
+  private static <T> SourceRun<T> read(TopicInput<T> input, SourceRun<T> run, String... values)
+      throws Exception {
+    MessageReader<T> reader = new MessageReader<>(input, input.form().get(), run);
+    for (int i = 0; i < values.length; i++) {
+      byte[] value = values[i].isEmpty() ? null : values[i].getBytes(UTF_8);
+      assertTrue(reader.emit(message(i, value), run));
+    }
+    return run;
+  }
+
+  /** An empty value stands for a tombstone. */
+  private static <T> SourceRun<T> read(TopicInput<T> input, String... values) throws Exception {
+    return read(input, run(input), values);
+  }
+
+  private static void assertRefused(TopicInput<?> input, String value, String reason) {
+    Exception failure = assertThrows(IllegalStateException.class, () -> read(input, value));
+    assertEquals(
+        "bad record at t/3: the message at offset 0 cannot be read: "
+            + reason
+            + "; to go on without it: cairn job bad-records 1 in skip",
+        failure.getMessage());
+    assertNull(failure.getCause());
+  }
+
+  @Test
+  void aFailureGivesThePositionAndTheWayOutButNoValue() {
+    assertRefused(ORDERS, "secret", "it is not valid JSON");
+    assertRefused(ORDERS, "null", "it is no object of JSON");
+    assertRefused(ORDERS, "{\"id\": \"secret\"}", "its field id is missing or does not fit Order");
+    var numbers = Messages.of(bytes -> Long.valueOf(new String(bytes, UTF_8)), n -> new byte[0]);
+    assertRefused(KAFKA.source("t", numbers), "secret", "its parser threw NumberFormatException");
+    var nulls = Messages.<String>of(bytes -> null, text -> new byte[0]);
+    assertRefused(KAFKA.source("t", nulls), "secret", "its parser returned null");
+  }
+
+  @Test
+  void aTombstoneFollowsAPolicyThatTheJobHasChosen() throws Exception {
+    var strict = ORDERS.onBadRecord(BadRecordPolicy.fail());
+    assertRefused(strict, "", "it has no value (a tombstone)");
+    assertEquals(
+        List.of(new BrokenLine("t/3", 0, "", "it has no value (a tombstone)")),
+        read(ORDERS.brokenMessagesTo(DEAD), "").deadLetters);
+
+    var filtering = strict.<Order>reading(() -> message -> null);
+    for (var input : List.of(ORDERS, strict.ignoreTombstones(), filtering)) {
+      assertEquals(Map.of("kafka_ignored_messages", 1L), read(input, "").counters);
+    }
+  }
+
+  @Test
+  void onlyAPolicyLimitsBadMessagesInARow() throws Exception {
+    String[] many = SourceTopics.rows("bad", 0, 500).toArray(String[]::new);
+    assertEquals(
+        Map.of("bad_records", 500L, "kafka_broken_messages", 500L),
+        read(ORDERS.onBrokenMessage(BrokenLines.SKIP), many).counters);
+    assertEquals(500, read(ORDERS.brokenMessagesTo(DEAD), many).deadLetters.size());
+
+    var limited = ORDERS.onBadRecord(BadRecordPolicy.skip().upTo(2));
+    assertEquals(List.of(new Order(1)), read(limited, "a", "b", "{\"id\":1}", "c", "d").read);
+    Exception failure = assertThrows(Exception.class, () -> read(limited, "a", "b", "c"));
+    assertTrue(failure.getMessage().contains("more than 2 in a row"), "" + failure);
+  }
+
+  @Test
+  void theCommandReplacesTheChoiceOfTheJob() throws Exception {
+    var strict = ORDERS.brokenMessagesTo(DEAD).onBadRecord(BadRecordPolicy.fail());
+    var skipping = read(strict, run(strict).commanded(BadRecordPolicy.skip()), "bad");
+    assertEquals(List.of(), skipping.deadLetters);
+    var keeping = read(strict, run(strict).commanded(BadRecordPolicy.deadLetter()), "bad");
+    assertEquals("bad", ((BrokenLine) keeping.deadLetters.get(0)).text());
+  }
+
+  @Test
+  void deadLettersWithoutAPlaceAreRefused() {
+    assertThrows(
+        IllegalArgumentException.class, ORDERS.onBadRecord(BadRecordPolicy.deadLetter())::get);
+  }
+
+  @Test
+  void aMessageWaitsForTheRegistryAndIsBadOnlyIfThatLacksItsSchema() throws Exception {
+    AtomicInteger status = new AtomicInteger(429);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        call -> {
+          int now = status.get();
+          call.sendResponseHeaders(now, 0);
+          call.getResponseBody().write(("{\"error_code\": " + now + "03}").getBytes(UTF_8));
+          call.close();
+        });
+    server.start();
+    try {
+      var registry = SchemaRegistry.at("http://127.0.0.1:" + server.getAddress().getPort());
+      var input = KAFKA.source("t", registry.avro(Order.class)).brokenMessagesTo(DEAD);
+      var run = run(input);
+      var reader = new MessageReader<>(input, input.form().get(), run);
+      var message = message(0, new byte[] {0, 0, 0, 0, 9, 2});
+
+      String waiting = registry + " answers schemas/ids/9 with status 429";
+      Strikes.until(
+          "429", () -> !reader.emit(message, run) && reader.trouble().orElse("").contains(waiting));
+      assertEquals(List.of(), run.deadLetters);
+
+      status.set(404);
+      Strikes.until("404", () -> reader.emit(message, run));
+      assertTrue(run.deadLetters.toString().contains("has no schema with this id"));
+      assertFalse(reader.trouble().isPresent());
+
+      status.set(401);
+      assertThrows(
+          RegistryException.class,
+          () -> {
+            while (!reader.emit(message, run)) {
+              Thread.onSpinWait();
+            }
+          });
+      assertEquals(1, run.deadLetters.size());
+    } finally {
+      server.stop(0);
+    }
+  }
+}
