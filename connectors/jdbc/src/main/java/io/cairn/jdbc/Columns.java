@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  * The columns of a table.
  *
  * @param table as the job names it
- * @param schema of the table as the database stores it; empty if the driver does not tell
- * @param stored the table's name as the database stores it; empty if the driver does not tell
+ * @param schema of the table as MariaDB or H2 stores it; empty for others
+ * @param stored the table's name as MariaDB or H2 stores it; empty for others
  */
 record Columns(String table, String schema, String stored, List<Column> all) {
 
@@ -70,7 +70,8 @@ record Columns(String table, String schema, String stored, List<Column> all) {
         all.add(
             new Column(name, quoted, type(columns, i), Family.ofType(columns.getColumnType(i))));
       }
-      if (all.isEmpty()) {
+      Dialect dialect = Dialect.of(connection.getMetaData().getDatabaseProductName());
+      if (dialect != Dialect.MARIADB && dialect != Dialect.H2) {
         return new Columns(table, "", "", all);
       }
       String schema = Objects.requireNonNullElse(columns.getSchemaName(1), "");

@@ -93,6 +93,11 @@ final class RowStatement {
     } else if (dialect == Dialect.MARIADB && value instanceof OffsetDateTime time) {
       // The driver would convert it to the machine's zone; it is in UTC, as the session is.
       statement.setObject(index, time.toLocalDateTime());
+    } else if (dialect == Dialect.MARIADB
+        && value instanceof Long
+        && parameter.family() == Family.TEXT) {
+      // Compared as numbers, the key 1 would match the rows '01' and '1.0' too.
+      statement.setString(index, value.toString());
     } else if (dialect == Dialect.MARIADB && !isFinite(value)) {
       throw unwritable(parameter, "a number that is not finite");
     } else {

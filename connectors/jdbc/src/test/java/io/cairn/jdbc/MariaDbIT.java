@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.Change;
 import io.cairn.api.Job;
 import io.cairn.api.Serializers;
 import io.cairn.api.generator.GeneratorSource;
@@ -139,6 +140,21 @@ class MariaDbIT extends TableRules {
         List.of(new Note(0, "a"), new Note(0, "b")));
 
     assertEquals(List.of("0:b"), tables().rows("select * from counted"));
+  }
+
+  @Test
+  void aNumberDeletesOnlyItsOwnRowFromATableWithTextKeys() throws Exception {
+    tables()
+        .execute(
+            "create table codes (id varchar(9) primary key, body text)",
+            "insert into codes values ('1', 'a'), ('01', 'b')");
+
+    run(
+        database().applyChanges(Note.class, "codes", "id"),
+        Change.serializer(Note.class),
+        List.of(Change.delete(Note.class, Map.of("id", 1))));
+
+    assertEquals(List.of("01:b"), tables().rows("select * from codes"));
   }
 
   @Test
