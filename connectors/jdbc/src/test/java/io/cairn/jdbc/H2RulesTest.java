@@ -3,9 +3,12 @@ package io.cairn.jdbc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.api.Job;
+import io.cairn.api.JobArguments;
+import io.cairn.api.JobDefinition;
 import io.cairn.api.Serializers;
 import io.cairn.api.generator.GeneratorSource;
 import io.cairn.local.LocalJob;
+import io.cairn.testing.SteppedJob;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -15,6 +18,27 @@ class H2RulesTest extends TableRules {
   @Override
   Tables tables() {
     return new Tables("jdbc:h2:mem:rules;DB_CLOSE_DELAY=-1");
+  }
+
+  @Test
+  void eachRunOfASteppedJobHasWrittenItsRowsWhenItEnds() throws Exception {
+    tables().execute("create table stepped (id int, body varchar)");
+    Job job =
+        (define, arguments) ->
+            define
+                .source(
+                    "notes",
+                    1,
+                    () -> new GeneratorSource<>(i -> new Note((int) i, "a"), 10, 0),
+                    Serializers.records(Note.class))
+                .sink("out", 1, database().insert(Note.class, "stepped"));
+
+    for (int run = 1; run <= 2; run++) {
+      try (SteppedJob stepped = SteppedJob.start(JobDefinition.of(job, JobArguments.none()))) {
+        stepped.end();
+        assertEquals(List.of("" + 10 * run), tables().rows("select count(*) from stepped"));
+      }
+    }
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +32,15 @@ import org.jspecify.annotations.Nullable;
  * jobs; of one thread.
  */
 public final class SteppedAttempt implements AttemptControl {
+  /** How often a wait for a sink's store looks whether the store has failed. */
+  private static final long LOOK_MILLIS = 10;
+
   private final AttemptSpec spec;
   private final ChainServices services;
   private final List<Stepped> chains = new ArrayList<>();
-  private @Nullable TaskFailure failure;
+
+  /** The thread of a sink's output may set it too. */
+  private volatile @Nullable TaskFailure failure;
 
   /** Not zero, as if the machine had been running before. */
   private long nanos = TimeUnit.HOURS.toNanos(1);
@@ -151,12 +157,33 @@ public final class SteppedAttempt implements AttemptControl {
     boolean news = of.tasks.inbox().hasNews();
     of.tasks.inbox().deliver(of.machine(), nanos);
     boolean more = of.machine().step(nanos, wallMillis, records) == 0;
-    if (failure != null) {
-      throw failure.thrown() == null
-          ? new IllegalStateException(failure.reason())
-          : failure.thrown();
+    if (of.factory != null) {
+      for (StoreErrands errands : of.factory.errands().values()) {
+        await(errands);
+      }
+    }
+    TaskFailure failed = failure;
+    if (failed != null) {
+      throw failed.thrown() == null ? new IllegalStateException(failed.reason()) : failed.thrown();
     }
     return news || more;
+  }
+
+  /**
+   * A sink calls its store on a thread of its own, which a test must not overtake. A store that is
+   * away is not waited for, so that a test can go on through an outage.
+   */
+  private void await(StoreErrands errands) throws InterruptedException {
+    if (!errands.trouble().isEmpty()) {
+      return;
+    }
+    CountDownLatch done = new CountDownLatch(1);
+    var unused = errands.done().thenRun(done::countDown);
+    while (!done.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+      if (failure != null || !errands.trouble().isEmpty()) {
+        return;
+      }
+    }
   }
 
   /** So much time has passed, in which nobody had anything to do. */
