@@ -35,7 +35,6 @@ import io.cairn.coordinator.leader.PublishTooEarly;
 import io.cairn.coordinator.replication.ReadAtOnce;
 import io.cairn.coordinator.session.ConfirmTooEarly;
 import java.lang.reflect.Method;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
@@ -73,8 +72,8 @@ class PlantedBugsTest {
     }
 
     /** For the slowest of several inputs that nobody waits for. */
-    public static long greatest(long[] promised) {
-      return Arrays.stream(promised).max().orElseThrow();
+    public static long greatest(long least, long own) {
+      return least == Long.MAX_VALUE ? own : Math.max(least, own);
     }
 
     /** For a count of holders that is not looked at. */
@@ -361,11 +360,11 @@ class PlantedBugsTest {
   void a_time_that_does_not_wait_for_the_slowest_input() throws Exception {
     mustBeFound(
         Map.of(
-            "io.cairn.agent.task.ChainTime",
+            "io.cairn.agent.task.WatermarkCombiner",
             MemberSubstitution.relaxed()
-                .method(named("least"))
-                .replaceWith(wrong("greatest", long[].class))
-                .on(named("arrived"))));
+                .method(named("min"))
+                .replaceWith(wrong("greatest", long.class, long.class))
+                .on(named("combine"))));
   }
 
   @Test
@@ -374,7 +373,7 @@ class PlantedBugsTest {
         Map.of(
             "io.cairn.agent.task.ChainTime",
             MemberSubstitution.relaxed()
-                .method(named("time").and(takesArguments(2)))
+                .method(named("time").and(takesArguments(3)))
                 .stub()
                 .on(named("pass"))));
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Proves {@link WindowWalk}: bugs planted in the byte code of shipped classes, as elsewhere. */
+/** Proves {@link WindowWalk} and {@link OutageWalk} by bugs planted in shipped byte code. */
 @Tag("full")
 class PlantedWindowBugsTest {
   private static final long SEEDS = 100;
@@ -28,7 +28,7 @@ class PlantedWindowBugsTest {
     mustBeFound(
         "io.cairn.agent.task.SourceTime",
         MemberSubstitution.relaxed()
-            .method(named("promised"))
+            .method(named("watermark"))
             .replaceWith(AheadAfterRestore.class.getMethod("promised", Object.class))
             .on(named("keep")));
   }
@@ -62,14 +62,61 @@ class PlantedWindowBugsTest {
         OPERATOR, MemberSubstitution.relaxed().method(named("emit")).stub().on(named("late")));
   }
 
+  @Test
+  void an_idle_input_that_is_ignored_without_fresh_proof() throws Exception {
+    String found =
+        mustBeFound(
+            OutageWalk.class,
+            "io.cairn.agent.task.WatermarkCombiner",
+            MemberSubstitution.relaxed()
+                .method(named("isProven"))
+                .replaceWith(OutageWalk.class.getMethod("always", Object.class, long.class))
+                .on(named("releaseSamples")));
+    assertTrue(found.contains("punctual records are late"), found);
+  }
+
+  @Test
+  void an_empty_poll_that_counts_as_proof() throws Exception {
+    String found =
+        mustBeFound(
+            OutageWalk.class,
+            "io.cairn.agent.task.SourceTime$Split",
+            MemberSubstitution.relaxed().method(named("pause")).stub().on(named("pause")));
+    assertTrue(found.contains("punctual records are late"), found);
+  }
+
+  @Test
+  void an_old_split_that_holds_the_others_back() throws Exception {
+    String found =
+        mustBeFound(
+            OutageWalk.class,
+            "io.cairn.agent.task.PartTime",
+            MemberSubstitution.relaxed().method(named("proved")).stub().on(named("polled")));
+    assertTrue(found.contains("held back"), found);
+  }
+
+  @Test
+  void a_record_of_2099_that_moves_the_watermark() throws Exception {
+    mustBeFound(
+        OutageWalk.class,
+        "io.cairn.agent.task.SourceTime",
+        MemberSubstitution.relaxed().method(named("isAhead")).stub().on(named("record")));
+  }
+
   private static void mustBeFound(String place, AsmVisitorWrapper bug) throws Exception {
+    mustBeFound(WindowWalk.class, place, bug);
+  }
+
+  private static String mustBeFound(Class<?> walk, String place, AsmVisitorWrapper bug)
+      throws Exception {
     Object found =
         new PlantedClassLoader(Map.of(place, bug), true)
-            .loadClass(WindowWalk.class.getName())
+            .loadClass(walk.getName())
             .getMethod("firstFailure", long.class)
             .invoke(null, SEEDS);
     assertTrue(found != null, "not found within " + SEEDS + " seeds");
     assertFalse(found.toString().contains("LinkageError"), "no bug, but no class either: " + found);
     System.out.println("planted bug found: seed " + found);
+    return found.toString();
   }
 }

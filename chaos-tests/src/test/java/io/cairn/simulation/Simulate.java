@@ -113,7 +113,7 @@ public final class Simulate {
     if (!only.isEmpty()) {
       String failed =
           switch (only) {
-            case "windows" -> WindowWalk.firstFailure(from, seeds);
+            case "windows" -> windowWalks(from, seeds);
             case "joins" -> JoinWalk.firstFailure(from, seeds);
             default -> "there are only windows and joins";
           };
@@ -140,5 +140,10 @@ public final class Simulate {
       System.out.println(describe(summary.failed()));
       System.exit(1);
     }
+  }
+
+  private static String windowWalks(long from, long seeds) {
+    String failure = WindowWalk.firstFailure(from, seeds);
+    return failure == null ? OutageWalk.firstFailure(from, seeds) : failure;
   }
 }

@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
 /**
  * A random stream into random windows, on shipped tasks that take their turns in a random order,
  * while they fail, are rescaled and get new versions. What comes out is held to {@link
- * PlainWindows}.
+ * PlainWindows}. {@link OutageWalk} does the same with input that is written while the job runs.
  */
 public final class WindowWalk {
   private static final int PARTS = 3;
@@ -131,7 +131,7 @@ public final class WindowWalk {
   }
 
   /** Keeps which records there were, instead of how many. */
-  private static final class Numbers implements Aggregate<Click, List<Long>, List<Long>> {
+  static final class Numbers implements Aggregate<Click, List<Long>, List<Long>> {
     @Override
     public List<Long> begin() {
       return List.of();

@@ -17,4 +17,10 @@ class WindowWalkTest {
     long seeds = Long.getLong("cairn.seeds", Boolean.getBoolean("cairn.full") ? 10_000 : 5);
     assertNull(WindowWalk.firstFailure(Long.getLong("cairn.seed", 1), seeds));
   }
+
+  @Test
+  void no_punctual_record_is_late_whatever_outages_and_stalls_there_are() {
+    long seeds = Long.getLong("cairn.seeds", Boolean.getBoolean("cairn.full") ? 2_000 : 5);
+    assertNull(OutageWalk.firstFailure(Long.getLong("cairn.seed", 1), seeds));
+  }
 }

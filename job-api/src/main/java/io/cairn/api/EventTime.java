@@ -1,18 +1,35 @@
 package io.cairn.api;
 
+import java.time.Duration;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
  * How the records of a source tell when they happened: what {@link Stream#timed} was given.
  *
  * @param millisOf milliseconds since 1970
- * @param latenessMillis so much older than the newest one a record may be, in its part of the input
+ * @param watermarks how the source's watermark advances
+ * @param futureRecordsTo where records go that are far ahead of the clock; empty: they are kept
+ * @param rewinds whether a restored watermark that is far ahead of the clock is set back
  */
-public record EventTime<T>(ToLongFunction<? super T> millisOf, long latenessMillis) {
+public record EventTime<T>(
+    ToLongFunction<? super T> millisOf,
+    Watermarks watermarks,
+    Optional<SideOutput<T>> futureRecordsTo,
+    boolean rewinds) {
 
-  public EventTime {
-    if (latenessMillis < 0) {
-      throw new JobDefinitionException("timed: a lateness of " + latenessMillis + " ms");
-    }
+  /** With the default settings; a record may be {@code latenessMillis} older than the newest. */
+  public EventTime(ToLongFunction<? super T> millisOf, long latenessMillis) {
+    this(millisOf, Watermarks.boundedOutOfOrderness(Duration.ofMillis(latenessMillis)));
+  }
+
+  /** Keeps records that are far ahead of the clock, and rewinds nothing. */
+  public EventTime(ToLongFunction<? super T> millisOf, Watermarks watermarks) {
+    this(millisOf, watermarks, Optional.empty(), false);
+  }
+
+  /** So much older than the newest record of its split a record may be. */
+  public long latenessMillis() {
+    return watermarks.outOfOrdernessMillis();
   }
 }

@@ -1,7 +1,6 @@
 package io.cairn.api;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -43,10 +42,17 @@ public final class JobBuilder {
   private boolean allApart;
   private boolean recordsNeverChange;
   private final Set<String> fixed = new LinkedHashSet<>();
-  private final Map<String, EventTime<?>> times = new HashMap<>();
+  private final SourceTimes times;
 
   /** For {@link JobDefinition#of} and for tests of a single definition. */
-  public JobBuilder() {}
+  public JobBuilder() {
+    this(JobArguments.none());
+  }
+
+  /** The runtime's own arguments, such as {@link Watermarks#REWIND_ARGUMENT}, apply to the job. */
+  JobBuilder(JobArguments arguments) {
+    this.times = new SourceTimes(arguments);
+  }
 
   /**
    * Sets the number of key groups of each keyed operator. Call it before the first operator; a job
@@ -131,7 +137,9 @@ public final class JobBuilder {
     }
     List<JobPlan.Node> operators = whole(all);
     List<JobPlan.Way<?>> edges = KeyOrder.keptIn(operators, wholeWays(), byDefault, keyGroups);
-    return new JobDefinition(new JobPlan(operators, edges, keyGroups, recordsNeverChange));
+    JobPlan plan = new JobPlan(operators, edges, keyGroups, recordsNeverChange);
+    SourceTimes.check(plan);
+    return new JobDefinition(plan);
   }
 
   private List<JobPlan.Node> whole(List<Added> all) {
@@ -140,17 +148,14 @@ public final class JobBuilder {
     for (int i = 0; i < all.size(); i++) {
       Added node = all.get(i);
       JobPlan.Traits traits =
-          new JobPlan.Traits(
-              fixed.contains(node.id()),
-              Optional.ofNullable(times.get(node.id())),
-              timed.contains(i));
+          new JobPlan.Traits(fixed.contains(node.id()), times.of(node.id()), timed.contains(i));
       whole.add(new JobPlan.Node(node.id(), node.kind(), node.parallelism(), node.code(), traits));
     }
     return whole;
   }
 
   private List<JobPlan.Way<?>> wholeWays() {
-    long lateness = times.values().stream().mapToLong(EventTime::latenessMillis).max().orElse(0);
+    long lateness = times.greatestLatenessMillis();
     return ways.stream().<JobPlan.Way<?>>map(way -> whole(way, lateness)).toList();
   }
 
@@ -165,9 +170,12 @@ public final class JobBuilder {
     check(
         from != null && from.kind() == OperatorKind.SOURCE && origin.side().isEmpty(),
         "timed after '" + id + "': say it of the stream of a source, where time begins");
-    check(
-        times.putIfAbsent(id, time) == null,
-        "source '" + id + "': timed is said twice; keep the stream that it returns");
+    times.add(id, time);
+  }
+
+  /** The records of a source that are far ahead of the clock go to a side output. */
+  <T> void futureRecordsTo(Stream.Origin<T> origin, SideOutput<T> output) {
+    times.futureRecordsTo(origin, output);
   }
 
   /** The operators whose streams have a time. */
@@ -184,7 +192,7 @@ public final class JobBuilder {
       check(
           every || before.stream().noneMatch(timed::contains),
           "operator '" + id + "' reads streams with a time and without; say timed of each source");
-      if (times.containsKey(id) || (every && !before.isEmpty())) {
+      if (times.of(id).isPresent() || (every && !before.isEmpty())) {
         timed.add(node);
       }
     }

@@ -31,7 +31,7 @@ public final class JobDefinition {
    * @throws JobDefinitionException if it is not acceptable
    */
   public static JobDefinition of(Job job, JobArguments arguments) {
-    JobBuilder builder = new JobBuilder();
+    JobBuilder builder = new JobBuilder(arguments);
     job.define(builder, arguments);
     return builder.build();
   }

@@ -145,6 +145,26 @@ public record JobPlan(
     throw new IllegalArgumentException("no operator '" + operatorId + "'");
   }
 
+  /** The sources whose watermarks reach a node; of a source with event time, that source. */
+  public List<Node> timedSourcesOf(int node) {
+    boolean[] reaches = new boolean[node + 1];
+    reaches[node] = true;
+    // Ways are in the order of their receivers, and each sender stands before its receiver.
+    for (int i = ways.size() - 1; i >= 0; i--) {
+      Way<?> way = ways.get(i);
+      if (way.to() <= node && reaches[way.to()] && !way.isBroadcast()) {
+        reaches[way.from()] = true;
+      }
+    }
+    List<Node> sources = new ArrayList<>();
+    for (int each = 0; each <= node; each++) {
+      if (reaches[each] && nodes.get(each).traits().time().isPresent()) {
+        sources.add(nodes.get(each));
+      }
+    }
+    return sources;
+  }
+
   /**
    * The same job with other nodes, which have the same edges.
    *

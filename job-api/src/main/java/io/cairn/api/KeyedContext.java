@@ -1,5 +1,6 @@
 package io.cairn.api;
 
+import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
@@ -46,6 +47,14 @@ public interface KeyedContext extends TaskContext {
   default EventClock eventClock() {
     throw new UnsupportedOperationException("no time is kept here");
   }
+
+  /**
+   * Declares that this operator emits one result for each span of event time of up to this length,
+   * including any allowed lateness. After a {@link Watermarks#REWIND_ARGUMENT rewind}, its
+   * watermark then stays so far ahead that no span which may have been emitted opens again. Call it
+   * in {@code open}.
+   */
+  default void declareWindowLength(Duration length) {}
 
   /** What time it is for the task, in milliseconds since 1970; in a test, the test says it. */
   default LongSupplier clock() {

@@ -59,14 +59,20 @@ public final class Stream<T> {
 
   /**
    * Says when the records of a source happened. That gives this stream, and all that follow from
-   * it, a time: what is older is late. It waits for the slowest part of the input, not for one that
-   * is quiet, and is part of each checkpoint.
+   * it, a watermark: what is older is late. The watermark waits for the slowest split that is not
+   * idle, and is part of each checkpoint.
    *
-   * @param at of a record, never null
-   * @param lateness how much older than the newest one a record may be, in its part of the input
+   * @param at of a record; one for which it throws or returns null is a {@link BadRecordException
+   *     bad record}
+   * @param lateness how much older than the newest record of its split a record may be
    */
   public Stream<T> timed(Function<? super T, Instant> at, Duration lateness) {
-    return timedMillis(record -> millisOf(at.apply(record)), lateness);
+    return timed(at, Watermarks.boundedOutOfOrderness(lateness));
+  }
+
+  /** The same with settings for idle input and for timestamps that are ahead of the clock. */
+  public Stream<T> timed(Function<? super T, Instant> at, Watermarks watermarks) {
+    return timedMillis(record -> millisOf(at.apply(record)), watermarks);
   }
 
   private static long millisOf(@Nullable Instant timestamp) {
@@ -78,10 +84,25 @@ public final class Stream<T> {
 
   /** The same for records that have it in milliseconds since 1970. */
   public Stream<T> timedMillis(ToLongFunction<? super T> at, Duration lateness) {
+    return timedMillis(at, Watermarks.boundedOutOfOrderness(lateness));
+  }
+
+  /** The same with settings for idle input and for timestamps that are ahead of the clock. */
+  public Stream<T> timedMillis(ToLongFunction<? super T> at, Watermarks watermarks) {
     for (Origin<T> origin : origins) {
-      job.time(origin, new EventTime<>(at, lateness.toMillis()));
+      job.time(origin, new EventTime<>(at, watermarks));
     }
     return dated(at);
+  }
+
+  /**
+   * Takes the records that are {@link Watermarks#maxAheadOfClock far ahead of the clock} out of a
+   * source's stream, and emits them to a side output, which {@link #side} must read. Say it after
+   * {@code timed}.
+   */
+  public Stream<T> futureRecordsTo(SideOutput<T> output) {
+    origins.forEach(origin -> job.futureRecordsTo(origin, output));
+    return this;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.cairn.api;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
 
   @Override
   public void open(KeyedContext context) {
+    context.declareWindowLength(Duration.ofMillis(windows.sizeMillis()));
     opened =
         new Opened<>(
             new SpanRecords<>(context, "first", plan.firsts()),

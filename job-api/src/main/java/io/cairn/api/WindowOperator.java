@@ -1,5 +1,6 @@
 package io.cairn.api;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,8 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
 
   @Override
   public void open(KeyedContext context) {
+    context.declareWindowLength(
+        Duration.ofMillis(windows.sizeMillis()).plusMillis(rules.lateMillis()));
     opened =
         new Opened<>(
             context.value(PANES, Pane.serializer(aggregate.serializer())),

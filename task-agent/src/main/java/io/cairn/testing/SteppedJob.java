@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
 /**
  * Runs a whole job in a test, in its thread, and in a time that only the test moves: with the
@@ -49,6 +50,7 @@ public final class SteppedJob implements AutoCloseable {
   private long attempts;
   private long checkpoints;
   private long nowMillis;
+  private boolean clockRuns;
 
   private SteppedJob(JobDefinition job) throws Exception {
     this.job = job;
@@ -97,11 +99,35 @@ public final class SteppedJob implements AutoCloseable {
   /** Lets all tasks work until there is nothing to do. */
   public void settle() throws Exception {
     for (int quiet = 0; quiet < QUIET_ROUNDS; quiet++) {
-      if (work()) {
+      if (work() && !clockRuns) { // with a running clock, idle sources always have news
         quiet = 0;
       }
-      tasks.pass(QUIET);
+      pass(QUIET);
     }
+  }
+
+  private void pass(Duration time) {
+    tasks.pass(time);
+    if (clockRuns) {
+      nowMillis += time.toMillis();
+      tasks.clock(nowMillis);
+    }
+  }
+
+  /**
+   * Sets the clock of the machine, and from now on lets it run while tasks work: by 4 seconds in
+   * {@link #settle}, and by up to 100 ms for each turn in {@link #work(Random)}. For tests of idle
+   * input and of timestamps that are ahead of the clock.
+   */
+  public void startClock(long millis) {
+    clockRuns = true;
+    nowMillis = millis;
+    tasks.clock(millis);
+  }
+
+  /** The clock of the machine, in milliseconds since 1970. */
+  public long nowMillis() {
+    return nowMillis;
   }
 
   private boolean work() throws Exception {
@@ -119,9 +145,22 @@ public final class SteppedJob implements AutoCloseable {
 
   /** Lets some tasks work a little, in an order drawn at random. */
   public void work(Random random) throws Exception {
+    work(random, chain -> false);
+  }
+
+  /**
+   * The same while some tasks stand still, as they do behind a slow operator or a slow network.
+   *
+   * @param stalled is given the number, from 0, of each group of tasks that share a thread
+   */
+  public void work(Random random, IntPredicate stalled) throws Exception {
     for (int left = random.nextInt(4 * tasks.chains()); left > 0; left--) {
-      var unused = turn(random.nextInt(tasks.chains()), 1 + random.nextInt(20));
-      tasks.pass(Duration.ofMillis(random.nextInt(100)));
+      int chain = random.nextInt(tasks.chains());
+      int records = 1 + random.nextInt(20);
+      if (!stalled.test(chain)) {
+        var unused = turn(chain, records);
+      }
+      pass(Duration.ofMillis(random.nextInt(100)));
     }
   }
 

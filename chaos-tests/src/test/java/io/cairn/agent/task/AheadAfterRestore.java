@@ -4,9 +4,9 @@ package io.cairn.agent.task;
 public final class AheadAfterRestore {
   private AheadAfterRestore() {}
 
-  /** Instead of {@code PartTime.promised}. */
+  /** Instead of {@code PartTime.watermark}. */
   public static long promised(Object part) {
-    long promised = ((PartTime) part).promised();
+    long promised = ((PartTime) part).watermark();
     return promised == StreamTime.UNKNOWN ? promised : promised + 200;
   }
 }

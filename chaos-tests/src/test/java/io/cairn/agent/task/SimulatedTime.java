@@ -1,6 +1,7 @@
 package io.cairn.agent.task;
 
 import io.cairn.api.EventTime;
+import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.state.TaskState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +18,7 @@ public final class SimulatedTime {
   public static <T> void begin(
       EventTime<T> rule, TaskState state, SourceCode<T> code, TaskOutput<T> output) {
     try {
-      SourceTime<T> time = new SourceTime<>(rule, state);
+      SourceTime<T> time = new SourceTime<>(rule, state, more -> {}, FormatLevel.NEWEST);
       code.tells(time);
       output.tells(time);
     } catch (IOException e) {

@@ -197,6 +197,8 @@ public final class ChainMachine {
       head.overtake(now);
       TaskCode first = stages.get(0).code(); // others have no keys, and so no timers
       first.now(wallMillis);
+      head.step(now, wallMillis);
+      time.step(wallMillis);
       int most = Math.min(budget, first.room());
       boolean more = !halted;
       if (halted) {
@@ -230,7 +232,7 @@ public final class ChainMachine {
 
   /** How far the time of the stream has come. Any thread, a moment old. */
   public TimeReached timeReached() {
-    return new TimeReached(time.promised(), time.slowest(), head.slowestPart());
+    return time.report(head.slowestPart());
   }
 
   /** Whether a barrier is all that is in the buffer, but for the time of the stream. */
@@ -293,6 +295,9 @@ public final class ChainMachine {
           () -> {
             List<Overtaken> unread = backlog.rest(place);
             unread.addAll(place == 0 ? overtaken : List.of());
+            if (stage.reach(barrier) && place == 0 && backlog.isEmpty()) {
+              time.pass(outputs.now()); // an async operator has held it back until now
+            }
             stage.cut(barrier, place == 0 ? alignment : Alignment.NONE, unread, outputs);
           });
     }

@@ -42,6 +42,8 @@ public final class ChainOutputs {
   /** Of the stream; see {@link StreamTime}. */
   private long time = StreamTime.UNKNOWN;
 
+  private long idleAsOf = StreamTime.ACTIVE;
+
   /** Whether some channels may not have been told it, and when they are. */
   private boolean timeIsNews;
 
@@ -109,12 +111,18 @@ public final class ChainOutputs {
     now = atNanos;
   }
 
-  /** The time of the stream has come so far, behind all that was emitted until now. */
-  void time(long reached, long atNanos) {
-    if (reached == time || (reached < time && StreamTime.isKnown(reached))) {
-      return; // or what was promised already
+  /**
+   * The watermark has come so far, behind all that was emitted until now.
+   *
+   * @param idle as of when the chain is idle; see {@link StreamTime}
+   */
+  void time(long reached, long idle, long atNanos) {
+    boolean advances = StreamTime.isKnown(reached) && reached > time;
+    if (!advances && idle == idleAsOf) {
+      return;
     }
-    time = reached;
+    time = advances ? reached : time;
+    idleAsOf = idle;
     if (!timeIsNews || reached == StreamTime.END) {
       timeIsNews = true;
       long every = Math.max(TIME_EVERY_NANOS, ports.size() * TIME_NANOS_OF_A_CHANNEL);
@@ -122,8 +130,14 @@ public final class ChainOutputs {
     }
   }
 
+  /** The watermark as channels carry it. */
   long time() {
-    return time;
+    return idleAsOf == StreamTime.UNTIL_FURTHER_NOTICE ? StreamTime.SILENT : time;
+  }
+
+  /** The time as of which the chain is idle, as channels carry it, or {@link StreamTime#ACTIVE}. */
+  long idleAsOf() {
+    return idleAsOf == StreamTime.UNTIL_FURTHER_NOTICE ? StreamTime.ACTIVE : idleAsOf;
   }
 
   /** Whether buffers wait for credit, or would at once. */

@@ -1,25 +1,30 @@
 package io.cairn.agent.task;
 
 import io.cairn.api.EventClock;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The time of the stream in a chain: what all who send to it have promised, and how far that goes
- * on to those behind. Of the chain's thread. In a job without time nothing is ever promised.
+ * The watermark of a chain: what its senders have promised together, or its source has, and how
+ * much of that is passed on. Of the chain's thread. In a job without event time nothing is ever
+ * promised.
  *
  * <p>Nothing of it is kept in checkpoints but for {@link GroupTimes} and {@link SourceTime}: after
- * a restore each source says its time again, behind the records that come first.
+ * a restore each source sends its watermark again, behind the records that come first.
  */
 final class ChainTime {
   private final TaskCode first;
   private final ChainOutputs outputs;
   private final List<ChainMachine.Role> roles;
-  private final long[] ports;
+  private final List<ReportedWatermark> ports = new ArrayList<>();
+  private final WatermarkCombiner all = new WatermarkCombiner(ports);
 
-  /** Of the second stream; the others say nothing. */
-  private final long[] seconds;
+  /** The ports of the second of two streams. */
+  private final List<ReportedWatermark> secondPorts = new ArrayList<>();
 
+  private final WatermarkCombiner seconds = new WatermarkCombiner(secondPorts);
   private long promised = StreamTime.UNKNOWN;
+  private long idleAsOf = StreamTime.ACTIVE;
 
   /**
    * Knows nothing yet.
@@ -31,58 +36,112 @@ final class ChainTime {
     this.first = first;
     this.outputs = outputs;
     this.roles = List.copyOf(roles);
-    this.ports = new long[roles.size()];
-    this.seconds = new long[roles.size()];
-    for (int port = 0; port < ports.length; port++) {
-      ChainMachine.Role role = roles.get(port);
-      ports[port] = role.isBroadcast() ? StreamTime.END : StreamTime.UNKNOWN;
-      seconds[port] = role.isSecond() ? ports[port] : StreamTime.END;
+    for (ChainMachine.Role role : roles) {
+      ReportedWatermark port = new ReportedWatermark();
+      ports.add(port);
+      if (role.isBroadcast()) {
+        port.watermark(StreamTime.END); // nobody waits for it
+      } else if (role.isSecond()) {
+        secondPorts.add(port);
+      }
     }
   }
 
-  /** A sender has promised this time. */
-  void arrived(int port, long time) {
-    if (roles.get(port).isBroadcast()) {
+  /**
+   * A step of the chain begins.
+   *
+   * @param wallMillis since 1970
+   */
+  void step(long wallMillis) {
+    if (ports.isEmpty()) {
       return;
     }
-    ports[port] = time;
-    if (roles.get(port).isSecond()) {
-      seconds[port] = time;
-      first.timeOfOther(StreamTime.least(seconds));
+    long limit = FutureTimestamps.limitAt(wallMillis, first.maxAheadMillis());
+    all.step(wallMillis, limit);
+    seconds.step(wallMillis, limit);
+    if (all.watermark() != promised) {
+      combined();
     }
-    reached(StreamTime.least(ports));
   }
 
-  /** All have promised it, or the source has. */
-  void reached(long time) {
+  /**
+   * A sender has sent a watermark.
+   *
+   * @param idle as for {@link #idle}, or {@link StreamTime#ACTIVE}
+   */
+  void arrived(int port, long time, long idle) {
+    if (!roles.get(port).isBroadcast()) {
+      ports.get(port).watermark(time);
+      if (idle != StreamTime.ACTIVE) {
+        ports.get(port).idleAsOf(idle);
+      }
+      changed(port);
+    }
+  }
+
+  /** A sender had nothing to read as of this time, in milliseconds since 1970. */
+  void idle(int port, long asOfMillis) {
+    if (!roles.get(port).isBroadcast()) {
+      ports.get(port).idleAsOf(asOfMillis);
+      changed(port);
+    }
+  }
+
+  private void changed(int port) {
+    if (roles.get(port).isSecond()) {
+      seconds.combine();
+    }
+    all.combine();
+    combined();
+  }
+
+  private void combined() {
+    if (!secondPorts.isEmpty()) {
+      first.timeOfOther(Math.max(seconds.watermark(), all.watermark()));
+    }
+    reached(all.watermark(), all.idleAsOf());
+  }
+
+  /**
+   * All senders have promised this watermark, or the source has.
+   *
+   * @param idle as of when all input was idle; see {@link StreamTime}
+   */
+  void reached(long time, long idle) {
     promised = time;
+    idleAsOf = idle;
     if (StreamTime.isKnown(time)) {
       first.time(time);
     }
   }
 
-  /** By how much a sender is ahead of the slowest; 0 if one of them has said no time. */
+  /**
+   * By how much a sender is ahead of the slowest active one; 0 if either has sent no watermark. An
+   * idle sender is never ahead, because its proofs have to be read.
+   */
   long ahead(int port) {
-    return EventClock.isKnown(ports[port]) && EventClock.isKnown(promised)
-        ? ports[port] - promised
+    ReportedWatermark sender = ports.get(port);
+    boolean active = !sender.hasEnded() && sender.idleAsOf() == StreamTime.ACTIVE;
+    return active && EventClock.isKnown(sender.watermark()) && EventClock.isKnown(all.leastActive())
+        ? sender.watermark() - all.leastActive()
         : 0;
   }
 
-  /** Any thread, a moment old. */
-  long promised() {
-    return promised;
-  }
-
-  /** The sender that has promised the least; -1: there is none. Any thread, a moment old. */
-  int slowest() {
-    int slowest = -1;
-    for (int port = 0; port < ports.length; port++) {
-      boolean waits = ports[port] != StreamTime.SILENT;
-      if (slowest < 0 || (waits && ports[port] < ports[slowest])) {
-        slowest = port;
-      }
-    }
-    return slowest;
+  /**
+   * How far it has come, for people. Any thread, a moment old.
+   *
+   * @param part the split of the chain's source that holds the watermark back
+   */
+  TimeReached report(String part) {
+    boolean idle = idleAsOf != StreamTime.ACTIVE;
+    long millis = promised;
+    int slowest = ports.isEmpty() ? -1 : Math.max(0, all.slowest());
+    return new TimeReached(
+        idle && millis == StreamTime.UNKNOWN ? StreamTime.SILENT : millis,
+        slowest,
+        part,
+        idle,
+        first.maxAheadMillis());
   }
 
   /** Whether it has made something due, before which no record is read. */
@@ -91,13 +150,20 @@ final class ChainTime {
   }
 
   /**
-   * Has the time go on behind what was emitted, once all that it has made due is.
+   * Sends the watermark on behind what was emitted, once all that it has made due is. The chain is
+   * idle for its receivers only if its operator has no results left that they must wait for.
    *
    * @param now by the clock of the machine
    */
   void pass(long now) {
-    if (promised != StreamTime.UNKNOWN && !first.isDue()) {
-      outputs.time(first.time(promised), now);
+    boolean idle = idleAsOf != StreamTime.ACTIVE;
+    if (promised == StreamTime.UNKNOWN && !idle) {
+      outputs.time(promised, StreamTime.ACTIVE, now); // takes back that it was idle
+    } else if (!first.isDue()) {
+      long offered = promised == StreamTime.UNKNOWN ? StreamTime.SILENT : promised;
+      long passed = first.time(offered);
+      boolean passesIdle = idle && passed == offered && !first.hasPendingResults();
+      outputs.time(passed, passesIdle ? idleAsOf : StreamTime.ACTIVE, now);
     }
   }
 }

@@ -20,6 +20,8 @@ final class ElementReader {
     RECORD,
     BARRIER,
     TIME,
+    /** The time as of which the sender is idle. */
+    IDLE,
     /** The next element is a part of a record. */
     PIECE
   }
@@ -52,10 +54,13 @@ final class ElementReader {
     if (header == 0) {
       recordEnd = position + Elements.BARRIER_BYTES - 1;
       byte kind = recordEnd <= limit ? octets[recordEnd - 1] : 0;
-      if (kind != Elements.TIME && kind != Elements.PIECE) {
+      if (kind != Elements.TIME && kind != Elements.PIECE && kind != Elements.IDLE) {
         return Kind.BARRIER;
       }
       input.reset(octets, position, recordEnd); // to be passed over like a record
+      if (kind == Elements.IDLE) {
+        return Kind.IDLE;
+      }
       return kind == Elements.TIME ? Kind.TIME : Kind.PIECE;
     }
     recordEnd = position + header - 1;
@@ -108,9 +113,21 @@ final class ElementReader {
     return new Barrier(checkpointId, last);
   }
 
-  /** See {@link StreamTime}. */
+  /** The number of a {@link Kind#TIME} or {@link Kind#IDLE}; see {@link StreamTime}. */
   long time() {
     return number();
+  }
+
+  /**
+   * Reads the {@link Kind#IDLE} that follows a watermark, if there is one: the two belong together,
+   * as the sender has not been active in between.
+   *
+   * @return the time as of which the sender is idle, or {@link StreamTime#ACTIVE}
+   */
+  long idlenessAfterTime() throws IOException {
+    int end = position + Elements.BARRIER_BYTES;
+    boolean follows = end <= limit && octets[position] == 0 && octets[end - 1] == Elements.IDLE;
+    return follows && next() == Kind.IDLE ? number() : StreamTime.ACTIVE;
   }
 
   private long number() {

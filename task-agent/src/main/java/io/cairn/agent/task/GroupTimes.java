@@ -5,6 +5,7 @@ import io.cairn.encoding.format.NewerFormat;
 import io.cairn.storage.state.TaskState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -60,6 +61,23 @@ final class GroupTimes {
         group++) {
       before[group - range.first()] = Math.max(before[group - range.first()], millis);
     }
+  }
+
+  /**
+   * Sets back the restored watermarks that are beyond a limit, before any other has arrived. Each
+   * window that began before now may have been emitted and has to stay closed, so they stay a
+   * window's length ahead of the clock.
+   */
+  void rewind(long limit, long wallMillis, Duration windowLength) {
+    for (int group = 0; group < before.length; group++) {
+      long restored = before[group];
+      if (restored > limit
+          && restored != StreamTime.END
+          && windowLength.compareTo(Duration.ofMillis(restored - wallMillis)) < 0) {
+        before[group] = wallMillis + windowLength.toMillis();
+      }
+    }
+    time = Arrays.stream(before).min().orElse(StreamTime.UNKNOWN);
   }
 
   /** Time has come so far; it never goes back. */

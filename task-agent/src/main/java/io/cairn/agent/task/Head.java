@@ -7,6 +7,14 @@ interface Head {
   default void running() {}
 
   /**
+   * A step of the chain begins.
+   *
+   * @param now as for {@link #work}
+   * @param wallMillis since 1970
+   */
+  default void step(long now, long wallMillis) {}
+
+  /**
    * Works on up to so many records, or polls.
    *
    * @param now by the clock of whoever steps the machine, in nanoseconds

@@ -150,8 +150,12 @@ final class InputHead implements Head {
       if (kind == ElementReader.Kind.RECORD) {
         pass(port);
         left--;
-      } else if (kind == ElementReader.Kind.TIME) {
-        time.arrived(port.index(), reader.time());
+      } else if (kind == ElementReader.Kind.TIME || kind == ElementReader.Kind.IDLE) {
+        if (kind == ElementReader.Kind.TIME) {
+          time.arrived(port.index(), reader.time(), reader.idlenessAfterTime());
+        } else {
+          time.idle(port.index(), reader.time());
+        }
         catchUp();
         left = time.isDue() ? 0 : left; // before the next record
       } else if (kind == ElementReader.Kind.PIECE) {

@@ -142,7 +142,7 @@ final class InputPort<T> {
         while (scout.hasNext()) {
           switch (scout.next()) {
             case RECORD -> scout.skipRecord();
-            case TIME -> scout.time();
+            case TIME, IDLE -> scout.time();
             case PIECE -> {
               return false;
             }
@@ -179,7 +179,7 @@ final class InputPort<T> {
         if (kind == ElementReader.Kind.RECORD) {
           scout.skipRecord();
           collector.add(buffer.octets(), begin, scout.position() - begin);
-        } else if (kind == ElementReader.Kind.TIME) {
+        } else if (kind == ElementReader.Kind.TIME || kind == ElementReader.Kind.IDLE) {
           long unused = scout.time(); // its sender says it again
         } else if (scout.barrier().checkpointId() == checkpointId) {
           collector.end();

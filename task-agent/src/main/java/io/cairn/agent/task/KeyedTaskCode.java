@@ -14,11 +14,17 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   /** Then the channels have their turn again, and with them the barriers. */
   private static final int TIMERS_AT_ONCE = 256;
 
+  /** A live stream cannot pass a timer that is further ahead of the clock than this hour. */
+  private static final long DISTANT_TIMER_MILLIS = 3_600_000;
+
   private final KeyedOperator<K, T, R> operator;
   private final KeyAddress<T, K> keys;
   private final Serializer<K> keySerializer;
   private final StoreContext context;
   private final OperatorOutput<R> output;
+  private final long maxAheadMillis;
+  private long wallMillis;
+  private boolean rewinds;
   private @Nullable KeyTimers timers;
 
   /** By the time of the stream, which is here if they are. */
@@ -38,6 +44,8 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
     this.keySerializer = keys.serializer();
     this.context = context;
     this.output = output;
+    this.maxAheadMillis = context.maxAheadMillis();
+    this.rewinds = context.rewindsWatermark();
   }
 
   @Override
@@ -89,11 +97,32 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   }
 
   @Override
-  public void now(long wallMillis) {
-    context.now(wallMillis);
+  public void now(long millis) {
+    wallMillis = millis;
+    context.now(millis);
     if (timers != null) {
-      timers.now(wallMillis);
+      timers.now(millis);
     }
+    if (rewinds && times != null) {
+      rewinds = false;
+      long limit = FutureTimestamps.limitAt(millis, maxAheadMillis);
+      times.rewind(limit, millis, context.windowLength());
+    }
+  }
+
+  @Override
+  public long maxAheadMillis() {
+    return maxAheadMillis;
+  }
+
+  @Override
+  public boolean hasPendingResults() {
+    if (eventTimers == null || times == null) {
+      return false;
+    }
+    long next = eventTimers.nextAtMillis();
+    boolean distant = times.time() <= wallMillis && next > wallMillis + DISTANT_TIMER_MILLIS;
+    return next != Long.MAX_VALUE && !distant;
   }
 
   @Override

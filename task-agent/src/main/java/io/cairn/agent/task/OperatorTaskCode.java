@@ -13,6 +13,7 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
   private final TaskContext context;
   private final TaskState state;
   private final OperatorOutput<R> output;
+  private final long maxAheadMillis;
 
   /** If it also emits when no record comes. */
   private final @Nullable WakingOperator<T, R> waking;
@@ -43,6 +44,8 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
       waking.wakeBy(wake);
     }
     this.context = context;
+    this.maxAheadMillis =
+        context instanceof StoreContext ofTask ? ofTask.maxAheadMillis() : Long.MAX_VALUE;
     this.state = state;
     this.output = output;
   }
@@ -62,6 +65,11 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
   @Override
   public long time(long millis) {
     return waking == null ? millis : waking.time(millis);
+  }
+
+  @Override
+  public long maxAheadMillis() {
+    return maxAheadMillis;
   }
 
   /** What is ready counts as a timer that is due. */

@@ -39,6 +39,8 @@ public final class OutputPort {
   /** The last {@link StreamTime} that was said. */
   private long saidTime = StreamTime.UNKNOWN;
 
+  private long saidIdleAsOf = StreamTime.ACTIVE;
+
   /** Whether {@link ChainOutputs} will flush this. */
   private boolean noted;
 
@@ -127,17 +129,30 @@ public final class OutputPort {
    * some octets for each buffer.
    */
   private void sayTime() {
+    if (!hasTimeToSay() || length + 2 * Elements.BARRIER_BYTES > ChannelLimits.MAX_BUFFER_BYTES) {
+      return;
+    }
     long time = outputs.time();
-    if (time != saidTime && length + Elements.BARRIER_BYTES <= ChannelLimits.MAX_BUFFER_BYTES) {
+    long idleAsOf = outputs.idleAsOf();
+    if (time != saidTime || idleAsOf == StreamTime.ACTIVE) {
       makeRoom(Elements.BARRIER_BYTES);
       mark(time, Elements.TIME);
-      saidTime = time;
     }
+    if (idleAsOf != StreamTime.ACTIVE) {
+      makeRoom(Elements.BARRIER_BYTES);
+      mark(idleAsOf, Elements.IDLE);
+    }
+    saidTime = time;
+    saidIdleAsOf = idleAsOf;
+  }
+
+  private boolean hasTimeToSay() {
+    return outputs.time() != saidTime || outputs.idleAsOf() != saidIdleAsOf;
   }
 
   /** The time is to be said though no record is. */
   void noteTime() {
-    if (outputs.time() != saidTime) {
+    if (hasTimeToSay()) {
       note();
     }
   }
@@ -174,7 +189,9 @@ public final class OutputPort {
    */
   void flush() throws ChannelException {
     noted = false;
-    sayTime();
+    if (!late || (isFirst() && channel.isReady())) {
+      sayTime(); // not again and again while the receiver does not read
+    }
     late = length > 0 && !(isFirst() && channel.isReady());
     if (length > 0 && !late) {
       channel.send(take());

@@ -1,67 +1,85 @@
 package io.cairn.agent.task;
 
-import java.util.concurrent.TimeUnit;
+import io.cairn.api.Watermarks;
 
 /**
- * The time of one part of an input, such as a partition: so much older than its newest record may
- * the next ones be. Of the task's thread.
+ * The watermark of one split, and whether the split is idle. Of the task's thread. Times other than
+ * timestamps are milliseconds of a clock that only goes forward.
  *
- * <p>A part that was read to its end, and is quiet, goes on by the clock: what is written from now
- * on cannot be older than now, less the greatest delay between event and reading that was seen
- * while there was nothing left to read, less {@link #GRACE_MILLIS}. Only differences of one clock
- * that never jumps count, so it does not matter what time the machine believes it to be, and old
- * records that are fed by hand keep the time in their days. (Apache Beam's {@code
- * CustomTimestampPolicyWithLimitedDelay} is alike.)
- *
- * <p>A part that has had no record since the start, and nothing to read for the same grace, says
- * nothing: others do not wait for it.
+ * <p>The split becomes idle when the source has proved, an idle timeout apart, that it is read to
+ * its end, with no record in between. It is idle only <em>as of</em> the last proof: without a new
+ * one nothing here moves. Unless the job waits when idle, each proof advances the split's watermark
+ * by its {@link IdleClock}, less the idle timeout and the allowed delay.
  */
-final class PartTime {
-  /** A quiet part is so much further behind: a producer may pause for a moment. */
-  static final long GRACE_MILLIS = 10_000;
-
-  /** A delay counts for one to two of these. */
-  private static final long FORGOTTEN_AFTER_MILLIS = TimeUnit.DAYS.toMillis(1);
+final class PartTime implements WatermarkCombiner.Input {
+  /**
+   * When the source cannot tell for this long, the idle timeout begins anew. The producers were
+   * probably cut off as well, and need their time to deliver what they have kept.
+   */
+  private static final long OUTAGE_MILLIS = 3_000;
 
   private static final long NONE = Long.MIN_VALUE;
 
-  private final long latenessMillis;
+  private final String id;
+  private final Watermarks settings;
+  private IdleClock clock = new IdleClock();
   private long promised;
   private long newest = NONE;
+  private long idleAsOf = StreamTime.ACTIVE;
 
-  /** The newest record at the last poll. */
-  private long newestBefore = NONE;
+  /** The newest timestamp that the clock knows, and whether a newer one was waited for. */
+  private long clocked = NONE;
 
-  /** Whether there was any since then: an older one is a sign of life too. */
+  private boolean awaited;
+
+  /** What the source has said in this poll. */
   private boolean heard;
 
-  /** Whether there was nothing left to read at the last poll, and since when. */
-  private boolean atEnd;
-
-  private long endSince;
-  private boolean saidIdle;
-
-  /** Whether the clock does not count, as old records may come. */
+  private long proofAgeMillis = NONE;
   private boolean paused;
-
   private boolean holds;
 
-  /** Reading less event, by clocks whose zeros differ: only good to be taken from the first. */
-  private long slowest = NONE;
+  /** Whether the last poll proved the end. */
+  private boolean atEnd;
 
-  private long slowestBefore = NONE;
-  private long slowestSince;
+  /** When the end was first proved after the last record or outage. */
+  private long quietSince = NONE;
 
-  /** Begins with a promise that was given before; {@link StreamTime#UNKNOWN}: none was. */
-  PartTime(long latenessMillis, long promised) {
-    this.latenessMillis = latenessMillis;
+  private long unprovenSince = NONE;
+
+  /** The last timestamp that was far ahead of the clock, and its {@link FutureTimestamps#run}. */
+  private long future;
+
+  private long futureRun = NONE;
+
+  /** Begins with the watermark of a checkpoint, or with {@link StreamTime#UNKNOWN}. */
+  PartTime(String id, Watermarks settings, long promised) {
+    this.id = id;
+    this.settings = settings;
     this.promised = promised;
   }
 
-  void record(long atMillis) {
+  String id() {
+    return id;
+  }
+
+  void record(long timestamp) {
     heard = true;
-    if (atMillis > newest) {
-      newest = atMillis;
+    if (timestamp > newest) {
+      newest = timestamp;
+    }
+  }
+
+  /** Such a record is no sign of life: a split that has only these must not hold the others. */
+  void futureRecord(long timestamp, long run) {
+    future = timestamp;
+    futureRun = run;
+  }
+
+  /** The future records of this run have turned out to be the stream itself. */
+  void trustFutureRecords(long run) {
+    if (futureRun == run) {
+      record(future);
     }
   }
 
@@ -69,8 +87,9 @@ final class PartTime {
     return newest != NONE;
   }
 
-  void idle() {
-    saidIdle = true;
+  /** See {@link io.cairn.api.InputPart#idle(long)}. */
+  void idle(long ageMillis) {
+    proofAgeMillis = ageMillis;
   }
 
   /** See {@link io.cairn.api.InputPart#pause}. */
@@ -81,64 +100,86 @@ final class PartTime {
 
   /** The source knows that nothing older comes. */
   void reached(long millis) {
-    promise(millis);
+    promised = Math.max(promised, millis);
   }
 
-  long promised() {
-    return promised;
+  /** The restored watermark is not to be trusted. */
+  void forgetWatermark() {
+    promised = StreamTime.UNKNOWN;
+    clock = new IdleClock();
   }
 
   /**
-   * What is promised after a poll of the source.
-   *
-   * @param now nanoseconds, by a clock that only goes forward
-   * @param idle whether the source had nothing left to read
+   * A step of the chain begins. Records are dated here and not in their poll, because a step reads
+   * the clock only at its beginning, and a slow operator can make it last long.
    */
-  long polled(long now, boolean idle) {
-    long millis = TimeUnit.NANOSECONDS.toMillis(now);
-    if (newest > newestBefore) {
-      if (atEnd) {
-        delayed(millis - newest, millis);
-      }
-      newestBefore = newest;
-      promise(newest - latenessMillis);
+  void step(long nowMillis) {
+    if (newest > clocked) {
+      clock.newest(newest, nowMillis, awaited);
+      clocked = newest;
+      awaited = false;
+    } else if (!clock.isSet() && StreamTime.isKnown(promised)) {
+      // After a restart the clock goes on from the checkpoint, even if no record ever comes.
+      clock.newest(promised + settings.outOfOrdernessMillis(), nowMillis, false);
     }
+  }
+
+  /**
+   * Takes in what the source has said in a poll.
+   *
+   * @param nowMillis not after the poll began
+   * @param sourceAtEnd whether the poll has said that there is nothing to read in any split
+   */
+  void polled(long nowMillis, boolean sourceAtEnd) {
+    if (heard) {
+      awaited |= atEnd && newest > clocked;
+      reached(newest - settings.outOfOrdernessMillis());
+      quietSince = NONE;
+    }
+    long age = proofAgeMillis == NONE && sourceAtEnd ? 0 : proofAgeMillis;
+    atEnd = age != NONE && !paused;
     if (paused) {
-      paused = false;
-      heard = false;
-      atEnd = false;
-      return holds ? promised : StreamTime.SILENT;
+      unprovenSince = unprovenSince == NONE ? nowMillis : unprovenSince;
+      quietSince = !holds || nowMillis - unprovenSince >= OUTAGE_MILLIS ? NONE : quietSince;
     }
-    boolean quiet = atEnd && !heard;
+    if (quietSince == NONE) {
+      idleAsOf = paused && !holds ? nowMillis : StreamTime.ACTIVE;
+    }
+    if (atEnd) {
+      proved(nowMillis - age, nowMillis);
+    }
     heard = false;
-    atEnd = idle || saidIdle;
-    saidIdle = false;
-    if (!quiet) {
-      endSince = millis;
-    } else if (atEnd && hasRecords()) {
-      promise(millis - slowest() - GRACE_MILLIS - latenessMillis);
-    } else if (atEnd && millis - endSince >= GRACE_MILLIS) {
-      return StreamTime.SILENT;
+    paused = false;
+    proofAgeMillis = NONE;
+  }
+
+  private void proved(long asOfMillis, long nowMillis) {
+    unprovenSince = NONE;
+    quietSince = quietSince == NONE ? nowMillis : quietSince;
+    if (asOfMillis - quietSince < settings.idleTimeoutMillis()) {
+      return;
     }
+    idleAsOf = Math.max(idleAsOf, asOfMillis);
+    if (followsClock()) {
+      reached(
+          clock.eventTimeAt(asOfMillis)
+              - settings.idleTimeoutMillis()
+              - settings.outOfOrdernessMillis());
+    }
+  }
+
+  /** Whether proofs of the end advance the watermark. */
+  boolean followsClock() {
+    return quietSince != NONE && clock.isSet() && !settings.waitsWhenIdle();
+  }
+
+  @Override
+  public long watermark() {
     return promised;
   }
 
-  private void promise(long time) {
-    promised = Math.max(promised, time);
-  }
-
-  /** If none was measured, it is at most that of the last record, which may have waited. */
-  private long slowest() {
-    return slowest == NONE ? endSince - newest : Math.max(slowest, slowestBefore);
-  }
-
-  private void delayed(long delay, long millis) {
-    if (slowest != NONE && millis - slowestSince < FORGOTTEN_AFTER_MILLIS) {
-      slowest = Math.max(slowest, delay);
-      return;
-    }
-    slowestBefore = slowest;
-    slowest = delay;
-    slowestSince = millis;
+  @Override
+  public long idleAsOf() {
+    return idleAsOf;
   }
 }

@@ -88,16 +88,32 @@ public final class SourceCode<T> implements TaskCode {
     time = ofSource;
   }
 
+  /** A step of the chain begins; see {@link SourceTime#step}. */
+  void step(long now, long wallMillis) {
+    if (time != null) {
+      time.step(now, wallMillis);
+    }
+  }
+
   /**
-   * What is promised of the time after a poll.
+   * Tells the chain the watermark after a poll.
    *
-   * @param now by the clock of the machine
-   * @param idle whether the source has said so
+   * @param idle whether the poll has said so
+   * @return whether the clock is to be read again before the next poll
    */
-  long timeAfterPoll(long now, boolean idle) {
+  boolean passWatermark(boolean idle, ChainTime chain) {
+    if (time == null) {
+      return false;
+    }
     InputProgress left = progress;
     boolean atEnd = idle && (left == null || left.left() == 0); // else it only reads slowly
-    return time == null ? StreamTime.UNKNOWN : time.polled(now, atEnd);
+    chain.reached(time.polled(atEnd), time.idleAsOf());
+    return time.wantsClockReading();
+  }
+
+  @Override
+  public long maxAheadMillis() {
+    return time == null ? Long.MAX_VALUE : time.maxAheadMillis();
   }
 
   /** The part of its input that holds the time up. Any thread, a moment old. */

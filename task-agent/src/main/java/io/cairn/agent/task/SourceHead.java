@@ -32,6 +32,11 @@ final class SourceHead implements Head {
   }
 
   @Override
+  public void step(long now, long wallMillis) {
+    source.step(now, wallMillis);
+  }
+
+  @Override
   public boolean work(long now, int budget) throws Exception {
     for (int left = budget; left > 0; left--) {
       if (source.isSilent() || outputs.isBlocked() || restNanos(now) > 0) {
@@ -42,11 +47,12 @@ final class SourceHead implements Head {
       source.look(now, poll.state() == Poll.State.END);
       pausing = poll.state() == Poll.State.IDLE;
       pollAtNanos = now + Math.min(poll.pauseNanos(), ChainMachine.LONGEST_REST_NANOS);
-      if (source.hasTime()) {
-        time.reached(source.timeAfterPoll(now, pausing));
-      }
+      boolean wantsClock = source.passWatermark(pausing, time);
       if (poll.state() == Poll.State.END) {
         end();
+      }
+      if (wantsClock) {
+        break;
       }
     }
     return true;
@@ -60,7 +66,7 @@ final class SourceHead implements Head {
   private void end() {
     source.endOfInput();
     if (source.hasTime() && source.hasEnded()) {
-      time.reached(StreamTime.END);
+      time.reached(StreamTime.END, StreamTime.ACTIVE);
     }
   }
 

@@ -3,43 +3,51 @@ package io.cairn.agent.task;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.EventTime;
 import io.cairn.api.InputPart;
-import io.cairn.encoding.format.NewerFormat;
+import io.cairn.api.SideOutput;
+import io.cairn.api.TaskMetrics;
 import io.cairn.protocol.FormatLevel;
 import io.cairn.storage.state.TaskState;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
- * Where the time of a stream begins: a source's task promises the least that the {@link PartTime
- * parts} of its input promise. Of the task's thread.
- *
- * <p>The promises are a list in the task state, which every task gets, as parts may go to others:
- * of each part version 1 (1 byte), milliseconds (8), and its id as length (2) and modified UTF-8. A
- * part of which the list knows nothing begins where the last of those in it is.
+ * Where watermarks begin: a source task {@link WatermarkCombiner combines} those of its {@link
+ * PartTime splits}, and keeps {@link FutureTimestamps} out of them. Of the task's thread.
  */
 public final class SourceTime<T> {
-  private static final byte VERSION = 1;
+  /** The format level from which channels carry the time as of which a sender is idle. */
+  private static final int IDLE_PROOFS_LEVEL = 7;
 
   /** Leaves room to add the size of a window, and for the special values of {@link StreamTime}. */
   private static final long LARGEST_TIMESTAMP = 1L << 62;
 
-  /** What is emitted before the source has named a part. */
+  /** The id of the split of a source that has named none. */
   private static final String WHOLE = "";
 
   private final EventTime<T> rule;
-  private final Map<String, Long> restored = new HashMap<>();
-  private final Map<String, PartTime> parts = new TreeMap<>();
+  private final TaskMetrics.Counter futureRecords;
+  private final boolean sendsProofs;
+  private final Map<String, Long> restored;
+  private final Map<String, PartTime> partsById = new TreeMap<>();
+  private final List<PartTime> parts = new ArrayList<>();
+
+  /** The splits, and before them one input that stands for all splits that have ended. */
+  private final List<WatermarkCombiner.Input> inputs = new ArrayList<>();
+
+  private final ReportedWatermark ended = new ReportedWatermark();
+  private final WatermarkCombiner combiner = new WatermarkCombiner(inputs);
+  private final FutureTimestamps future;
   private PartTime current;
-  private long promised = StreamTime.UNKNOWN;
+  private boolean begun;
+  private boolean sawFutureRecord;
+  private long nowMillis;
+  private long wallMillis;
   private String slowest = WHOLE;
 
   /** Has a source give its stream a time, if the job says so. To be called before it opens. */
@@ -55,70 +63,105 @@ public final class SourceTime<T> {
           "the time of a stream needs format level %d: run this release on each process"
               .formatted(FormatLevel.TIMED_ROWS));
     }
-    SourceTime<T> time = new SourceTime<>((EventTime<T>) rule.get(), context.store().taskState());
+    SourceTime<T> time =
+        new SourceTime<>(
+            (EventTime<T>) rule.get(),
+            context.store().taskState(),
+            context.metrics().counter("future_records"),
+            context.formatLevel());
     context.tells(time);
     code.tells(time);
     output.tells(time);
   }
 
   /** Goes on from what the state holds. */
-  SourceTime(EventTime<T> rule, TaskState state) throws IOException {
+  SourceTime(EventTime<T> rule, TaskState state, TaskMetrics.Counter futureRecords, int formatLevel)
+      throws IOException {
     this.rule = rule;
-    List<byte[]> kept = state.getList(TaskStateNames.PARTS);
-    for (byte[] octets : kept == null ? List.<byte[]>of() : kept) {
-      DataInputStream in = new DataInputStream(new ByteArrayInputStream(octets));
-      byte version = in.readByte();
-      NewerFormat.refuse("the time of a source", VERSION, version);
-      if (version != VERSION) {
-        throw new IOException("the time of a source has version " + version);
-      }
-      long millis = in.readLong();
-      restored.merge(in.readUTF(), millis, Math::min);
-    }
+    this.futureRecords = futureRecords;
+    this.sendsProofs = formatLevel >= IDLE_PROOFS_LEVEL;
+    this.restored = SplitWatermarks.read(state);
+    this.future = new FutureTimestamps(rule.watermarks());
+    ended.watermark(StreamTime.END);
+    inputs.add(ended);
     this.current = add(WHOLE);
   }
 
+  /** A split that the checkpoint does not know begins where the slowest of those in it is. */
   private PartTime add(String id) {
     long least = restored.values().stream().min(Long::compare).orElse(StreamTime.UNKNOWN);
-    PartTime part = new PartTime(rule.latenessMillis(), restored.getOrDefault(id, least));
-    parts.put(id, part);
+    PartTime part = new PartTime(id, rule.watermarks(), restored.getOrDefault(id, least));
+    partsById.put(id, part);
+    parts.add(part);
+    inputs.add(part);
     return part;
   }
 
-  /** A part as the source's code has it. */
+  private void remove(PartTime part) {
+    partsById.remove(part.id(), part);
+    parts.remove(part);
+    inputs.remove(part);
+  }
+
+  /** A split as the source's code has it. */
   InputPart part(String id) {
-    PartTime whole = parts.get(WHOLE);
+    PartTime whole = partsById.get(WHOLE);
     if (whole != null && !whole.hasRecords() && !id.equals(WHOLE)) {
-      parts.remove(WHOLE);
+      remove(whole);
     }
-    PartTime part = parts.containsKey(id) ? parts.get(id) : add(id);
-    current = part;
-    return new InputPart() {
-      @Override
-      public void begin() {
-        current = part;
-      }
+    PartTime known = partsById.get(id);
+    current = known == null ? add(id) : known;
+    return new Split(current);
+  }
 
-      @Override
-      public void idle() {
-        part.idle();
+  /**
+   * A step of the chain begins.
+   *
+   * @param nowNanos by a clock that only goes forward
+   * @param wall milliseconds since 1970
+   */
+  void step(long nowNanos, long wall) {
+    nowMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos);
+    wallMillis = wall;
+    sawFutureRecord = false;
+    if (!begun) {
+      begun = true;
+      judgeRestored(FutureTimestamps.limitAt(wall, rule.watermarks().maxAheadMillis()));
+    }
+    boolean trusted = future.step(nowMillis, wall);
+    for (int i = 0; i < parts.size(); i++) {
+      if (trusted) {
+        parts.get(i).trustFutureRecords(future.run());
       }
+      parts.get(i).step(nowMillis);
+    }
+    combiner.step(nowMillis, future.limit());
+  }
 
-      @Override
-      public void reached(long millis) {
-        part.reached(millis);
-      }
-
-      @Override
-      public void end() {
-        parts.remove(id, part);
-      }
-
-      @Override
-      public void pause(boolean holds) {
-        part.pause(holds);
-      }
-    };
+  /**
+   * If all restored watermarks are far ahead of the clock, the stream is too, unless a person has
+   * asked for a rewind. If only some are, these are dropped, and the records decide again. That is
+   * always safe, because the keyed tasks keep their own watermarks.
+   */
+  private void judgeRestored(long limit) {
+    LongSummaryStatistics known =
+        restored.values().stream()
+            .mapToLong(Long::longValue)
+            .filter(StreamTime::isKnown)
+            .summaryStatistics();
+    if (known.getCount() == 0) {
+      return;
+    }
+    boolean ahead = known.getMax() > limit;
+    if (!ahead || (known.getMin() > limit && !rule.rewinds())) {
+      future.restored(Math.min(LARGEST_TIMESTAMP, known.getMax()) + rule.latenessMillis(), ahead);
+      return;
+    }
+    restored.replaceAll((id, watermark) -> watermark > limit ? StreamTime.UNKNOWN : watermark);
+    parts.stream().filter(part -> part.watermark() > limit).forEach(PartTime::forgetWatermark);
+    if (rule.rewinds()) {
+      future.restored(wallMillis, false); // the person has said that the stream is of the present
+    }
   }
 
   /**
@@ -144,52 +187,116 @@ public final class SourceTime<T> {
     return millis;
   }
 
-  /** A record with this timestamp is emitted. */
-  void record(long millis) {
-    current.record(millis);
+  /**
+   * A record with this timestamp is emitted.
+   *
+   * @return the side output to which it goes instead, if there is one
+   */
+  Optional<SideOutput<T>> record(long millis) {
+    if (!future.isAhead(millis, nowMillis)) {
+      current.record(millis);
+      return Optional.empty();
+    }
+    sawFutureRecord = true;
+    futureRecords.increment();
+    current.futureRecord(millis, future.run());
+    return rule.futureRecordsTo();
+  }
+
+  /** Whether the step should end, since a record may only seem ahead of an old clock reading. */
+  boolean wantsClockReading() {
+    return sawFutureRecord;
   }
 
   /**
-   * What is promised after a poll.
+   * Returns the watermark after a poll.
    *
-   * @param now by the clock of the machine
-   * @param idle whether the source has nothing to read right now, in no part
+   * @param idle whether the source has nothing to read right now, in any split
    */
-  long polled(long now, boolean idle) {
-    if (!parts.isEmpty()) {
-      long[] all = new long[parts.size()];
-      int count = 0;
-      long least = StreamTime.END;
-      for (Map.Entry<String, PartTime> part : parts.entrySet()) {
-        long time = part.getValue().polled(now, idle);
-        all[count++] = time;
-        if (time < least && time != StreamTime.SILENT) {
-          least = time;
-          slowest = part.getKey();
-        }
-      }
-      promised = StreamTime.least(all);
+  long polled(boolean idle) {
+    if (parts.isEmpty()) {
+      current = add(WHOLE); // all splits have ended, but the source has not
     }
-    return promised;
+    for (int i = 0; i < parts.size(); i++) {
+      parts.get(i).polled(nowMillis, idle);
+    }
+    combiner.combine();
+    slowest = parts.get(combiner.slowest() - 1).id();
+    return combiner.watermark();
   }
 
-  /** The part that has promised the least. Any thread, a moment old. */
+  /** As of when all splits were idle, in milliseconds since 1970; see {@link StreamTime}. */
+  long idleAsOf() {
+    long asOf = combiner.idleAsOf();
+    if (asOf == StreamTime.ACTIVE) {
+      return asOf;
+    }
+    if (sendsProofs) {
+      return wallMillis - (nowMillis - asOf);
+    }
+    // Receivers of 0.3.0 either wait for a sender's watermark or ignore the sender.
+    return parts.stream().anyMatch(PartTime::followsClock)
+        ? StreamTime.ACTIVE
+        : StreamTime.UNTIL_FURTHER_NOTICE;
+  }
+
+  /** How far ahead of the clock the job lets a timestamp be. */
+  long maxAheadMillis() {
+    return rule.watermarks().maxAheadMillis();
+  }
+
+  /** The split that holds the watermark back. Any thread, a moment old. */
   String slowest() {
     return slowest;
   }
 
-  /** Makes it part of the task state, before a snapshot. */
+  /** Makes the watermarks of the splits part of the task state, before a snapshot. */
   void keep(TaskState state) throws IOException {
     List<byte[]> kept = new ArrayList<>();
-    for (Map.Entry<String, PartTime> part : parts.entrySet()) {
+    for (PartTime part : partsById.values()) {
       // Also of one that has promised nothing: else it would begin where the others are.
-      ByteArrayOutputStream octets = new ByteArrayOutputStream();
-      DataOutputStream out = new DataOutputStream(octets);
-      out.writeByte(VERSION);
-      out.writeLong(part.getValue().promised());
-      out.writeUTF(part.getKey());
-      kept.add(octets.toByteArray());
+      kept.add(SplitWatermarks.encode(part.id(), part.watermark()));
     }
     state.putList(TaskStateNames.PARTS, TaskState.Redistribution.UNION, kept);
+  }
+
+  private final class Split implements InputPart {
+    private final PartTime part;
+
+    Split(PartTime part) {
+      this.part = part;
+    }
+
+    @Override
+    public void begin() {
+      current = part;
+    }
+
+    @Override
+    public void idle() {
+      part.idle(0);
+    }
+
+    @Override
+    public void idle(long proofAgeNanos) {
+      part.idle(TimeUnit.NANOSECONDS.toMillis(Math.max(0, proofAgeNanos)));
+    }
+
+    @Override
+    public void reached(long millis) {
+      part.reached(millis);
+    }
+
+    @Override
+    public void end() {
+      part.polled(nowMillis, false); // takes in its last records
+      ended.watermark(part.watermark());
+      remove(part);
+    }
+
+    @Override
+    public void pause(boolean holds) {
+      part.pause(holds);
+    }
   }
 }

@@ -24,6 +24,7 @@ import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What user code is told about its task, and its states in the task's store. */
@@ -51,6 +53,7 @@ public final class StoreContext implements KeyedContext {
   private @Nullable KeyTimers eventTimers;
   private @Nullable SourceTime<?> sourceTime;
   private @Nullable TaskClock eventClock;
+  private Duration windowLength = Duration.ZERO;
   private long wallMillis;
   private boolean sealed;
 
@@ -274,6 +277,31 @@ public final class StoreContext implements KeyedContext {
   /** How the records of this source tell when they happened, if the job says so. */
   Optional<EventTime<?>> eventTime() {
     return identity.node().traits().time();
+  }
+
+  /** How far ahead of the clock the sources that feed this task let a timestamp be. */
+  long maxAheadMillis() {
+    return sourceTimes().mapToLong(time -> time.watermarks().maxAheadMillis()).max().orElse(0);
+  }
+
+  /** Whether a restored watermark that is far ahead of the clock is to be set back. */
+  boolean rewindsWatermark() {
+    return sourceTimes().anyMatch(EventTime::rewinds);
+  }
+
+  private Stream<EventTime<?>> sourceTimes() {
+    return identity.plan().timedSourcesOf(identity.operator()).stream()
+        .flatMap(source -> source.traits().time().stream());
+  }
+
+  @Override
+  public void declareWindowLength(Duration length) {
+    windowLength = length.compareTo(windowLength) > 0 ? length : windowLength;
+  }
+
+  /** The longest that the user code has declared. */
+  Duration windowLength() {
+    return windowLength;
   }
 
   @Override

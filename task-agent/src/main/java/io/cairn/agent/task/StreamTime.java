@@ -1,44 +1,32 @@
 package io.cairn.agent.task;
 
 /**
- * The time of a stream, in milliseconds since 1970: who sends it promises that older records are
- * not to be expected. Two numbers and the last one mean something else.
+ * The special values of a watermark, and of the time as of which an input is idle. Otherwise a
+ * watermark is milliseconds since 1970, and its sender promises that no older record will follow.
  */
 final class StreamTime {
-  /** Nothing is promised: who hears it waits. */
+  /** A watermark that promises nothing: its receiver waits. */
   static final long UNKNOWN = Long.MIN_VALUE;
 
   /**
-   * There has been nothing since the start, and there is nothing to read: nobody should wait for
-   * it, but it says nothing of the time either.
+   * Sent instead of a watermark where the format level has no element for idleness: the sender is
+   * idle until it sends a watermark again.
    */
   static final long SILENT = Long.MIN_VALUE + 1;
 
-  /** The input has ended. */
+  /** The final watermark: the input has ended. */
   static final long END = Long.MAX_VALUE;
+
+  /** Instead of the time as of which an input is idle: it is not idle. */
+  static final long ACTIVE = Long.MIN_VALUE;
+
+  /** Instead of the time as of which an input is idle: it has sent {@link #SILENT}. */
+  static final long UNTIL_FURTHER_NOTICE = Long.MAX_VALUE;
 
   private StreamTime() {}
 
   /** Whether it is a time, or the end of it. */
   static boolean isKnown(long time) {
     return time > SILENT;
-  }
-
-  /**
-   * What several promise together: the least time. Who has ended says nothing of the others. (In
-   * Apache Flink an ended input counted as the end of time while the others were idle, and closed
-   * every window: FLINK-38477.)
-   */
-  static long least(long[] promised) {
-    long least = END;
-    boolean silent = false;
-    for (long time : promised) {
-      if (time == UNKNOWN) {
-        return UNKNOWN;
-      }
-      silent |= time == SILENT;
-      least = time == SILENT ? least : Math.min(least, time);
-    }
-    return silent && least == END ? SILENT : least;
   }
 }

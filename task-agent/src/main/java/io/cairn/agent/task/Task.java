@@ -49,6 +49,23 @@ public final class Task {
   }
 
   /**
+   * The task has reached a barrier, and {@link #cut} follows. At the job's last barrier the code
+   * emits what it has left.
+   *
+   * @return whether the input has ended with this barrier
+   */
+  boolean reach(Barrier barrier) throws Exception {
+    snapshots.reached(barrier.checkpointId());
+    if (!barrier.last() || ended) {
+      return false;
+    }
+    ended = true;
+    code.endOfInput();
+    state.put(TaskStateNames.ENDED, new byte[] {1});
+    return true;
+  }
+
+  /**
    * Passes the barrier on and takes the snapshot at it. Nothing is read or emitted in between, so
    * that the cut is the same, and the tasks behind align meanwhile.
    *
@@ -57,12 +74,6 @@ public final class Task {
   void cut(Barrier barrier, Alignment alignment, List<Overtaken> overtaken, ChainOutputs outputs)
       throws Exception {
     long checkpointId = barrier.checkpointId();
-    snapshots.reached(checkpointId);
-    if (barrier.last() && !ended) {
-      ended = true;
-      code.endOfInput();
-      state.put(TaskStateNames.ENDED, new byte[] {1});
-    }
     code.prepare(checkpointId);
     Overtaken.keep(overtaken, state);
     snapshots.prepared();

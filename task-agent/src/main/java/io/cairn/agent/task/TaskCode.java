@@ -31,6 +31,19 @@ public interface TaskCode {
   /** The same of the second of two streams alone; before {@link #time}. */
   default void timeOfOther(long millis) {}
 
+  /** How far ahead of the clock the job lets a timestamp be; {@link Long#MAX_VALUE}: any. */
+  default long maxAheadMillis() {
+    return Long.MAX_VALUE;
+  }
+
+  /**
+   * Whether it will emit results when the watermark advances, even if no record comes. They would
+   * be late for a receiver that took the task for idle.
+   */
+  default boolean hasPendingResults() {
+    return false;
+  }
+
   /** Whether something is due by the time of the stream: then no record comes before it. */
   default boolean isDue() {
     return false;

@@ -90,8 +90,10 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
     long timestamp = time == null ? 0 : time.timestampOf(record);
     T forFirstNeighbour = serialize(record);
     try {
-      if (time != null) {
-        time.record(timestamp);
+      Optional<SideOutput<T>> instead = time == null ? Optional.empty() : time.record(timestamp);
+      if (instead.isPresent()) {
+        pass(instead.get(), record);
+        return;
       }
       emitted++;
       for (int i = 0; i < neighbours.size(); i++) {

@@ -12,6 +12,7 @@ import io.cairn.agent.channel.InputChannel;
 import io.cairn.agent.channel.OutputChannel;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.HexFormat;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,22 @@ class OutputPortTest {
     outputs.credited(0, 0);
     assertFalse(outputs.isBlocked());
     assertEquals(0, room.octets);
+  }
+
+  private String sentAfter(long watermark, long idleAsOf) throws Exception {
+    channel.credits = 1;
+    outputs.time(watermark, idleAsOf, 0);
+    outputs.flushIfDue(TimeUnit.SECONDS.toNanos(1));
+    ChannelBuffer buffer = sent.remove();
+    return HexFormat.of().formatHex(buffer.octets(), 0, buffer.length());
+  }
+
+  @Test
+  void idlenessFollowsTheWatermarkAndTheNextWatermarkEndsIt() throws Exception {
+    assertEquals("00000000000000000502" + "00000000000000010004", sentAfter(5, 256));
+    assertEquals("00000000000000020004", sentAfter(5, 512));
+    assertEquals("00000000000000000502", sentAfter(5, StreamTime.ACTIVE));
+    assertEquals("00800000000000000102", sentAfter(5, StreamTime.UNTIL_FURTHER_NOTICE));
   }
 
   @Test

@@ -1,70 +1,190 @@
 package io.cairn.agent.task;
 
+import static io.cairn.agent.task.PolledSource.DAY;
+import static io.cairn.agent.task.PolledSource.DEFAULTS;
+import static io.cairn.agent.task.PolledSource.NOW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.api.EventTime;
 import io.cairn.api.InputPart;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
+/** The watermark of a source whose splits are active, idle, or out of reach. */
 class SourceTimeTest {
-  private static final EventTime<Long> RULE = new EventTime<>(record -> record, 10);
+  private PolledSource source = new PolledSource(DEFAULTS);
+  private InputPart first = source.time.part("first");
 
-  private final Lists state = new Lists();
+  SourceTimeTest() throws IOException {}
 
-  private SourceTime<Long> restored() throws Exception {
-    return new SourceTime<>(RULE, state);
+  private void use(PolledSource other) {
+    source = other;
+    first = other.time.part("first");
+  }
+
+  private void emitNow(InputPart split) {
+    source.emit(split, source.now());
+  }
+
+  @Test
+  void recordsMayBeSoMuchOlderThanTheNewestOne() {
+    assertEquals(StreamTime.UNKNOWN, source.poll(0, false, () -> {}));
+    assertEquals(49_000, source.poll(1, false, () -> source.emit(first, 50_000, 49_500, 20_000)));
+    assertEquals(49_000, source.poll(2, false, () -> source.emit(first, 49_900)));
+    assertEquals(59_000, source.poll(3, false, () -> source.emit(first, 60_000)));
+  }
+
+  @Test
+  void whenAllIsIdleTheWatermarkFollowsTheClock() {
+    source.poll(0, () -> emitNow(first));
+    assertEquals(9_000, source.poll(10_000, () -> emitNow(first)));
+    assertEquals(9_000, source.idleUntil(19_000), "a producer may pause");
+    assertEquals(29_000, source.idleUntil(40_000));
+    assertEquals(29_000, source.poll(90_000, () -> source.emit(first, 5_000)), "a sign of life");
+    assertEquals(29_000, source.poll(200_000, false, () -> {}), "there is something to read");
+  }
+
+  @Test
+  void itFollowsAsFarBehindAsTheSlowestRecordWas() {
+    source.poll(0, () -> emitNow(first));
+    source.poll(8_000, () -> source.emit(first, 3_000));
+    source.poll(9_000, () -> emitNow(first));
+    assertEquals(34_000, source.idleUntil(50_000));
+  }
+
+  @Test
+  void anOldFirstRecordSaysNothingAboutTheProducer() {
+    source.idleUntil(1_000);
+    source.poll(2_000, () -> source.emit(first, -DAY));
+    source.poll(3_000, () -> emitNow(first));
+    assertEquals(39_000, source.idleUntil(50_000));
+  }
+
+  @Test
+  void oldRecordsKeepTheWatermarkInTheirDays() {
+    source.poll(0, () -> source.emit(first, -DAY));
+    assertEquals(-DAY + 89_000, source.idleUntil(100_000));
+  }
+
+  @Test
+  void aJobCanWaitInsteadAndSetTheIdleTimeout() throws Exception {
+    use(new PolledSource(DEFAULTS.waitWhenIdle().idleTimeout(Duration.ofMinutes(1))));
+    source.poll(0, () -> emitNow(first));
+    source.idleUntil(59_900);
+    assertFalse(source.isIdle());
+    assertEquals(-1_000, source.idleUntil(600_000));
+    assertTrue(source.isIdle());
+  }
+
+  @Test
+  void anIdleSplitHoldsNothingBackHoweverOldItsLastRecordIs() {
+    InputPart old = source.time.part("old");
+    var unused = source.time.part("empty");
+    source.poll(0, () -> source.emit(old, -DAY));
+    assertEquals(StreamTime.UNKNOWN, source.pollUntil(9_900, () -> emitNow(first)));
+    assertEquals(18_900, source.pollUntil(20_000, () -> emitNow(first)));
+    assertEquals(49_000, source.idleUntil(60_000), "nor when all are idle");
+  }
+
+  @Test
+  void anIdleSplitThatWakesIsWaitedForAgain() {
+    InputPart second = source.time.part("second");
+    assertEquals(18_900, source.pollUntil(20_000, () -> emitNow(first)));
+    source.poll(20_100, () -> source.emit(second, 20_050));
+    assertEquals(19_050, source.pollUntil(25_000, () -> emitNow(first)));
+    assertEquals("second", source.time.slowest());
+  }
+
+  @Test
+  void withoutProofTheClockMovesNothingAndAfterwardsTheTimeoutBeginsAnew() {
+    source.poll(0, () -> emitNow(first));
+    assertEquals(9_000, source.idleUntil(20_000));
+    assertEquals(9_000, source.pollUntil(60_000, () -> first.pause(true)));
+    assertFalse(source.isIdle());
+    assertEquals(9_000, source.idleUntil(70_000));
+    assertEquals(60_000, source.idleUntil(71_000));
+  }
+
+  @Test
+  void oneMissingProofDoesNotRestartTheTimeout() {
+    source.poll(0, () -> emitNow(first));
+    source.idleUntil(9_000);
+    source.poll(9_100, () -> first.pause(true));
+    assertEquals(0, source.idleUntil(11_000));
+  }
+
+  @Test
+  void anOldProofLetsTheOthersGoOnlyAsFarAsTheyWereThen() {
+    InputPart second = source.time.part("second");
+    source.pollUntil(20_000, () -> emitNow(first));
+    long watermark =
+        source.pollUntil(
+            60_000,
+            () -> {
+              emitNow(first);
+              second.idle(TimeUnit.MILLISECONDS.toNanos(source.now() - 20_000));
+            });
+    assertEquals(19_000, watermark);
+    assertEquals("second", source.time.slowest());
+  }
+
+  @Test
+  void afterARestartWithAllInputIdleTheClockGoesOnFromTheCheckpoint() throws Exception {
+    source.poll(0, () -> emitNow(first));
+    use(source.restarted(DEFAULTS));
+    assertEquals(-1_000, source.poll(0, () -> {}));
+    assertEquals(49_000, source.idleUntil(60_000));
   }
 
   /** The others were further, and its records would have been late. */
   @Test
-  void aPartThatHadNoRecordIsWaitedForAfterARestoreToo() throws Exception {
-    SourceTime<Long> before = restored();
-    var unusedBefore = before.part("second");
-    before.part("first").begin();
-    before.record(500L);
-    assertEquals(StreamTime.UNKNOWN, before.polled(0, false));
-    before.keep(state);
-
-    SourceTime<Long> after = restored();
-    var unusedAfter = after.part("first");
-    InputPart second = after.part("second");
-    assertEquals(StreamTime.UNKNOWN, after.polled(0, false));
-    second.begin();
-    after.record(90L);
-    assertEquals(80, after.polled(0, false));
+  void aSplitThatHadNoRecordIsWaitedForAfterARestoreToo() throws Exception {
+    var unused = source.time.part("second");
+    assertEquals(StreamTime.UNKNOWN, source.poll(0, false, () -> source.emit(first, 5_000)));
+    use(source.restarted(DEFAULTS));
+    InputPart second = source.time.part("second");
+    assertEquals(StreamTime.UNKNOWN, source.poll(0, false, () -> {}));
+    assertEquals(1_000, source.poll(1, false, () -> source.emit(second, 2_000)));
   }
 
   @Test
-  void aPartThatIsNewAfterARestoreBeginsWhereTheLastOneIs() throws Exception {
-    SourceTime<Long> before = restored();
-    before.part("first").begin();
-    before.record(500L);
-    assertEquals(490, before.polled(0, false));
-    before.keep(state);
-
-    SourceTime<Long> after = restored();
-    InputPart unused = after.part("first");
-    after.part("new").begin();
-    assertEquals(490, after.polled(0, false));
+  void aSplitThatIsNewAfterARestoreBeginsWhereTheLastOneIs() throws Exception {
+    source.poll(0, false, () -> source.emit(first, 5_000));
+    use(source.restarted(DEFAULTS));
+    var unused = source.time.part("new");
+    assertEquals(4_000, source.poll(0, false, () -> {}));
   }
 
   /** As a directory does whose next file may be as old as the last one. */
   @Test
-  void thePauseOfAPartHoldsTimeWhereTheClockWouldGoOn() throws Exception {
-    long hour = TimeUnit.HOURS.toNanos(1);
-    SourceTime<Long> time = restored();
-    InputPart files = time.part("files");
-    files.begin();
-    time.record(500L);
-    assertEquals(490, time.polled(1, false));
-    for (int hours = 1; hours < 4; hours++) {
-      files.pause(true);
-      assertEquals(490, time.polled(hours * hour, true));
-    }
-    files.pause(false);
-    assertEquals(StreamTime.SILENT, time.polled(4 * hour, true));
-    time.record(600L);
-    assertEquals(590, time.polled(5 * hour, false));
+  void aPausedSplitHoldsOrIsLeftOutButNeverFollowsTheClock() {
+    source.poll(0, false, () -> emitNow(first));
+    assertEquals(-1_000, source.pollUntil(60_000, () -> first.pause(true)));
+    assertFalse(source.isIdle());
+    assertEquals(-1_000, source.pollUntil(120_000, () -> first.pause(false)));
+    assertTrue(source.isIdle());
+    assertEquals(500, source.poll(130_000, false, () -> source.emit(first, 1_500)));
+    assertFalse(source.isIdle());
+  }
+
+  @Test
+  void aSourceWhoseSplitsHaveAllEndedBecomesIdleAndDoesNotEndTime() {
+    source.poll(0, () -> emitNow(first));
+    source.poll(100, first::end);
+    assertEquals(-1_000, source.idleUntil(20_000));
+    assertEquals(NOW + 20_000, source.time.idleAsOf());
+  }
+
+  @Test
+  void whileOlderAgentsMayReceiveNoProofIsSent() throws Exception {
+    use(new PolledSource(DEFAULTS, new Lists(), false, 6));
+    source.idleUntil(20_000);
+    assertEquals(StreamTime.UNTIL_FURTHER_NOTICE, source.time.idleAsOf());
+    source.poll(20_100, () -> emitNow(first));
+    assertEquals(49_000, source.idleUntil(60_000));
+    assertEquals(StreamTime.ACTIVE, source.time.idleAsOf());
   }
 }

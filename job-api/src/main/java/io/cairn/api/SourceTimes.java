@@ -1,0 +1,103 @@
+package io.cairn.api;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Collects, for a {@link JobBuilder}, what a job says about the event time of its sources. */
+final class SourceTimes {
+  private final Map<String, EventTime<?>> bySource = new HashMap<>();
+  private final boolean allowsFuture;
+  private final boolean rewinds;
+
+  /** The arguments apply to every source, so that people can set them without changing the job. */
+  SourceTimes(JobArguments arguments) {
+    String future = arguments.text(Watermarks.FUTURE_ARGUMENT, "");
+    if (!future.isEmpty() && !future.equals("allow")) {
+      throw new JobDefinitionException(
+          "argument '%s': '%s' is unknown; write 'allow', or leave it out"
+              .formatted(Watermarks.FUTURE_ARGUMENT, future));
+    }
+    this.allowsFuture = !future.isEmpty();
+    this.rewinds = arguments.bool(Watermarks.REWIND_ARGUMENT, false);
+    if (allowsFuture && rewinds) {
+      throw new JobDefinitionException(
+          "arguments '%s' and '%s' contradict each other; give one of them"
+              .formatted(Watermarks.FUTURE_ARGUMENT, Watermarks.REWIND_ARGUMENT));
+    }
+  }
+
+  <T> void add(String source, EventTime<T> time) {
+    Watermarks watermarks =
+        allowsFuture ? time.watermarks().allowFutureTimestamps() : time.watermarks();
+    EventTime<T> whole = new EventTime<>(time.millisOf(), watermarks, Optional.empty(), rewinds);
+    if (bySource.putIfAbsent(source, whole) != null) {
+      throw new JobDefinitionException(
+          "source '" + source + "': timed is said twice; keep the stream that it returns");
+    }
+  }
+
+  /** A job that sends future records elsewhere does not expect them, so its limit is firm. */
+  @SuppressWarnings("unchecked") // both were said of the same source's stream
+  <T> void futureRecordsTo(Stream.Origin<T> origin, SideOutput<T> output) {
+    EventTime<T> time = (EventTime<T>) bySource.get(origin.operator());
+    if (time == null || !origin.side().isEmpty()) {
+      throw new JobDefinitionException(
+          "futureRecordsTo after '%s': say it of the stream of a source, after timed"
+              .formatted(origin.operator()));
+    }
+    Watermarks firm = time.watermarks().withLimit(time.watermarks().maxAheadMillis());
+    bySource.put(
+        origin.operator(), new EventTime<>(time.millisOf(), firm, Optional.of(output), rewinds));
+  }
+
+  Optional<EventTime<?>> of(String source) {
+    return Optional.ofNullable(bySource.get(source));
+  }
+
+  boolean isEmpty() {
+    return bySource.isEmpty();
+  }
+
+  long greatestLatenessMillis() {
+    return bySource.values().stream().mapToLong(EventTime::latenessMillis).max().orElse(0);
+  }
+
+  /**
+   * Refuses a job whose settings would fail silently: an operator that follows the clock for one
+   * source cannot wait for another, and future records that nothing reads would be lost.
+   */
+  static void check(JobPlan plan) {
+    for (int node = 0; node < plan.nodes().size(); node++) {
+      checkIdleChoice(plan.nodes().get(node), plan.timedSourcesOf(node));
+      checkFutureRecordsAreRead(plan, node);
+    }
+  }
+
+  private static void checkIdleChoice(JobPlan.Node reader, List<JobPlan.Node> sources) {
+    Map<Boolean, String> byChoice = new HashMap<>();
+    for (JobPlan.Node source : sources) {
+      byChoice.put(source.traits().time().orElseThrow().watermarks().waitsWhenIdle(), source.id());
+    }
+    if (byChoice.size() > 1) {
+      throw new JobDefinitionException(
+          ("operator '%s' reads source '%s', which waits when idle, and source '%s', which follows"
+                  + " the clock; say waitWhenIdle of both or of neither")
+              .formatted(reader.id(), byChoice.get(true), byChoice.get(false)));
+    }
+  }
+
+  private static void checkFutureRecordsAreRead(JobPlan plan, int node) {
+    JobPlan.Node source = plan.nodes().get(node);
+    Optional<String> side =
+        source.traits().time().flatMap(time -> time.futureRecordsTo().map(SideOutput::id));
+    if (side.isPresent()
+        && plan.ways().stream()
+            .noneMatch(way -> way.from() == node && way.side().equals(side.get()))) {
+      throw new JobDefinitionException(
+          "source '%s' sends future records to side output '%s', which nothing reads; add a sink"
+              .formatted(source.id(), side.get()));
+    }
+  }
+}
