@@ -1,37 +1,82 @@
 package io.cairn.kafka;
 
+import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.BadRecords;
 import io.cairn.api.Sink;
 import io.cairn.api.TaskContext;
+import io.cairn.api.outbox.DeadLetter;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import org.apache.kafka.clients.producer.Producer;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes at once; a checkpoint waits until all before it is written. Of the task's thread, but for
- * what Kafka's own says.
+ * Writes at once; a checkpoint waits until all before it is written. It keeps each message until
+ * Kafka has taken it, because the good messages of a batch fail with a bad one and must be sent
+ * again. Of the task's thread.
  */
 final class DirectSink<T> implements Sink<T> {
-  private final Kafka kafka;
-  private final TopicOutput.Writing<T> writing;
-  private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
-  private @Nullable Producer<byte[], byte[]> producer;
+  /**
+   * Twice the producer's buffer. Only a slow partition lets so much pile up behind its message;
+   * then the task waits for it.
+   */
+  private static final long MOST_PENDING_BYTES = 32 << 20;
 
-  DirectSink(Kafka kafka, TopicOutput.Writing<T> writing) {
-    this.kafka = kafka;
-    this.writing = writing;
+  /** About what the objects of a pending message take besides its bytes. */
+  private static final int OVERHEAD_BYTES = 200;
+
+  private record Opened(TaskContext context, MessageSender sender, BadRecords badRecords) {}
+
+  private final TopicOutput<T> output;
+  private final Staging<T> staging;
+  private final DeadLetterTopic deadLetters;
+
+  /** The newest messages, from the first that Kafka is not known to have taken. */
+  private final Deque<Message> pending = new ArrayDeque<>();
+
+  /** The answers to them. The last message has none if it came too late for its round. */
+  private final Deque<Future<?>> answers = new ArrayDeque<>();
+
+  private @Nullable Opened opened;
+  private long pendingBytes;
+
+  /** How many records have come, the number of the last bad one, and the length of its run. */
+  private long records;
+
+  private long lastBad;
+  private long run;
+
+  DirectSink(TopicOutput<T> output, Staging<T> staging) {
+    this.output = output;
+    this.staging = staging;
+    this.deadLetters =
+        new DeadLetterTopic(output.kafka(), output.place(), output.deadLetterTopic());
   }
 
   @Override
   public void open(TaskContext context) throws Exception {
-    producer = Producers.open(kafka, Map.of());
+    staging.open(context);
+    BadRecords badRecords = new BadRecords(context, output.badRecordPolicy(), true);
+    try {
+      var producer = Producers.plain(output.kafka());
+      var sender =
+          new MessageSender(output.kafka(), output.place(), producer, false, new BatchGuard(true));
+      opened = new Opened(context, sender, badRecords);
+    } catch (KafkaException e) {
+      throw SinkErrors.classify(output.kafka(), "", e);
+    }
   }
 
-  private Producer<byte[], byte[]> opened() {
-    Producer<byte[], byte[]> open = producer;
+  private Opened opened() {
+    Opened open = opened;
     if (open == null) {
       throw new IllegalStateException("open was not called");
     }
@@ -43,31 +88,95 @@ final class DirectSink<T> implements Sink<T> {
 
   @Override
   public void write(T record) throws Exception {
-    check();
+    Message message = staging.messageOf(record);
+    MessageSender sender = opened().sender();
     try {
-      var unused = opened().send(Producers.record(writing.write(record)), (to, why) -> told(why));
+      MessageFault fault = sender.faultOf(message);
+      if (fault != null) {
+        settle(); // bad records are counted in their order
+        bad(++records, message, fault);
+        return;
+      }
+      records++;
+      pending.add(message);
+      pendingBytes += weight(message);
+      Future<?> answer = sender.send(message);
+      if (answer != null) {
+        answers.add(answer);
+      }
+      // The sender learns of an error before the answer is done, hence the order of the questions.
+      while (!answers.isEmpty() && answers.element().isDone() && !sender.failed()) {
+        answers.remove();
+        pendingBytes -= weight(pending.remove());
+      }
+      if (sender.failed() || pendingBytes > MOST_PENDING_BYTES) {
+        settle();
+      }
     } catch (KafkaException e) {
-      throw Producers.told(kafka, e);
+      throw SinkErrors.classify(output.kafka(), "", e);
     }
   }
 
-  private void told(@Nullable Exception why) {
-    if (why != null) {
-      failure.compareAndSet(null, new KafkaException(why.getMessage(), why));
+  private static long weight(Message message) {
+    return MessageFault.sizeOf(message) + OVERHEAD_BYTES;
+  }
+
+  /** Returns when each pending message is written, or handled as a bad record. */
+  private void settle() throws IOException, InterruptedException {
+    MessageSender sender = opened().sender();
+    if (!sender.commit()) {
+      List<Message> sent = List.copyOf(pending);
+      List<Boolean> taken = new ArrayList<>();
+      for (Future<?> answer : answers) {
+        taken.add(succeeded(answer));
+      }
+      List<Integer> again =
+          RefusalSearch.toSendAgain(
+              sent,
+              IntStream.range(0, sent.size()).boxed().toList(),
+              index -> index < taken.size() && taken.get(index));
+      var search = new RefusalSearch(sender, again.stream().map(sent::get).toList());
+      for (Map.Entry<Integer, MessageFault> refused : search.all().entrySet()) {
+        int index = again.get(refused.getKey());
+        bad(records - sent.size() + index + 1, sent.get(index), refused.getValue());
+      }
+    }
+    pending.clear();
+    answers.clear();
+    pendingBytes = 0;
+    sender.begin();
+  }
+
+  private static boolean succeeded(Future<?> answer) throws InterruptedException {
+    try {
+      answer.get();
+      return true;
+    } catch (ExecutionException e) {
+      return false;
     }
   }
 
-  private void check() throws Exception {
-    RuntimeException why = failure.get();
-    if (why != null) {
-      throw Producers.told(kafka, why);
+  private void bad(long number, Message message, MessageFault fault)
+      throws IOException, InterruptedException {
+    Opened open = opened();
+    String position = Staging.position(open.context(), number);
+    run = number == lastBad + 1 ? run + 1 : 1;
+    lastBad = number;
+    open.badRecords().check(position, fault.reason(), run);
+    if (open.badRecords().action() == BadRecordPolicy.Action.DEAD_LETTER) {
+      deadLetters.prepare();
+      deadLetters.fit(open.sender(), List.of(new DeadLetter<>(message, position, fault.detail())));
     }
+    open.badRecords().count(1);
   }
 
   @Override
   public Optional<byte[]> prepare(long checkpointId) throws Exception {
-    opened().flush();
-    check();
+    try {
+      settle();
+    } catch (KafkaException e) {
+      throw SinkErrors.classify(output.kafka(), "", e);
+    }
     return Optional.empty();
   }
 
@@ -76,8 +185,8 @@ final class DirectSink<T> implements Sink<T> {
 
   @Override
   public void close() {
-    if (producer != null) {
-      Producers.close(producer);
+    if (opened != null) {
+      opened.sender().close();
     }
   }
 }

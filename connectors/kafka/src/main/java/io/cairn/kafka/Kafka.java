@@ -1,5 +1,6 @@
 package io.cairn.kafka;
 
+import io.cairn.api.JobDefinitionException;
 import io.cairn.api.Secret;
 import io.cairn.formats.MessageForm;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.SaslConfigs;
 
 /**
@@ -39,6 +41,10 @@ public final class Kafka {
    * @param brokers as Kafka writes them: {@code host:9092,other:9092}
    */
   public static Kafka at(String brokers) {
+    if (brokers.contains("@")) { // messages name the brokers, so the text is not repeated here
+      throw new JobDefinitionException(
+          "the address of Kafka holds a user or a password; write host:port, and use Kafka.login");
+    }
     return new Kafka(Map.of(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, brokers), Map.of());
   }
 
@@ -51,6 +57,10 @@ public final class Kafka {
 
   /** Sets one whose value is secret, such as {@code ssl.keystore.password}. */
   public Kafka property(String name, Secret value) {
+    if (name.equals(ProducerConfig.TRANSACTIONAL_ID_CONFIG)) {
+      throw new JobDefinitionException(
+          "transactional.id is no secret; give its prefix with Kafka.transactionalIdPrefix");
+    }
     Map<String, Secret> more = new TreeMap<>(secrets);
     more.put(name, value);
     return new Kafka(properties, more);
@@ -64,6 +74,16 @@ public final class Kafka {
     Kafka known = property(LOGIN, password).property(LOGIN, user);
     known = known.orElse(SaslConfigs.SASL_MECHANISM, "SCRAM-SHA-512");
     return known.orElse(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG, "SASL_SSL");
+  }
+
+  /**
+   * Begins the transactional id of every sink with this text, for a user whose ACLs allow only such
+   * ids. Each attempt of each instance needs an id of its own, so the property {@code
+   * transactional.id} is taken as this prefix too. Change it only while the job is stopped: a sink
+   * cannot fence an earlier attempt that had another prefix.
+   */
+  public Kafka transactionalIdPrefix(String prefix) {
+    return property(ProducerConfig.TRANSACTIONAL_ID_CONFIG, prefix);
   }
 
   private Kafka orElse(String name, String value) {
@@ -102,6 +122,7 @@ public final class Kafka {
     for (Map.Entry<String, Secret> secret : secrets.entrySet()) {
       settings.put(secret.getKey(), secret.getValue().value());
     }
+    settings.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG); // it is only a prefix
     Secret password = secrets.get(LOGIN);
     if (password != null) {
       settings.remove(LOGIN);
@@ -109,7 +130,36 @@ public final class Kafka {
           SaslConfigs.SASL_JAAS_CONFIG,
           login(properties.getOrDefault(LOGIN, ""), password.value()));
     }
+    ClientSecrets.checkJaas(settings);
     return settings;
+  }
+
+  /** The transactional id under which an outbox is written. */
+  String transactionalId(String outbox) {
+    return properties.getOrDefault(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "") + outbox;
+  }
+
+  /** Whether producers may compress their batches. */
+  boolean compresses() {
+    String name = ProducerConfig.COMPRESSION_TYPE_CONFIG;
+    return secrets.containsKey(name) || !properties.getOrDefault(name, "none").equals("none");
+  }
+
+  /** A text of one of Kafka's clients, without the secrets that the client was given. */
+  String redact(String text) {
+    List<String> hidden = ClientSecrets.among(properties);
+    for (Secret secret : secrets.values()) {
+      try {
+        hidden.add(secret.value());
+      } catch (IOException e) {
+        // No client was given a secret that cannot be read.
+      }
+    }
+    String shown = text;
+    for (String secret : hidden) {
+      shown = secret.isEmpty() ? shown : shown.replace(secret, "[hidden]");
+    }
+    return shown;
   }
 
   private String login(String user, String password) {
@@ -122,7 +172,8 @@ public final class Kafka {
   }
 
   private static String quoted(String text) {
-    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    String escaped = text.replace("\\", "\\\\").replace("\"", "\\\"");
+    return '"' + escaped.replace("\n", "\\n").replace("\r", "\\r") + '"';
   }
 
   /** Names the brokers. */

@@ -8,25 +8,16 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListOffsetsOptions;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
@@ -35,30 +26,35 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * them after a week. Of one thread.
  */
 final class Marks {
-  /** Has one partition. */
+  /** Only its first partition is used. */
   static final String TOPIC = "cairn-outbox-marks";
 
   private static final TopicPartition PLACE = new TopicPartition(TOPIC, 0);
-  private static final long PATIENCE_SECONDS = 30;
+
+  /** A dead writer's transaction times out after 15 s, and the broker looks every 10 s. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** The end of the last transaction holds no message, so the broker would wait for one. */
   private static final int ANSWER_WITHIN_MILLIS = 10;
 
-  /** Only segments that are ended are compacted, and whoever restores reads the rest. */
-  private static final Map<String, String> SETTINGS =
-      Map.of(
-          TopicConfig.CLEANUP_POLICY_CONFIG,
-          TopicConfig.CLEANUP_POLICY_COMPACT,
-          TopicConfig.SEGMENT_BYTES_CONFIG,
-          "" + (4 << 20),
-          TopicConfig.MIN_CLEANABLE_DIRTY_RATIO_CONFIG,
-          "0.1");
+  /** Under a quota of 10 KB/s, the pause after a fetch of this size is within the patience. */
+  private static final int FETCH_BYTES = 256 << 10;
 
   private final Kafka kafka;
-  private boolean prepared;
+  private final Duration patience;
 
   Marks(Kafka kafka) {
+    this(kafka, PATIENCE);
+  }
+
+  /**
+   * Describes a reader of the marks.
+   *
+   * @param patience how long reading may stand still; as a whole it may take any time
+   */
+  Marks(Kafka kafka, Duration patience) {
     this.kafka = kafka;
+    this.patience = patience;
   }
 
   static ProducerRecord<byte[], byte[]> mark(String outbox, long part) {
@@ -66,69 +62,69 @@ final class Marks {
     return new ProducerRecord<>(TOPIC, 0, outbox.getBytes(UTF_8), value);
   }
 
-  /** Makes the topic, if nobody has. */
-  void prepare() throws IOException, InterruptedException {
-    if (prepared) {
-      return;
-    }
-    try (Admin admin = Admin.create(kafka.settings(Map.of()))) {
-      if (!answer(admin.listTopics().names()).contains(TOPIC)) {
-        NewTopic topic = new NewTopic(TOPIC, Optional.of(1), Optional.empty()).configs(SETTINGS);
-        answer(admin.createTopics(List.of(topic)).all());
-      }
-    } catch (IOException e) {
-      if (!(e.getCause() instanceof TopicExistsException)) {
-        throw e;
-      }
-    }
-    prepared = true;
-  }
-
-  private <T> T answer(KafkaFuture<T> future) throws IOException, InterruptedException {
-    try {
-      return future.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      throw new IOException(
-          "%s does not give the topic %s, which exactly-once output needs: %s"
-              .formatted(kafka, TOPIC, e.getCause()),
-          e.getCause());
-    } catch (TimeoutException e) {
-      throw new IOException(kafka + " does not answer", e);
-    }
-  }
-
   /**
    * The newest committed marks of these outboxes, if they have any. A reader of committed messages
    * gets no further than to the first transaction that anybody has open, so where the marks end is
    * asked for without regard to them, and then waited for.
    */
-  Map<String, Long> read(Set<String> outboxes) throws IOException, InterruptedException {
-    long end;
-    try (Admin admin = Admin.create(kafka.settings(Map.of()))) {
-      ListOffsetsOptions all = new ListOffsetsOptions(IsolationLevel.READ_UNCOMMITTED);
-      end =
-          answer(admin.listOffsets(Map.of(PLACE, OffsetSpec.latest()), all).partitionResult(PLACE))
-              .offset();
-    }
+  Map<String, Long> read(SinkAdmin admin, Set<String> outboxes)
+      throws IOException, InterruptedException {
+    Uuid id = topicId(admin);
+    long end = admin.end(PLACE, IsolationLevel.READ_UNCOMMITTED);
     Map<String, Long> newest = new HashMap<>();
     try (Consumer<byte[], byte[]> consumer = committedReader(kafka)) {
       consumer.assign(List.of(PLACE));
       consumer.seekToBeginning(List.of(PLACE));
-      long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-      while (consumer.position(PLACE) < end) {
-        for (ConsumerRecord<byte[], byte[]> mark : consumer.poll(Duration.ofMillis(100))) {
-          String outbox = new String(mark.key(), UTF_8);
-          if (outboxes.contains(outbox)) {
-            newest.put(outbox, ByteBuffer.wrap(mark.value()).getLong());
-          }
-        }
-        if (System.nanoTime() > deadline) {
-          throw new IOException(
-              "somebody keeps a transaction open in topic %s of %s".formatted(TOPIC, kafka));
+      long reached = consumer.position(PLACE, patience);
+      long reachedNanos = System.nanoTime();
+      while (reached < end) {
+        consumer.poll(Duration.ofMillis(100)).forEach(mark -> note(mark, outboxes, newest));
+        long position = consumer.position(PLACE, patience);
+        if (position != reached) {
+          reached = position;
+          reachedNanos = System.nanoTime();
+        } else if (System.nanoTime() - reachedNanos > patience.toNanos()) {
+          throw stalled(admin, reached, end);
         }
       }
     }
+    if (!topicId(admin).equals(id)) { // a mark from the old topic may not have been its newest
+      throw new IOException(
+          "topic %s of %s was replaced while it was read".formatted(TOPIC, kafka));
+    }
     return newest;
+  }
+
+  private Uuid topicId(SinkAdmin admin) throws IOException, InterruptedException {
+    return admin
+        .describe(TOPIC)
+        .map(TopicDescription::topicId)
+        .orElseThrow(() -> new IOException("topic %s of %s was deleted".formatted(TOPIC, kafka)));
+  }
+
+  /** A tombstone deletes a mark. Any other message that is no mark is somebody's mistake. */
+  private static void note(
+      ConsumerRecord<byte[], byte[]> mark, Set<String> outboxes, Map<String, Long> newest) {
+    String outbox = mark.key() == null ? "" : new String(mark.key(), UTF_8);
+    if (!outboxes.contains(outbox)) {
+      return;
+    }
+    if (mark.value() == null) {
+      newest.remove(outbox);
+    } else if (mark.value().length == Long.BYTES) {
+      newest.put(outbox, ByteBuffer.wrap(mark.value()).getLong());
+    }
+  }
+
+  private IOException stalled(SinkAdmin admin, long reached, long end)
+      throws IOException, InterruptedException {
+    String why =
+        admin.end(PLACE, IsolationLevel.READ_COMMITTED) <= reached
+            ? "a transaction is open there; kafka-transactions.sh find-hanging shows whose it is"
+            : "the broker sends nothing; check its health and the consumer's quota";
+    return new IOException(
+        "reading topic %s of %s has stood at offset %d of %d for %d s: %s"
+            .formatted(TOPIC, kafka, reached, end, patience.toSeconds(), why));
   }
 
   /** One that reads what is committed, from the beginning. */
@@ -139,8 +135,12 @@ final class Marks {
             "read_committed",
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,
             false,
+            ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
+            false,
             ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG,
             ANSWER_WITHIN_MILLIS,
+            ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG,
+            FETCH_BYTES,
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
             "earliest");
     // Whatever the job says for its input: the mark of an aborted transaction would lose output.

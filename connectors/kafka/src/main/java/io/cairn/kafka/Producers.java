@@ -1,7 +1,6 @@
 package io.cairn.kafka;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,19 +10,12 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.errors.InvalidConfigurationException;
-import org.apache.kafka.common.errors.InvalidTopicException;
-import org.apache.kafka.common.errors.ProducerFencedException;
-import org.apache.kafka.common.errors.RecordTooLargeException;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Producers of Kafka, what they are given, and what their failures mean. */
+/** Producers of Kafka, and what they are given. */
 final class Producers {
   /** Others' readers may have to wait as long for a transaction whose writer has died. */
   private static final int TRANSACTION_MILLIS = 15_000;
@@ -39,41 +31,50 @@ final class Producers {
   private static final int BATCH_BYTES = 128 << 10;
   private static final int BUFFER_BYTES = 16 << 20;
 
-  /** What no repetition mends. */
-  private static final List<Class<? extends ApiException>> FINAL =
-      List.of(
-          ProducerFencedException.class,
-          AuthorizationException.class,
-          RecordTooLargeException.class,
-          InvalidTopicException.class,
-          InvalidConfigurationException.class,
-          UnsupportedVersionException.class);
-
   private Producers() {}
 
-  static Producer<byte[], byte[]> open(Kafka kafka, Map<String, Object> more) throws IOException {
-    Map<String, Object> own = new HashMap<>(more);
-    own.put(ProducerConfig.ACKS_CONFIG, "all");
-    own.putIfAbsent(ProducerConfig.LINGER_MS_CONFIG, 0);
-    own.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);
-    own.put(ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES);
-    own.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, BLOCKED_MILLIS);
-    own.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, ANSWER_MILLIS);
-    own.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, DELIVERY_MILLIS);
-    return new KafkaProducer<>(
-        kafka.settings(own), new ByteArraySerializer(), new ByteArraySerializer());
+  /** A producer that sends each message at once, outside any transaction. */
+  static Producer<byte[], byte[]> plain(Kafka kafka) throws IOException {
+    return open(kafka.settings(defaults(0, 1)));
   }
 
-  static Producer<byte[], byte[]> transactional(Kafka kafka, String id) throws IOException {
-    return open(
-        kafka,
-        Map.of(
-            ProducerConfig.TRANSACTIONAL_ID_CONFIG,
-            id,
-            ProducerConfig.TRANSACTION_TIMEOUT_CONFIG,
-            TRANSACTION_MILLIS,
-            ProducerConfig.LINGER_MS_CONFIG,
-            FULL_BATCHES_MILLIS));
+  /**
+   * A producer for the transactions of an outbox.
+   *
+   * @param patience the factor for all its timeouts
+   */
+  static Producer<byte[], byte[]> transactional(Kafka kafka, String outbox, int patience)
+      throws IOException {
+    Map<String, Object> own = defaults(FULL_BATCHES_MILLIS, patience);
+    own.put(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, TRANSACTION_MILLIS * patience);
+    Map<String, Object> settings = kafka.settings(own);
+    settings.put(ProducerConfig.TRANSACTIONAL_ID_CONFIG, kafka.transactionalId(outbox));
+    return open(settings);
+  }
+
+  private static Map<String, Object> defaults(int lingerMillis, int patience) {
+    Map<String, Object> own = new HashMap<>();
+    own.put(ProducerConfig.ACKS_CONFIG, "all");
+    own.put(ProducerConfig.LINGER_MS_CONFIG, lingerMillis);
+    own.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);
+    own.put(ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES);
+    own.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, BLOCKED_MILLIS * patience);
+    own.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, ANSWER_MILLIS * patience);
+    own.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, DELIVERY_MILLIS * patience);
+    return own;
+  }
+
+  private static Producer<byte[], byte[]> open(Map<String, Object> settings) {
+    return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+  }
+
+  /** The value of one of a producer's own metrics; 0 or NaN if it has none. */
+  static double metric(Producer<byte[], byte[]> producer, String name) {
+    return producer.metrics().entrySet().stream()
+        .filter(metric -> metric.getKey().name().equals(name))
+        .mapToDouble(metric -> metric.getValue().metricValue() instanceof Double value ? value : 0)
+        .findFirst()
+        .orElse(0);
   }
 
   /** Gives up what it has not sent. */
@@ -97,19 +98,5 @@ final class Producers {
         message.key(),
         message.value(),
         headers.isEmpty() ? null : headers);
-  }
-
-  /** A failure as a sink tells it: an {@link IOException} if it may pass. */
-  static Exception told(Kafka kafka, RuntimeException thrown) {
-    if (thrown instanceof InterruptException) {
-      return new InterruptedIOException("interrupted while writing to " + kafka);
-    }
-    for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-      Throwable one = cause;
-      if (FINAL.stream().anyMatch(kind -> kind.isInstance(one))) {
-        return new IllegalStateException(kafka + " refuses: " + cause.getMessage(), thrown);
-      }
-    }
-    return new IOException(kafka + " does not take messages: " + thrown.getMessage(), thrown);
   }
 }

@@ -2,12 +2,19 @@ package io.cairn.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.JobDefinitionException;
+import io.cairn.api.KeyBy;
+import io.cairn.api.KeyedOutput;
 import io.cairn.api.ReadableOutput;
+import io.cairn.api.Serializers;
 import io.cairn.api.Sink;
 import io.cairn.api.outbox.Outbox;
 import io.cairn.formats.MessageForm;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -20,11 +27,30 @@ import java.util.function.Supplier;
  * @param place the topic, unless a message names another
  * @param writing makes messages of records, one of these for each instance
  * @param exactlyOnce whether they wait for their checkpoint
+ * @param badRecordPolicy what happens to a record that cannot be serialized or that Kafka refuses
+ * @param deadLetterTopic where such a record goes if the policy is to write dead letters
  * @param <T> the record type
  */
 public record TopicOutput<T>(
-    Kafka kafka, String place, Supplier<? extends Writing<T>> writing, boolean exactlyOnce)
-    implements Supplier<Sink<T>>, ReadableOutput {
+    Kafka kafka,
+    String place,
+    Supplier<? extends Writing<T>> writing,
+    boolean exactlyOnce,
+    BadRecordPolicy badRecordPolicy,
+    String deadLetterTopic)
+    implements Supplier<Sink<T>>, ReadableOutput, KeyedOutput<T> {
+
+  /** An output whose task fails at a bad record. */
+  public TopicOutput(
+      Kafka kafka, String place, Supplier<? extends Writing<T>> writing, boolean exactlyOnce) {
+    this(
+        kafka,
+        place,
+        writing,
+        exactlyOnce,
+        BadRecordPolicy.fail(),
+        DeadLetterTopic.defaultFor(place));
+  }
 
   /**
    * Makes a message of a record. Of one instance.
@@ -54,7 +80,8 @@ public record TopicOutput<T>(
 
   /** Gives messages a key. */
   public TopicOutput<T> keyOctets(Function<? super T, byte[]> key) {
-    return changing(
+    return changed(
+        Optional.of(key),
         (record, m) ->
             new Message(
                 m.topic(),
@@ -67,20 +94,53 @@ public record TopicOutput<T>(
   }
 
   /**
-   * Changes a message before it is written: topic, partition, time, headers.
+   * Changes a message before it is written: topic, partition, time, headers. Set the key with
+   * {@link #key}, which also keeps the records of a key in order on their way to the sink.
    *
    * @param change called by several threads
    */
   public TopicOutput<T> changing(Change<? super T> change) {
-    Supplier<? extends Writing<T>> before = writing;
-    return new TopicOutput<>(
-        kafka,
-        place,
-        () -> {
-          Writing<T> message = before.get();
-          return record -> change.of(record, message.write(record));
-        },
-        exactlyOnce);
+    return changed(keyFunction(), change);
+  }
+
+  private TopicOutput<T> changed(
+      Optional<Function<? super T, byte[]>> key, Change<? super T> change) {
+    Changed<T> changed = new Changed<>(writing, change, key);
+    return new TopicOutput<>(kafka, place, changed, exactlyOnce, badRecordPolicy, deadLetterTopic);
+  }
+
+  /** Applies a change to the messages of another writing, and remembers their key function. */
+  private record Changed<T>(
+      Supplier<? extends Writing<T>> before,
+      Change<? super T> change,
+      Optional<Function<? super T, byte[]>> key)
+      implements Supplier<Writing<T>> {
+
+    @Override
+    public Writing<T> get() {
+      Writing<T> message = before.get();
+      return record -> change.of(record, message.write(record));
+    }
+  }
+
+  @SuppressWarnings("unchecked") // it supplies a Writing<T>
+  private Optional<Function<? super T, byte[]>> keyFunction() {
+    return writing instanceof Changed<?> changed ? ((Changed<T>) changed).key() : Optional.empty();
+  }
+
+  /** A hash of the message's key, if messages have one; equal keys then take the same path. */
+  @Override
+  public Optional<KeyBy<T, ?>> outputKey() {
+    return keyFunction()
+        .map(key -> new KeyBy<T, Integer>(record -> hashOf(key, record), Serializers.integers()));
+  }
+
+  private static <T> int hashOf(Function<? super T, byte[]> key, T record) {
+    try {
+      return Arrays.hashCode(key.apply(record));
+    } catch (RuntimeException e) { // the sink meets the same error, and applies its policy
+      return 0;
+    }
   }
 
   /**
@@ -98,16 +158,43 @@ public record TopicOutput<T>(
    * were written before it.
    */
   public TopicOutput<T> atLeastOnce() {
-    return new TopicOutput<>(kafka, place, writing, false);
+    return new TopicOutput<>(kafka, place, writing, false, badRecordPolicy, deadLetterTopic);
+  }
+
+  /**
+   * Chooses what happens to a record that cannot be serialized, or that Kafka refuses because of
+   * what is in it: its size, its timestamp, a missing key, or a partition that does not exist. By
+   * default the task fails. Dead letters go to the sink's topic with {@code -dead-letters} added to
+   * its name, unless {@link #deadLettersTo} names another.
+   */
+  public TopicOutput<T> onBadRecord(BadRecordPolicy policy) {
+    return new TopicOutput<>(kafka, place, writing, exactlyOnce, policy, deadLetterTopic);
+  }
+
+  /**
+   * Names the topic for dead letters, which is created if it is missing. An output that would fail
+   * at a bad record writes a dead letter instead.
+   */
+  public TopicOutput<T> deadLettersTo(String topic) {
+    if (!Destinations.isLegal(topic) || topic.equals(place)) {
+      throw new JobDefinitionException(
+          "dead letters cannot go to '%s'; name a legal topic that holds nothing else"
+              .formatted(topic));
+    }
+    BadRecordPolicy policy =
+        badRecordPolicy.action() == BadRecordPolicy.Action.FAIL
+            ? BadRecordPolicy.deadLetter().upTo(badRecordPolicy.limit())
+            : badRecordPolicy;
+    return new TopicOutput<>(kafka, place, writing, exactlyOnce, policy, topic);
   }
 
   /** A sink of its own for one instance. */
   @Override
   public Sink<T> get() {
-    Writing<T> own = writing.get();
+    Staging<T> staging = new Staging<>(writing.get(), badRecordPolicy);
     return exactlyOnce
-        ? new Outbox<>(own::write, new MessageOctets(), new TopicStore(kafka))
-        : new DirectSink<>(kafka, own);
+        ? new Outbox<>(staging::messageOf, new MessageOctets(), new TopicStore(this, staging::open))
+        : new DirectSink<>(this, staging);
   }
 
   @Override

@@ -72,6 +72,10 @@ record TrialTopic(Kafka kafka, String name) {
   void remove() throws Exception {
     try (Admin admin = Admin.create(kafka.settings(Map.of()))) {
       admin.deleteTopics(List.of(name)).all().get();
+      String deadLetters = DeadLetterTopic.defaultFor(name);
+      if (admin.listTopics().names().get().contains(deadLetters)) {
+        admin.deleteTopics(List.of(deadLetters)).all().get();
+      }
     }
   }
 }

@@ -1,0 +1,120 @@
+package io.cairn.kafka;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds, before it is sent, a message whose topic or partition does not exist. The producer reports
+ * that as a timeout, just like an outage, so only the brokers' own answer counts as proof. One
+ * thread uses it.
+ */
+final class Destinations {
+  private static final Pattern LEGAL = Pattern.compile("(?!\\.{1,2}$)[a-zA-Z0-9._-]{1,249}");
+
+  private static final Set<String> INTERNAL =
+      Set.of("__consumer_offsets", "__transaction_state", "__share_group_state", Marks.TOPIC);
+
+  /** With more topics than this, all are forgotten and asked for again. */
+  private static final int MOST_TOPICS = 10_000;
+
+  private final Kafka kafka;
+  private final String ownTopic;
+  private final Producer<byte[], byte[]> producer;
+
+  /** The number of partitions by topic; 0 for one that was missing. */
+  private final Map<String, Integer> partitions = new HashMap<>();
+
+  /** The topics whose entry the brokers have confirmed since {@link #expire}. */
+  private final Set<String> confirmed = new HashSet<>();
+
+  /**
+   * Begins without any knowledge.
+   *
+   * @param ownTopic the topic that the sink names; if that is missing, no record is at fault
+   */
+  Destinations(Kafka kafka, String ownTopic, Producer<byte[], byte[]> producer) {
+    this.kafka = kafka;
+    this.ownTopic = ownTopic;
+    this.producer = producer;
+  }
+
+  /** Whether a job may write to a topic of this name. */
+  static boolean isLegal(String topic) {
+    return LEGAL.matcher(topic).matches() && !INTERNAL.contains(topic);
+  }
+
+  /** What was missing until now is asked for again, as it may have been created. */
+  void expire() {
+    confirmed.clear();
+  }
+
+  /**
+   * What keeps this message from being sent; null if nothing does.
+   *
+   * @throws IllegalStateException if the sink's own topic is missing or illegal
+   */
+  @Nullable MessageFault faultOf(Message message) throws IOException, InterruptedException {
+    if (message.millis() < Message.NOW) {
+      return MessageFault.of("its timestamp is before 1970");
+    }
+    if (message.partition() < Message.ANY) {
+      return MessageFault.of("its partition is negative");
+    }
+    Integer known = partitions.get(message.topic());
+    return known != null && known > Math.max(0, message.partition()) ? null : lookUp(message);
+  }
+
+  private @Nullable MessageFault lookUp(Message message) throws IOException, InterruptedException {
+    String topic = message.topic();
+    if (Staging.faultOf(message) != null) {
+      return Staging.faultOf(message);
+    }
+    if (!isLegal(topic)) {
+      if (topic.equals(ownTopic)) {
+        throw new IllegalStateException(
+            "the sink's topic '%s' is illegal or internal; choose another name".formatted(topic));
+      }
+      return MessageFault.of("the name of its topic is illegal or internal");
+    }
+    int count = count(topic, Math.max(0, message.partition()));
+    if (count == 0 && topic.equals(ownTopic)) {
+      throw new IllegalStateException(
+          "%s has no topic %s, which the job writes to; create it".formatted(kafka, topic));
+    }
+    if (count == 0) {
+      return MessageFault.of("its topic %s does not exist".formatted(topic));
+    }
+    return message.partition() < count
+        ? null
+        : MessageFault.of(
+            "its partition does not exist: topic %s has only %d".formatted(topic, count));
+  }
+
+  private int count(String topic, int partition) throws IOException, InterruptedException {
+    if (partitions.size() > MOST_TOPICS) {
+      partitions.clear();
+      confirmed.clear();
+    }
+    if (!partitions.containsKey(topic)) {
+      try { // this has the topic created, where brokers do that
+        partitions.put(topic, producer.partitionsFor(topic).size());
+      } catch (TimeoutException e) {
+        partitions.put(topic, 0);
+      }
+    }
+    if (partitions.getOrDefault(topic, 0) <= partition && !confirmed.contains(topic)) {
+      try (SinkAdmin admin = new SinkAdmin(kafka)) {
+        partitions.put(topic, admin.describe(topic).map(t -> t.partitions().size()).orElse(0));
+      }
+      confirmed.add(topic);
+    }
+    return partitions.getOrDefault(topic, 0);
+  }
+}

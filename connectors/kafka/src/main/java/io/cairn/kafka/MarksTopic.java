@@ -1,0 +1,92 @@
+package io.cairn.kafka;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.config.TopicConfig;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sees to it that the topic of the {@link Marks} exists and keeps them. This is checked whenever an
+ * outbox is taken over: the topic may have been deleted, and a broker that creates topics on demand
+ * creates it with a retention that deletes marks. One thread uses it.
+ */
+final class MarksTopic {
+  private static final Logger log = LoggerFactory.getLogger(MarksTopic.class);
+
+  private static final Map<String, String> COMPACTED =
+      Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
+
+  /**
+   * These keep the topic short. Only closed segments are compacted, and the commit marker of each
+   * transaction outlives its mark by {@code delete.retention.ms}, which is a day by default. That
+   * time must be longer than any reading of the topic.
+   */
+  private static final Map<String, String> SHORT =
+      Map.of(
+          TopicConfig.SEGMENT_BYTES_CONFIG, "" + (4 << 20),
+          TopicConfig.MIN_CLEANABLE_DIRTY_RATIO_CONFIG, "0.1",
+          TopicConfig.DELETE_RETENTION_MS_CONFIG, "" + 3_600_000);
+
+  private final Kafka kafka;
+  private final String output;
+  private boolean replicasCompared;
+
+  /**
+   * Describes the topic; nothing is asked yet.
+   *
+   * @param output the topic whose safety the marks are to have
+   */
+  MarksTopic(Kafka kafka, String output) {
+    this.kafka = kafka;
+    this.output = output;
+  }
+
+  /** Creates the topic, or checks the existing one as far as the user's rights allow. */
+  void prepare(SinkAdmin admin) throws IOException, InterruptedException {
+    Optional<TopicDescription> found = admin.describe(Marks.TOPIC);
+    TopicDescription topic =
+        found.isPresent() ? found.get() : admin.create(Marks.TOPIC, output, COMPACTED, SHORT);
+    if (forgets(admin.settings(Marks.TOPIC))) {
+      compact(admin);
+    }
+    if (!replicasCompared) {
+      int replicas = topic.partitions().get(0).replicas().size();
+      int ofOutput = admin.replicas(output);
+      if (replicas < ofOutput) { // refusing would stop jobs that have always run like this
+        log.warn(
+            "topic {} of {} has {} replicas, and the output topic {} has {}, so losing a broker"
+                + " can stop the output; add replicas with kafka-reassign-partitions.sh",
+            Marks.TOPIC,
+            kafka,
+            replicas,
+            output,
+            ofOutput);
+      }
+      replicasCompared = true;
+    }
+  }
+
+  private static boolean forgets(Map<String, String> settings) {
+    boolean deletes =
+        settings
+            .getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "")
+            .contains(TopicConfig.CLEANUP_POLICY_DELETE);
+    return deletes
+        && !(settings.getOrDefault(TopicConfig.RETENTION_MS_CONFIG, "").startsWith("-")
+            && settings.getOrDefault(TopicConfig.RETENTION_BYTES_CONFIG, "-1").startsWith("-"));
+  }
+
+  private void compact(SinkAdmin admin) throws IOException, InterruptedException {
+    if (!admin.set(
+        Marks.TOPIC, TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT)) {
+      throw new IllegalStateException(
+          ("topic %s of %s deletes old messages, and exactly-once output needs them kept; run"
+                  + " kafka-configs.sh --alter --topic %s --add-config cleanup.policy=compact")
+              .formatted(Marks.TOPIC, kafka, Marks.TOPIC));
+    }
+    log.warn("topic {} of {} deleted old marks; it is compacted from now on", Marks.TOPIC, kafka);
+  }
+}

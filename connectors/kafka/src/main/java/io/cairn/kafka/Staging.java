@@ -1,0 +1,135 @@
+package io.cairn.kafka;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.BadRecords;
+import io.cairn.api.TaskContext;
+import io.cairn.formats.RegistryException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns records into messages. A record that cannot be turned into one is a bad record. If the
+ * policy lets the task go past it, a stand-in takes its place in the output. The stand-in is
+ * refused when it is delivered, so it is counted and written as a dead letter like any other.
+ *
+ * <p>Checkpoints hold stand-ins: the topic is {@link #STAND_IN}, the value is the record as text,
+ * and two headers hold the reason and the detail. The task's thread uses this class.
+ */
+final class Staging<T> {
+  /** No topic can have this name. */
+  static final String STAND_IN = "(not serializable)";
+
+  /** Releases that write a lower level would try to send a stand-in. */
+  private static final int STAND_INS_SINCE_LEVEL = 7;
+
+  /** {@link MessageOctets} has two bytes for the number of headers and for a name's length. */
+  private static final int MOST_HEADERS = 0xffff;
+
+  private static final int MOST_NAME_CHARS = 0xffff / 3;
+
+  private final TopicOutput.Writing<T> writing;
+  private final BadRecordPolicy chosen;
+  private @Nullable TaskContext context;
+  private long records;
+
+  Staging(TopicOutput.Writing<T> writing, BadRecordPolicy chosen) {
+    this.writing = writing;
+    this.chosen = chosen;
+  }
+
+  void open(TaskContext context) {
+    this.context = context;
+  }
+
+  /** Names a record by its number among those that a task has been given, from 1. */
+  static String position(TaskContext task, long number) {
+    return "record %d of job %d, %s instance %d, attempt %d"
+        .formatted(number, task.jobId(), task.operatorId(), task.instance(), task.attempt());
+  }
+
+  Message messageOf(T record) throws IOException {
+    records++;
+    try {
+      return checked(writing.write(record));
+    } catch (IOException | RuntimeException e) {
+      if (SinkErrors.causes(e).stream().anyMatch(Staging::isOutage)) {
+        throw e;
+      }
+      return standIn(record, e);
+    }
+  }
+
+  private static boolean isOutage(Throwable cause) {
+    return cause instanceof RegistryException
+        || cause instanceof InterruptedIOException
+        || cause instanceof InterruptedException
+        || cause instanceof SocketException
+        || cause instanceof UnknownHostException;
+  }
+
+  private static Message checked(Message message) {
+    Objects.requireNonNull(message, "the message is null");
+    List<Map.Entry<String, byte[]>> headers = message.headers();
+    boolean fits = message.topic().length() <= MOST_NAME_CHARS && headers.size() <= MOST_HEADERS;
+    for (int i = 0; fits && i < headers.size(); i++) {
+      fits = headers.get(i).getKey().length() <= MOST_NAME_CHARS;
+    }
+    if (!fits) {
+      throw new IllegalArgumentException("the message has too many headers, or too long a name");
+    }
+    return message;
+  }
+
+  private Message standIn(T record, Exception error) {
+    TaskContext task = Objects.requireNonNull(context, "open was not called");
+    // The exception's text may quote the record, so only its type and origin are shown.
+    StackTraceElement[] stack = error.getStackTrace();
+    String reason =
+        "it cannot be serialized: "
+            + error.getClass().getName()
+            + (stack.length == 0 ? "" : " at " + stack[0]);
+    // Failing here keeps the record out of the checkpoint, so corrected code gets to see it again.
+    new BadRecords(task, chosen, true).check(position(task, records), reason, 1);
+    if (task.formatLevel() < STAND_INS_SINCE_LEVEL) {
+      throw new IllegalStateException(
+          "bad record at %s: %s; it can be left out when the cluster's upgrade is complete"
+              .formatted(position(task, records), reason));
+    }
+    return new Message(
+        STAND_IN,
+        Message.ANY,
+        0,
+        Message.NOW,
+        null,
+        textOf(record).getBytes(UTF_8),
+        List.of(
+            Map.entry("reason", reason.getBytes(UTF_8)),
+            Map.entry("detail", error.toString().getBytes(UTF_8))));
+  }
+
+  private static String textOf(Object record) {
+    try {
+      return String.valueOf(record);
+    } catch (RuntimeException e) { // what breaks the serializer may break toString too
+      return record.getClass().getName();
+    }
+  }
+
+  /** Why the record of a stand-in could not be serialized; null for any other message. */
+  static @Nullable MessageFault faultOf(Message message) {
+    if (!message.topic().equals(STAND_IN) || message.headers().size() != 2) {
+      return null;
+    }
+    return new MessageFault(
+        new String(message.headers().get(0).getValue(), UTF_8),
+        new String(message.headers().get(1).getValue(), UTF_8));
+  }
+}
