@@ -1,5 +1,6 @@
 package io.cairn.api.files;
 
+import io.cairn.api.DeliveryProgress;
 import io.cairn.api.Serializers;
 import io.cairn.api.SpoolingSink;
 import io.cairn.api.TaskContext;
@@ -11,6 +12,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -94,6 +96,13 @@ public final class TransactionalFileSink<T> implements SpoolingSink<T>, AutoClos
   public void spoolTo(Path local, Consumer<byte[]> wholeFiles) {
     spool = new Spool(local);
     whole = wholeFiles;
+  }
+
+  /** Names the directory, without a user or password; the agent measures how long calls wait. */
+  @Override
+  public Optional<DeliveryProgress> deliveryProgress() {
+    String named = directory.toString().replaceFirst("//[^/]*@", "//").replaceFirst("\\?.*", "");
+    return Optional.of(new DeliveryProgress(named, -1, Duration.ZERO, -1, 0));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.cairn.api.files;
 
+import java.net.URI;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -33,6 +34,13 @@ class TransactionalFileSinkTest {
           + "\\.([0-9a-f]{16})\\.txt";
 
   @TempDir Path directory;
+
+  @Test
+  void theSinkNamesItsDirectoryWithoutAnySecretInItsAddress() {
+    URI address = URI.create("s3a://key:secret@bucket/results?token=secret");
+    TransactionalFileSink<String> named = new TransactionalFileSink<>(address, line -> line);
+    assertEquals("s3a://bucket/results", named.deliveryProgress().orElseThrow().store());
+  }
 
   @Test
   void nothing_is_visible_before_its_commit() throws Exception {
