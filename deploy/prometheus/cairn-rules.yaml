@@ -139,7 +139,7 @@ groups:
     rules:
       - alert: CairnOutputWaits
         expr: |
-          max by (cluster, job, job_id, operator, store) (cairn_sink_waiting_seconds) >= 15
+          max by (cluster, job, job_id, operator, store) (cairn_sink_waiting_seconds) >= 12
             and on (cluster, job_id) cairn_job_alarm{kind="output-waits"} > 0
         labels: {severity: ticket}
         annotations:

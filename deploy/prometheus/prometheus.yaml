@@ -4,6 +4,8 @@
 #   cairn token create prometheus --role viewer --file tokens
 #
 # Its file goes to the coordinators and to the agents (security.tokens), else these answer 401.
+# "cairn cluster new" makes such a token, client/metrics.token, and gives its agents a token file of
+# their own, agent.tokens.
 # Without TLS and tokens leave out scheme, authorization and tls_config.
 global:
   scrape_interval: 15s

@@ -36,8 +36,10 @@ public record TaskFigures(
    * @param millis since 1970, or {@link #UNKNOWN}, {@link #SILENT}, {@link #ENDED}
    * @param heldBy the task that has promised the least; -1: itself
    * @param part of its input that has, if it is a source; may be empty
+   * @param idle whether all of its input is idle, so that it holds nothing back
+   * @param futureAllowed whether it is a source of which the job expects future timestamps
    */
-  public record Time(long millis, int heldBy, String part) {
+  public record Time(long millis, int heldBy, String part, boolean idle, boolean futureAllowed) {
     /** It has not begun. */
     public static final long UNKNOWN = Long.MIN_VALUE;
 
@@ -46,6 +48,11 @@ public record TaskFigures(
 
     /** It has ended, with the input. */
     public static final long ENDED = Long.MAX_VALUE;
+
+    /** Of input that is active, and is not expected to be ahead of the clock. */
+    public Time(long millis, int heldBy, String part) {
+      this(millis, heldBy, part, false, false);
+    }
 
     /** Whether a clock can show it. */
     public boolean isTime() {

@@ -48,8 +48,7 @@ public final class TimeWords {
         + ", "
         + Spans.inWords(Math.abs(behind))
         + (behind < -SAME_MILLIS ? " ahead of the clock" : " behind")
-        + "; held by "
-        + Watermarks.name(job, task);
+        + (time.idle() ? "; all input is idle" : "; held by " + Watermarks.name(job, task));
   }
 
   static String moment(long millis) {
@@ -62,20 +61,30 @@ public final class TimeWords {
     return time == null || !time.isTime() ? OptionalLong.empty() : OptionalLong.of(time.millis());
   }
 
-  /** The task whose time is least; of those that nobody waits for only if there are no others. */
+  /**
+   * The task whose watermark is the job's: the least of those with active input. Idle input holds
+   * nothing back, however old it is; where there is no other, the greatest watermark counts.
+   */
   private static int least(JobMovement job) {
     int slowest = -1;
+    int foremostIdle = -1;
     long least = Long.MAX_VALUE;
+    long greatestIdle = Long.MIN_VALUE;
     for (Map.Entry<Integer, TaskPace> each : job.tasks().entrySet()) {
       Time time = each.getValue().now().time();
-      if (time != null) {
-        long millis = time.millis() == Time.SILENT ? Time.ENDED - 1 : time.millis();
-        if (slowest < 0 || millis < least) {
-          slowest = each.getKey();
-          least = millis;
+      if (time == null) {
+        continue;
+      }
+      if (time.millis() != Time.ENDED && (time.idle() || time.millis() == Time.SILENT)) {
+        if (foremostIdle < 0 || time.millis() > greatestIdle) {
+          foremostIdle = each.getKey();
+          greatestIdle = time.millis();
         }
+      } else if (slowest < 0 || time.millis() < least) {
+        slowest = each.getKey();
+        least = time.millis();
       }
     }
-    return slowest;
+    return least == Time.ENDED && foremostIdle >= 0 ? foremostIdle : slowest;
   }
 }

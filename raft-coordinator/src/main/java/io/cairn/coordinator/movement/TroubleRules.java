@@ -6,6 +6,7 @@ import io.cairn.coordinator.movement.JobHealth.UnreachableInput;
 import io.cairn.coordinator.movement.Trouble.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Judges a job by what arrives. Pure.
@@ -15,10 +16,11 @@ import java.util.List;
  */
 public final class TroubleRules {
   /**
-   * With two seconds between heartbeats and a new leader's first ones, a pause is an alarm well
-   * before it has lasted 30 s. A database that restarts is back sooner.
+   * A pause in delivery is to be an alarm before it has lasted 30 s. Output begins to wait up to a
+   * checkpoint interval after the last delivery, commonly 10 s, and heartbeats and the leader take
+   * another 3 s. A database that restarts is back sooner.
    */
-  static final long OUTPUT_WAITS_MILLIS = 15_000;
+  static final long OUTPUT_WAITS_MILLIS = 12_000;
 
   /** A store that was in trouble is well again when its output is younger than this. */
   static final long OUTPUT_RECOVERED_MILLIS = 5_000;
@@ -34,6 +36,9 @@ public final class TroubleRules {
 
   /** For so long a late, future or bad record is worth an alarm: every monitor looks once. */
   static final long RECENT_MILLIS = 5 * 60_000;
+
+  /** The class of every outage, and the address that a sink puts before its error. */
+  private static final Pattern PREAMBLE = Pattern.compile("^IOException: (?:\\S+://\\S+: )?");
 
   private final JobMovement job;
   private final JobHealth health;
@@ -82,7 +87,7 @@ public final class TroubleRules {
       return;
     }
     String store = sink.store().isEmpty() ? "the store of " + sink.operator() : sink.store();
-    String why = sink.lastError();
+    String why = cause(sink);
     String cure = "look at that store; the output is kept";
     if (why.isEmpty() && sink.pausedMillis() >= OUTPUT_WAITS_MILLIS) {
       why = "a call has not returned, and there is no error";
@@ -100,6 +105,14 @@ public final class TroubleRules {
             why,
             sink.waitingMillis(),
             cure));
+  }
+
+  /**
+   * The last error without what says nothing beside the store's name: a narrow line has no room.
+   */
+  private static String cause(Sink sink) {
+    String error = sink.lastError();
+    return sink.store().isEmpty() ? error : PREAMBLE.matcher(error).replaceFirst("");
   }
 
   private void input(UnreachableInput input) {
@@ -139,16 +152,17 @@ public final class TroubleRules {
             "its watermark stands still while records come",
             "held by " + Watermarks.name(job, stall.source()),
             stall.millis(),
-            "check that split, and the idle timeout"));
+            "check that split, and Watermarks.idleTimeout"));
   }
 
-  /** Alone it is a warning, as a job may generate future dates on purpose. */
+  /** Alone it is a warning, as a job may generate future dates on purpose without saying so. */
   private void ahead(long nowMillis) {
-    long ahead = Watermarks.aheadMillis(job, nowMillis);
+    int task = Watermarks.foremostUnexpected(job);
+    long ahead = Watermarks.aheadMillis(job, task, nowMillis);
     if (ahead < WATERMARK_AHEAD_MILLIS / (had(Kind.WATERMARK_AHEAD, "") ? 2 : 1)) {
       return;
     }
-    int source = Watermarks.origin(job, Watermarks.foremost(job));
+    int source = Watermarks.origin(job, task);
     found.add(
         new Trouble(
             Kind.WATERMARK_AHEAD,
@@ -161,7 +175,9 @@ public final class TroubleRules {
                     TimeWords.moment(nowMillis + ahead),
                     Watermarks.name(job, source)),
             0,
-            "correct the timestamps; docs/troubleshooting.md has the way back"));
+            "correct the timestamps, cancel the job, and submit it with"
+                + " --set cairn.watermarks.rewind=true; if the dates are meant, with"
+                + " --set cairn.watermarks.future=allow"));
   }
 
   private void counts() {
@@ -169,7 +185,7 @@ public final class TroubleRules {
         Kind.FUTURE_TIMESTAMPS,
         health.futureRecords(),
         "reads timestamps far ahead of the clock",
-        "correct the clock or the time unit of their producer");
+        "correct their producer's clock, or divert them with futureRecordsTo");
     count(
         Kind.LATE_RECORDS,
         health.lateRecords(),

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the watermarks of a job that stand still or run ahead, and where they come from. Pure. */
@@ -57,13 +58,28 @@ public final class Watermarks {
     return false;
   }
 
-  /** The task with the greatest watermark; -1 if no clock can show any. */
-  static int foremost(JobMovement job) {
+  /**
+   * The task with the greatest watermark of those that should not be ahead of the clock; -1 if
+   * there is none. Behind a source that may be ahead, any task may be.
+   */
+  static int foremostUnexpected(JobMovement job) {
+    Set<Integer> allowed = new HashSet<>();
+    for (int source : job.graph().sources()) {
+      Time time = timeOf(job, source);
+      if (time != null && time.futureAllowed()) {
+        allowed.add(source);
+      }
+    }
+    return foremost(
+        job, task -> allowed.isEmpty() || (job.graph().isSource(task) && !allowed.contains(task)));
+  }
+
+  private static int foremost(JobMovement job, IntPredicate among) {
     int foremost = -1;
     long greatest = Long.MIN_VALUE;
     for (int task : job.tasks().keySet()) {
       Time time = timeOf(job, task);
-      if (time != null && time.isTime() && time.millis() > greatest) {
+      if (time != null && time.isTime() && time.millis() > greatest && among.test(task)) {
         foremost = task;
         greatest = time.millis();
       }
@@ -73,7 +89,12 @@ public final class Watermarks {
 
   /** By how much the greatest watermark of the job is ahead of the clock; 0 if it is not. */
   public static long aheadMillis(JobMovement job, long nowMillis) {
-    Time time = timeOf(job, foremost(job));
+    return aheadMillis(job, foremost(job, task -> true), nowMillis);
+  }
+
+  /** The same of one task's watermark. */
+  static long aheadMillis(JobMovement job, int task, long nowMillis) {
+    Time time = timeOf(job, task);
     return time == null || time.millis() <= nowMillis ? 0 : time.millis() - nowMillis;
   }
 

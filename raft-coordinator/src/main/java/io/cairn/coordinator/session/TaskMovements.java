@@ -38,7 +38,9 @@ final class TaskMovements {
             ? new TaskFigures.Time(
                 task.getTime().getMillis(),
                 task.getTime().getHeldBy() - 1,
-                task.getTime().getPart())
+                task.getTime().getPart(),
+                task.getTime().getIdle(),
+                task.getTime().getFutureAllowed())
             : null,
         task.getQueuePercent(),
         health(task));

@@ -79,11 +79,11 @@ final class TroubleRulesTest {
 
   @Test
   void aStoreThatTakesNothingIsNamedWithItsErrorAndTheJobDoesNotKeepUp() {
-    sinkSays(14, 14, "Connection refused");
+    sinkSays(11, 11, "Connection refused");
     assertEquals("", told());
-    sinkSays(15, 15, "Connection refused");
+    sinkSays(12, 12, "IOException: jdbc:postgresql://db:5432/shop: Connection refused");
     assertEquals("!! output waits for db:5432: Connection refused", told());
-    assertEquals("output waits for db:5432, for 15 s now", MovementWords.of(job(), judge()));
+    assertEquals("output waits for db:5432, for 12 s now", MovementWords.of(job(), judge()));
   }
 
   @Test
@@ -108,7 +108,7 @@ final class TroubleRulesTest {
   void theAlarmOfAStoreStaysWhileItsAgeSwingsAndOverARestartAndEndsWhenItIsWell() {
     sinkSays(16, 16, "");
     assertEquals(1, judge().size());
-    for (int age : new int[] {14, 6, 1, 3, 9, 14, 7}) {
+    for (int age : new int[] {11, 6, 1, 3, 9, 11, 7}) {
       seconds += 4;
       sinkSays(age, 0, "");
       assertEquals(1, judge().size(), "at an age of " + age + " s");
@@ -171,6 +171,27 @@ final class TroubleRulesTest {
         TimeWords.of(job(), NOON));
     says(DAILY, 0, 0, null, null, new TaskHealth(null, null, new Tally(1, 0), none(), none(), 0));
     assertEquals("!! " + why, told().lines().findFirst().orElseThrow());
+  }
+
+  @Test
+  void aJobThatAllowsFutureTimestampsMayBeAheadOfTheClock() {
+    long tomorrow = NOON + 86_400_000;
+    says(ORDERS, 0, 0, null, new Time(tomorrow, -1, "", false, true), TaskHealth.NONE);
+    says(DAILY, 0, 0, null, new Time(tomorrow, ORDERS, ""), TaskHealth.NONE);
+    assertEquals("", told());
+    assertEquals(86_400_000, Watermarks.aheadMillis(job(), NOON), "the metric still shows it");
+  }
+
+  @Test
+  void theOldWatermarkOfAnIdleSourceIsNotThatOfTheJob() {
+    Time yesterday = new Time(NOON - 86_400_000, -1, "", true, false);
+    says(ORDERS, 0, 0, null, yesterday, TaskHealth.NONE);
+    says(ORDERS + 1, 0, 0, null, new Time(NOON - 5_000, -1, ""), TaskHealth.NONE);
+    assertEquals(
+        "2027-01-15 07:59:55 UTC, 5 s behind; held by orders/1", TimeWords.of(job(), NOON));
+    says(ORDERS + 1, 0, 0, null, new Time(NOON - 5_000, -1, "", true, false), TaskHealth.NONE);
+    assertEquals(
+        "2027-01-15 07:59:55 UTC, 5 s behind; all input is idle", TimeWords.of(job(), NOON));
   }
 
   @Test
