@@ -17,7 +17,9 @@ final class JobHealthLines {
   static List<String> of(JsonNode movement) {
     List<String> lines = new ArrayList<>();
     JsonNode health = movement.path("health");
-    health.path("sinks").forEach(sink -> add(lines, "", sink(sink)));
+    for (JsonNode sink : health.path("sinks")) {
+      add(lines, "", sink(sink, hasAlarm(sink, movement)));
+    }
     counts(lines, "late records dropped", health.path("lateRecords"));
     counts(lines, "timestamps far ahead of the clock", health.path("futureRecords"));
     counts(lines, "bad records left out", health.path("badRecords"));
@@ -37,7 +39,18 @@ final class JobHealthLines {
     }
   }
 
-  private static String sink(JsonNode sink) {
+  private static boolean hasAlarm(JsonNode sink, JsonNode movement) {
+    for (JsonNode trouble : movement.path("troubles")) {
+      if (trouble.path("kind").asText().equals("output-waits")
+          && trouble.path("operator").equals(sink.path("operator"))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The last error is told once: by the sink's alarm, if it has one. */
+  private static String sink(JsonNode sink, boolean hasAlarm) {
     String store = sink.path("store").asText();
     List<String> parts = new ArrayList<>();
     if (sink.has("deliveredRecords")) {
@@ -54,7 +67,7 @@ final class JobHealthLines {
       parts.add(millis > 0 ? "waiting for " + Words.millis(millis) : "nothing waits");
     }
     String error = sink.path("lastError").asText();
-    if (!error.isEmpty()) {
+    if (!error.isEmpty() && !hasAlarm) {
       parts.add("last error: " + error);
     }
     return "sink "

@@ -50,6 +50,9 @@ final class AlarmLines {
     String mark =
         alarm.isCritical() ? look.paint(Colours.RED, "!! ") : look.paint(Colours.YELLOW, " ! ");
     String who = name(alarm.subject(), look) + ": ";
+    if (!whole && !look.wide() && alarm.isAboutServer()) {
+      return List.of(look.cut(mark + who + alarm.headline()), look.cut(INDENT + alarm.why()));
+    }
     int width = look.columns() - INDENT.length();
     List<String> lines = new ArrayList<>();
     if (whole && !look.wide()) {

@@ -52,6 +52,20 @@ record ReportedAlarm(JsonNode told) {
     return text("why").isEmpty() ? text("what") : text("what") + ": " + text("why");
   }
 
+  /** Whether its cause is a server's error, which matters more than its age and its next step. */
+  boolean isAboutServer() {
+    return text("kind").equals("output-waits") || text("kind").equals("input-unreachable");
+  }
+
+  /** What is wrong, without the cause. */
+  String headline() {
+    return text("what");
+  }
+
+  String why() {
+    return text("why");
+  }
+
   /** All that is known of the cause; empty when it is in {@link #what}. */
   String detail() {
     return text("detail");

@@ -59,6 +59,24 @@ class StatusLinesTest {
   }
 
   @Test
+  void a_server_and_its_error_are_readable_also_where_there_is_no_room_for_more() {
+    ReportedAlarm waits = alarm("orders");
+    ((ObjectNode) waits.told())
+        .put("kind", "output-waits")
+        .put("what", "output waits for PostgreSQL at db.example.org:5432/shop")
+        .put("why", "cannot execute INSERT in a read-only transaction");
+    Picture full = picture(3, 3, 300, 2);
+    List<ReportedAlarm> alarms = new ArrayList<>(full.alarms());
+    alarms.add(1, waits);
+    List<String> lines =
+        StatusLines.of(
+            new Picture(full.cluster(), full.members(), alarms, full.jobs(), List.of(), List.of()),
+            SCREEN);
+    int at = lines.indexOf("!! orders: output waits for PostgreSQL at db.example.org:5432/shop");
+    assertEquals("   cannot execute INSERT in a read-only transaction", lines.get(at + 1));
+  }
+
+  @Test
   void a_long_command_has_a_line_of_its_own_at_80_columns() {
     String command = "cairn job bad-records 12 revenue-by-shop-and-day skip";
     ReportedAlarm failing = alarm("orders");
