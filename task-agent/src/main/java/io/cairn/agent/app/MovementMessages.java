@@ -55,7 +55,9 @@ final class MovementMessages {
           StreamTime.newBuilder()
               .setMillis(time.reached().millis())
               .setHeldBy(time.heldBy() + 1)
-              .setPart(time.reached().part()));
+              .setPart(time.reached().part())
+              .setIdle(time.reached().idle())
+              .setFutureAllowed(time.reached().maxAheadMillis() == Long.MAX_VALUE));
     }
     add(task.health(), told);
     return told.build();

@@ -75,8 +75,8 @@ final class HealthWatch {
 
   /**
    * The time from the first to the last look that found new or waiting records behind the same
-   * watermark. It does not grow while the input is idle: then nothing is held back that was not
-   * before.
+   * watermark. It does not grow while no records come, and it ends when all input is idle: then the
+   * job has chosen that the watermark waits.
    */
   private long watermarkHeldNanos(TaskLoad load, long nowNanos) {
     TaskLoad.StreamClock time = load.time();
@@ -85,7 +85,8 @@ final class HealthWatch {
     }
     long moved = load.read() + load.emitted();
     long millis = time.reached().millis();
-    if (records < 0 || millis != watermark || millis == Long.MAX_VALUE) {
+    boolean holdsNothing = millis == Long.MAX_VALUE || time.reached().idle();
+    if (records < 0 || millis != watermark || holdsNothing) {
       held = false;
       heldNanos = 0;
     } else if (moved != records || load.queuePercent() > 0) {
