@@ -36,7 +36,7 @@ public interface BlobStore extends AutoCloseable {
 
   /**
    * Opens a file that somebody else has named, with spaces, umlauts and whatever {@link
-   * BlobPath#checkForeign} allows.
+   * BlobPath#checkForeign} allows. Keep it open for as long as one of its streams is read.
    *
    * @throws NoSuchFileException if there is no such file
    */
@@ -117,6 +117,21 @@ public interface BlobStore extends AutoCloseable {
    * @param directory a path, or the empty string for the root
    */
   List<BlobInfo> list(String directory) throws IOException;
+
+  /**
+   * Like {@link #list}, for a directory that other programs write to while it is read. It tells a
+   * missing directory from an empty one, where the store has directories.
+   *
+   * @throws NoSuchFileException if the directory is missing, as when its disk is not mounted
+   */
+  default List<ForeignFile> listForeign(String directory) throws IOException {
+    return list(directory).stream()
+        .map(
+            one ->
+                new ForeignFile(
+                    one.path(), one.length(), one.directory(), ForeignFile.UNKNOWN_TIME, false))
+        .toList();
+  }
 
   /** Lets go of connections. Open files of this store fail from then on. */
   @Override

@@ -296,6 +296,15 @@ final class HadoopBlobStore implements BlobStore {
   }
 
   @Override
+  public List<ForeignFile> listForeign(String directory) throws IOException {
+    BlobPath.checkDirectory(directory);
+    return ForeignListing.of(
+        lags ? caughtUp(fileSystem) : fileSystem,
+        directory.isEmpty() ? root : resolve(directory),
+        directory.isEmpty() ? "" : directory + "/");
+  }
+
+  @Override
   public void close() throws IOException {
     try (trusting) {
       fileSystem.close();

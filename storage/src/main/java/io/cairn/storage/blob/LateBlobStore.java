@@ -92,6 +92,11 @@ final class LateBlobStore implements BlobStore {
   }
 
   @Override
+  public List<ForeignFile> listForeign(String directory) throws IOException {
+    return opened().listForeign(directory);
+  }
+
+  @Override
   public synchronized void close() throws IOException {
     closed = true;
     BlobStore store = opened;

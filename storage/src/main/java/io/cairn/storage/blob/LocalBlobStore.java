@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,20 +48,20 @@ final class LocalBlobStore implements BlobStore {
 
   @Override
   public BlobInput open(String path) throws IOException {
-    return open(path, resolve(path));
+    return open(path, resolve(path), false);
   }
 
   @Override
   public BlobInput openForeign(String path) throws IOException {
-    return open(path, root.resolve(BlobPath.checkForeign(path)));
+    return open(path, root.resolve(BlobPath.checkForeign(path)), true);
   }
 
-  private static BlobInput open(String path, Path file) throws IOException {
+  private static BlobInput open(String path, Path file, boolean foreign) throws IOException {
     if (Files.isDirectory(file)) {
       throw new IOException("is a directory: " + path);
     }
     FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
-    return new LocalInput(file, channel, channel.size());
+    return new LocalInput(file, channel, channel.size(), foreign);
   }
 
   @Override
@@ -102,8 +104,19 @@ final class LocalBlobStore implements BlobStore {
 
   @Override
   public List<BlobInfo> list(String directory) throws IOException {
+    try {
+      return listForeign(directory).stream()
+          .map(one -> new BlobInfo(one.path(), one.length(), one.directory()))
+          .toList();
+    } catch (NoSuchFileException e) {
+      return List.of();
+    }
+  }
+
+  @Override
+  public List<ForeignFile> listForeign(String directory) throws IOException {
     Path path = root.resolve(BlobPath.checkDirectory(directory));
-    List<BlobInfo> entries = new ArrayList<>();
+    List<ForeignFile> entries = new ArrayList<>();
     try (DirectoryStream<Path> children = Files.newDirectoryStream(path)) {
       for (Path child : children) {
         BasicFileAttributes attributes;
@@ -114,12 +127,14 @@ final class LocalBlobStore implements BlobStore {
         }
         boolean isDirectory = attributes.isDirectory();
         String name = root.relativize(child).toString();
-        entries.add(new BlobInfo(name, isDirectory ? 0 : attributes.size(), isDirectory));
+        long length = isDirectory ? 0 : attributes.size();
+        long modified = attributes.lastModifiedTime().to(TimeUnit.MICROSECONDS);
+        entries.add(new ForeignFile(name, length, isDirectory, modified, false));
       }
-    } catch (NoSuchFileException e) {
-      return List.of();
+    } catch (DirectoryIteratorException e) {
+      throw e.getCause();
     }
-    entries.sort(Comparator.comparing(BlobInfo::path));
+    entries.sort(Comparator.comparing(ForeignFile::path));
     return List.copyOf(entries);
   }
 
@@ -208,7 +223,45 @@ final class LocalBlobStore implements BlobStore {
     }
   }
 
-  private record LocalInput(Path file, FileChannel channel, long length) implements BlobInput {
+  /** Reads an open file from a position, and leaves it open. */
+  private static final class SharedStream extends InputStream {
+    private final FileChannel channel;
+    private long position;
+
+    SharedStream(FileChannel channel, long position) {
+      this.channel = channel;
+      this.position = position;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+    }
+
+    @Override
+    public int read(byte[] bytes, int offset, int length) throws IOException {
+      int read = channel.read(ByteBuffer.wrap(bytes, offset, length), position);
+      position += Math.max(0, read);
+      return read;
+    }
+
+    @Override
+    public long skip(long count) throws IOException {
+      long skipped = Math.max(0, Math.min(count, channel.size() - position));
+      position += skipped;
+      return skipped;
+    }
+  }
+
+  /**
+   * An open file.
+   *
+   * @param foreign whether another program may rename, replace or delete it. Its streams then read
+   *     the file that was opened, not the one that has its name by now.
+   */
+  private record LocalInput(Path file, FileChannel channel, long length, boolean foreign)
+      implements BlobInput {
     @Override
     public void readFully(long position, byte[] bytes, int offset, int length) throws IOException {
       readFully(position, ByteBuffer.wrap(bytes, offset, length));
@@ -228,6 +281,9 @@ final class LocalBlobStore implements BlobStore {
 
     @Override
     public InputStream stream(long from) throws IOException {
+      if (foreign) {
+        return new SharedStream(channel, from);
+      }
       FileChannel own = FileChannel.open(file, StandardOpenOption.READ);
       return Channels.newInputStream(own.position(from));
     }

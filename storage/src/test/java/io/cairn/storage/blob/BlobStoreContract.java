@@ -242,6 +242,17 @@ abstract class BlobStoreContract {
     assertThrows(IllegalArgumentException.class, () -> store().openForeign(path));
   }
 
+  @Test
+  void aForeignListingHasTheFilesOfAPlainOne() throws IOException {
+    write("b", new byte[3]);
+    write("a/inner", new byte[1]);
+    assertEquals(
+        List.of(dir + "/a 0 true false", dir + "/b 3 false false"),
+        store().listForeign(dir).stream()
+            .map(one -> one.path() + " " + one.length() + " " + one.directory() + " " + one.open())
+            .toList());
+  }
+
   private boolean tryPublish(String from, String to) throws IOException {
     try {
       store().publish(dir + "/" + from, dir + "/" + to);

@@ -1,6 +1,7 @@
 package io.cairn.storage.blob;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,31 @@ class LocalBlobStoreTest extends BlobStoreContract {
     for (String root : List.of("relative", "file:relative", "hdfs:relative")) {
       assertThrows(
           IllegalArgumentException.class, () -> BlobStores.open(URI.create(root), Map.of()), root);
+    }
+  }
+
+  @Test
+  void onlyAForeignListingTellsAMissingDirectoryFromAnEmptyOne(@TempDir Path parent)
+      throws IOException {
+    try (BlobStore store = new LocalBlobStore(parent.resolve("mount"))) {
+      assertEquals(List.of(), store.list(""));
+      assertThrows(NoSuchFileException.class, () -> store.listForeign(""));
+      Files.createDirectory(parent.resolve("mount"));
+      assertEquals(List.of(), store.listForeign(""));
+    }
+  }
+
+  @Test
+  void theStreamsOfAForeignFileReadItAfterAnotherHasTakenItsName(@TempDir Path logs)
+      throws IOException {
+    Path file = Files.write(logs.resolve("app.log"), new byte[] {1, 2, 3});
+    try (BlobStore store = new LocalBlobStore(logs);
+        BlobInput opened = store.openForeign("app.log")) {
+      Files.delete(file);
+      Files.write(file, new byte[] {9, 9, 9});
+      try (InputStream in = opened.stream(1)) {
+        assertArrayEquals(new byte[] {2, 3}, in.readAllBytes());
+      }
     }
   }
 }

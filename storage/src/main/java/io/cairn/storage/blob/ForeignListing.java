@@ -1,0 +1,109 @@
+package io.cairn.storage.blob;
+
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.hadoop.fs.FSDataInputStream;
+import org.apache.hadoop.fs.FileStatus;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.LocatedFileStatus;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.RemoteIterator;
+import org.apache.hadoop.fs.viewfs.ViewFileSystem;
+import org.apache.hadoop.hdfs.DistributedFileSystem;
+import org.apache.hadoop.hdfs.client.HdfsDataInputStream;
+import org.apache.hadoop.hdfs.protocol.HdfsLocatedFileStatus;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lists a directory of a Hadoop file system that other programs write to. Any thread.
+ *
+ * <p>HDFS lists an open file with the length that it had at its last complete block. A listing with
+ * block locations says which files are open without a request for each file, and only those are
+ * asked for their visible length.
+ */
+final class ForeignListing {
+  private static final Logger log = LoggerFactory.getLogger(ForeignListing.class);
+
+  private ForeignListing() {}
+
+  /**
+   * See {@link BlobStore#listForeign}.
+   *
+   * @param prefix is put before each name
+   */
+  static List<ForeignFile> of(FileSystem files, Path directory, String prefix) throws IOException {
+    List<ForeignFile> entries;
+    try {
+      entries = entries(files, directory, prefix);
+    } catch (FileNotFoundException e) {
+      if (files.getScheme().equals("s3a")) {
+        return List.of(); // A directory of an object store ends with its last object.
+      }
+      throw (IOException) new NoSuchFileException(directory.toString()).initCause(e);
+    }
+    entries.sort(Comparator.comparing(ForeignFile::path));
+    return List.copyOf(entries);
+  }
+
+  private static List<ForeignFile> entries(FileSystem files, Path directory, String prefix)
+      throws IOException {
+    if (files instanceof DistributedFileSystem) {
+      return ofHdfs(files, directory, prefix);
+    }
+    if (files instanceof ViewFileSystem) {
+      Path target = files.resolvePath(directory);
+      for (FileSystem mounted : files.getChildFileSystems()) {
+        if (mounted instanceof DistributedFileSystem
+            && mounted.getUri().resolve("/").equals(target.toUri().resolve("/"))) {
+          return ofHdfs(mounted, target, prefix);
+        }
+      }
+    }
+    List<ForeignFile> entries = new ArrayList<>();
+    for (FileStatus status : files.listStatus(directory)) {
+      entries.add(entry(prefix, status, status.getLen(), false));
+    }
+    return entries;
+  }
+
+  private static List<ForeignFile> ofHdfs(FileSystem hdfs, Path directory, String prefix)
+      throws IOException {
+    List<ForeignFile> entries = new ArrayList<>();
+    RemoteIterator<LocatedFileStatus> statuses = hdfs.listLocatedStatus(directory);
+    while (statuses.hasNext()) {
+      LocatedFileStatus status = statuses.next();
+      boolean open =
+          status instanceof HdfsLocatedFileStatus located
+              && located.getLocatedBlocks() != null
+              && located.getLocatedBlocks().isUnderConstruction();
+      entries.add(
+          entry(prefix, status, open ? visibleLength(hdfs, status) : status.getLen(), open));
+    }
+    return entries;
+  }
+
+  private static long visibleLength(FileSystem hdfs, FileStatus status) {
+    try (FSDataInputStream in = hdfs.open(status.getPath())) {
+      return in instanceof HdfsDataInputStream file ? file.getVisibleLength() : status.getLen();
+    } catch (IOException e) {
+      // One such file must not hide the others. Whoever reads it meets the same error.
+      log.debug("the length of {} is not known now", status.getPath(), e);
+      return status.getLen();
+    }
+  }
+
+  private static ForeignFile entry(String prefix, FileStatus status, long length, boolean open) {
+    return new ForeignFile(
+        prefix + status.getPath().getName(),
+        status.isDirectory() ? 0 : length,
+        status.isDirectory(),
+        TimeUnit.MILLISECONDS.toMicros(status.getModificationTime()),
+        open);
+  }
+}
