@@ -134,7 +134,11 @@ final class LocalCheckpoints implements TaskListener {
       return failed.reason();
     }
     String operator = graph.operators().get(graph.operatorOf(failed.task())).id();
-    return operator + "/" + graph.instanceOf(failed.task()) + " failed: " + failed.reason();
+    return operator
+        + "/"
+        + graph.instanceOf(failed.task())
+        + " failed: "
+        + failed.reasonWithValues();
   }
 
   @Override

@@ -1,7 +1,8 @@
 package io.cairn.api.files;
 
-import io.cairn.storage.blob.BlobInfo;
+import io.cairn.storage.blob.ForeignFile;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -11,53 +12,72 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks into a directory once a second, and waits for no answer but the first: a store far away
- * takes seconds for thousands of files, and a barrier would wait. Of the task's thread.
+ * Lists a directory once a second, and waits for no answer but the first: a store far away takes
+ * seconds for thousands of files, and a barrier would wait. A directory that is missing gives no
+ * listing at all, so its files are not taken for deleted. Of the task's thread.
  */
 final class DirectoryLooks {
   private static final Logger log = LoggerFactory.getLogger(DirectoryLooks.class);
   private static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Then somebody is to hear of it, by a failure of the task. */
-  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(10);
+  /** An older listing does not prove that there is nothing to read. */
+  private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final String called;
   private final Listing listing;
   private final Looking looking;
-  private @Nullable CompletableFuture<List<BlobInfo>> question;
+  private final Outage outage;
+  private @Nullable CompletableFuture<Look> question;
   private long askedNanos;
-  private long heardNanos;
-  private boolean away;
+
+  /** When the last listing was made, and when it was asked for. */
+  private long listedNanos;
+
+  private long provedNanos;
 
   /** Lists the directory. */
   interface Listing {
-    List<BlobInfo> now() throws IOException;
+    List<ForeignFile> now() throws IOException;
   }
+
+  /**
+   * One listing.
+   *
+   * @param nanos when it was made, which is long ago if the task was held up since
+   */
+  record Look(List<ForeignFile> files, long nanos) {}
 
   DirectoryLooks(String called, Listing listing, Looking looking) {
     this.looking = looking;
     this.called = called;
     this.listing = listing;
+    this.outage = new Outage(called);
   }
 
-  /** What is there as the source opens. */
-  List<BlobInfo> first(long now) throws IOException {
-    List<BlobInfo> there = listing.now();
-    if (there.isEmpty()) {
-      log.warn("{} has no files yet; waiting for the first", called);
-    }
+  /** What is there as the source opens; empty if the directory is missing. */
+  Optional<Look> first(long now) throws IOException {
     askedNanos = now;
-    heardNanos = now;
-    return there;
+    listedNanos = now;
+    provedNanos = now;
+    try {
+      List<ForeignFile> there = listing.now();
+      if (there.isEmpty()) {
+        log.warn("{} has no files yet; waiting for the first", called);
+      }
+      return Optional.of(new Look(there, now));
+    } catch (NoSuchFileException e) {
+      outage.failed(e, now);
+      return Optional.empty();
+    }
   }
 
   /**
    * What is there, if there is a new answer.
    *
-   * @throws IOException if there was none for ten minutes
+   * @throws IOException if the store has failed for ten minutes
    */
-  Optional<List<BlobInfo>> next(long now) throws IOException {
-    CompletableFuture<List<BlobInfo>> asked = question;
+  Optional<Look> next(long now) throws IOException {
+    CompletableFuture<Look> asked = question;
     if (asked == null) {
       if (now - askedNanos >= EVERY_NANOS) {
         askedNanos = now;
@@ -71,41 +91,45 @@ final class DirectoryLooks {
     question = null;
     Throwable why = asked.handle((there, thrown) -> thrown).getNow(null);
     if (why == null) {
-      return Optional.of(asked.getNow(List.of()));
+      Look look = asked.join();
+      listedNanos = look.nanos();
+      provedNanos = askedNanos;
+      outage.end();
+      return Optional.of(look);
     }
-    failed(why, now);
+    if (!(why instanceof IOException)) {
+      throw new IOException(called + " cannot be read: " + why.getMessage(), why);
+    }
+    outage.failed(why, now);
     return Optional.empty();
   }
 
-  /** All went well with what was there. */
-  void succeeded(long now) {
-    heardNanos = now;
-    away = false;
-  }
-
   /**
-   * The directory, or a file in it, cannot be read now.
-   *
-   * @throws IOException if that has been so for ten minutes
+   * How long ago the last listing was asked for. It is negative if no listing is recent enough to
+   * prove that nothing else is there.
    */
-  void failed(Throwable why, long now) throws IOException {
-    if (now - heardNanos > PATIENCE_NANOS || !(why instanceof IOException)) {
-      throw new IOException(called + " cannot be read: " + why.getMessage(), why);
-    }
-    if (!away) {
-      log.warn("{} cannot be read now; trying again: {}", called, why.getMessage());
-    }
-    away = true;
+  long proofAgeNanos(long now) {
+    return outage.lasts() || now - listedNanos >= FRESH_NANOS ? -1 : now - provedNanos;
   }
 
-  private CompletableFuture<List<BlobInfo>> ask() {
-    CompletableFuture<List<BlobInfo>> answer = new CompletableFuture<>();
+  /** Why there is no listing: the store has failed, or hangs as a network file system may. */
+  Optional<String> trouble(long now) {
+    CompletableFuture<Look> asked = question;
+    if (!outage.lasts() && asked != null && !asked.isDone() && now - askedNanos >= FRESH_NANOS) {
+      long seconds = TimeUnit.NANOSECONDS.toSeconds(now - askedNanos);
+      return Optional.of(called + " has not answered a listing for " + seconds + " s");
+    }
+    return outage.trouble(now);
+  }
+
+  private CompletableFuture<Look> ask() {
+    CompletableFuture<Look> answer = new CompletableFuture<>();
     looking
         .executor()
         .execute(
             () -> {
               try {
-                answer.complete(listing.now());
+                answer.complete(new Look(listing.now(), looking.now()));
               } catch (Throwable e) { // whatever it is, the task's thread hears of it
                 answer.completeExceptionally(e);
               }

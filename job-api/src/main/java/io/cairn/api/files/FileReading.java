@@ -66,7 +66,10 @@ public final class FileReading<T> {
     return with(new Options(repeat(), records, brokenRecords(), options.side, options.watch));
   }
 
-  /** What to do about records that cannot be understood; if nothing is said, the task fails. */
+  /**
+   * What to do about records that cannot be understood, are null, or have no timestamp; if nothing
+   * is said, the task fails. {@code cairn job bad-records} replaces this choice.
+   */
   public FileReading<T> onBrokenRecord(BrokenLines policy) {
     return with(new Options(repeat(), ratePerSecond(), policy, options.side, options.watch));
   }
@@ -82,10 +85,13 @@ public final class FileReading<T> {
   }
 
   /**
-   * Goes on with files that come into the directory while the job runs, and never ends. Each name
-   * is read once, when its file has not grown for five seconds. Names of files that are being
-   * written are left out until they get their own: {@code .x}, {@code _x}, {@code x.part}, {@code
-   * x.tmp} and the like. A file that is read may be deleted or moved away.
+   * Goes on with files that come into the directory while the job runs, and never ends. Each file
+   * is read once, when it has not changed for five seconds and, in HDFS, is closed. Names of files
+   * that are being written are left out until they get their own: {@code .x}, {@code _x}, {@code
+   * x.part}, {@code x.tmp} and the like. A file with other content under a known name is a new one.
+   *
+   * <p>A file may be deleted or moved away once a checkpoint has completed after it was read.
+   * Before that, a restart needs it again.
    *
    * <p>The time of the stream waits for the next file, whose records may be as old as the last
    * ones, unless {@link #timeGoesOn} is said.

@@ -10,11 +10,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the records of a file, or of all files in a directory, or of those that fit a pattern such
@@ -25,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <p>What is there when the job starts must stay as it is. What comes later is not read, unless the
  * source {@linkplain FileReading#watch() watches} the directory for new files, or follows those
  * that {@linkplain FileReading#tail grow}. Empty lines are left out. When the store goes away, the
- * source waits, for ten minutes.
+ * source waits for ten minutes, and for a missing directory without a limit.
  *
  * <pre>{@code
  * FileSource.records(URI.create("file:///data/flights.csv"), Csv.of(Flight.class))
@@ -39,8 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger(FileSource.class);
-
   /** Bounds one poll to a fraction of a millisecond's work or so: a barrier waits for it. */
   private static final int RECORDS_PER_POLL = 256;
 
@@ -49,28 +45,21 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
   /** While there is no file to read. */
   private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
-  /** Then somebody is to hear of it, by a failure of the task. */
-  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(10);
-
   private final FileReading<T> settings;
   private final Looking looking;
   private final Pace pace;
   private final FileSplits splits;
-  private final BrokenRecords broken;
+
+  /** Keeps track of a store that does not give the current file. */
+  private final Outage outage;
+
+  private @Nullable BrokenRecords broken;
   private @Nullable FileSplit current;
-  private @Nullable InputFiles files;
-  private @Nullable OpenInput<T> file;
-
-  /** Since when, by {@link System#nanoTime}; counts while it is away. */
-  private long awaySince;
-
-  private boolean away;
+  private @Nullable SplitReader<T> input;
   private int formatLevel;
 
   /** What this instance reads of the file in all passes, in bytes; after a rescale about that. */
   private long share;
-
-  private @Nullable RecordReader<T> reader;
 
   /** Null: no file comes later. */
   private @Nullable Watched watched;
@@ -82,7 +71,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     this.looking = looking;
     this.splits = new FileSplits(settings.repeat());
     this.pace = new Pace(settings.ratePerSecond());
-    this.broken = new BrokenRecords(settings);
+    this.outage = new Outage(settings.file().toString());
   }
 
   /**
@@ -108,12 +97,14 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
   @Override
   public void open(TaskContext context) throws IOException {
     formatLevel = context.formatLevel();
+    broken = new BrokenRecords(settings, context);
     if (settings.watched().isPresent()) {
       watch(context, settings.watched().get());
       return;
     }
     InputFiles found = InputFiles.find(settings.file(), context);
-    files = found;
+    SplitReader<T> reader = new SplitReader<>(found, settings.format(), null);
+    input = reader;
     int instance = context.instance();
     int parallelism = context.parallelism();
     Optional<List<byte[]>> restored = context.restoredSplits();
@@ -126,8 +117,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     }
     long all = found.files().stream().mapToLong(BlobInfo::length).sum();
     if (!found.areSeveral()) {
-      OpenInput<T> only = OpenInput.open(found, "", settings.format());
-      file = only;
+      OpenInput<T> only = reader.open("");
       long begin = only.records().begin();
       if (restored.isEmpty()) {
         FileRange range = FileRange.of(only.octets(), begin, instance, parallelism);
@@ -140,19 +130,30 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     share = all / parallelism * settings.repeat();
     current = splits.take();
     if (current != null && !found.areSeveral()) {
-      opened(current).check(current);
+      reader.fileOf(current).check(current, false);
     }
   }
 
   private void watch(TaskContext context, DirectoryWatch how) throws IOException {
     InputFiles all = InputFiles.watched(settings.file(), context);
-    files = all;
-    NewFiles later = new NewFiles(context, all, how);
+    NewFiles later;
+    try {
+      later = new NewFiles(context, all, how);
+    } catch (RuntimeException e) {
+      all.close();
+      throw e;
+    }
+    input = new SplitReader<>(all, settings.format(), later);
     DirectoryLooks looks = new DirectoryLooks(settings.file().toString(), all::now, looking);
     watched = new Watched(later, looks);
     context.restoredSplits().orElse(List.of()).forEach(part -> add(FileSplit.decode(part)));
-    long now = looking.now();
-    later.added(looks.first(now), now).forEach(this::add);
+    take(later, looks.first(looking.now()));
+  }
+
+  private void take(NewFiles later, Optional<DirectoryLooks.Look> look) throws IOException {
+    if (look.isPresent()) {
+      later.added(look.get(), splits.files(current)).forEach(this::add);
+    }
   }
 
   private void add(FileSplit later) {
@@ -160,70 +161,64 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     share += later.left();
   }
 
-  /** Whether there is something to read now, or will be. */
-  private Poll look(Watched directory, long now) throws IOException {
-    var there = directory.looks().next(now);
-    if (there.isPresent()) {
-      directory.looks().succeeded(now);
-      directory.files().added(there.get(), now).forEach(this::add);
-    }
-    if (current == null) {
-      current = splits.take();
-    }
-    if (current != null) {
-      return Poll.more();
-    }
-    directory.files().pause();
-    return Poll.idle(LOOK_AGAIN);
-  }
-
   @Override
   public Poll poll(Output<T> out) throws Exception {
-    try {
-      Poll next = read(out);
-      away = false;
-      return next;
-    } catch (Exception e) { // formats wrap what a store has thrown
-      OpenInput<T> input = file;
-      if (input == null || !input.octets().isAway() || hasWaitedLong()) {
-        throw e;
+    Watched directory = watched;
+    if (directory != null) {
+      long now = looking.now();
+      take(directory.files(), directory.looks().next(now));
+      current = current == null ? splits.take() : current;
+      if (current == null) {
+        directory.files().pause(directory.looks().proofAgeNanos(now));
+        return Poll.idle(LOOK_AGAIN);
       }
-      log.debug("{} cannot be read now", settings.file(), e);
-      try {
-        closeReader();
-      } catch (IOException unused) {
-        // It is opened anew.
-      }
-      return Poll.idle(ASK_AGAIN);
     }
+    Poll next = readOrWait(out);
+    if (directory != null && next.state() == Poll.State.IDLE) {
+      directory.files().hold();
+    }
+    return next;
   }
 
-  private boolean hasWaitedLong() {
-    long now = System.nanoTime();
-    if (!away) {
-      log.warn("{} cannot be read now; trying again", settings.file());
-      away = true;
-      awaySince = now;
+  private Poll readOrWait(Output<T> out) throws Exception {
+    try {
+      Poll next = read(out);
+      outage.end();
+      return next;
+    } catch (StoreAwayException e) {
+      input().abandon(e);
+      outage.failed(e.why(), looking.now());
+      return Poll.idle(ASK_AGAIN);
+    } catch (UnreadableFileException e) {
+      input().abandon(e);
+      outage.end();
+      FileSplit split = Objects.requireNonNull(current);
+      broken().addFile(input().called(split), split.at(), e, out);
+      splits.removeFile(split.file());
+      current = splits.take();
+      return Poll.more();
     }
-    return now - awaySince > PATIENCE_NANOS;
   }
 
   private Poll read(Output<T> out) throws Exception {
     long now = System.nanoTime();
-    Watched directory = watched;
-    if (directory != null) {
-      Poll there = look(directory, looking.now());
-      if (there.state() != Poll.State.MORE) {
-        return there;
-      }
-    }
+    SplitReader<T> reader = input();
     for (int i = 0; i < RECORDS_PER_POLL && (i == 0 || out.takesMore()); i++) {
       FileSplit split = current;
       if (split == null) {
-        return directory == null ? Poll.end() : Poll.more();
+        return watched == null ? Poll.end() : Poll.more();
       }
-      RecordReader<T> records = openReader(split);
-      split = known(split);
+      if (split.left() == 0) { // without opening the file, which may be deleted by now
+        passed(split);
+        continue;
+      }
+      RecordReader<T> records;
+      try {
+        records = reader.readerOf(split);
+        split = known(split);
+      } catch (IOException | RuntimeException e) {
+        throw reader.classified(split, e);
+      }
       if (records.octet() >= split.to()) {
         passed(split);
         continue;
@@ -256,31 +251,46 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     return Optional.of(new InputProgress(Math.max(0, share - left), left));
   }
 
+  @Override
+  public Optional<String> inputTrouble() {
+    long now = looking.now();
+    Watched directory = watched;
+    Optional<String> trouble = outage.trouble(now);
+    return directory == null
+        ? trouble
+        : trouble.or(() -> directory.looks().trouble(now)).or(() -> directory.files().trouble(now));
+  }
+
   /** Broken lines left out by this instance since it was opened. */
   public long brokenLines() {
-    return broken.count();
+    return broken == null ? 0 : broken.count();
   }
 
   private boolean readOne(FileSplit split, RecordReader<T> records, Output<T> out)
       throws Exception {
     long octet = records.octet();
-    T record;
+    boolean emitted = false;
     try {
-      record = records.next();
+      T record;
+      try {
+        record = records.next();
+      } catch (IOException | RuntimeException e) {
+        throw input().classified(split, e);
+      }
+      if (record != null) {
+        broken().emit(record, out);
+        emitted = true;
+      }
     } catch (BrokenRecordException e) {
-      OpenInput<T> input = opened(split);
-      broken.add(input.called(), input.records(), octet, e, out);
-      record = null;
-    } catch (IOException e) {
-      throw new IOException(opened(split).called() + ": " + e.getMessage(), e);
-    }
-    FileSplit after = split.readTo(records.octet(), records.index());
-    if (record != null) {
-      out.emit(record);
+      OpenInput<T> file = input().fileOf(split);
+      if (file.octets().isAway()) { // the format has taken the store's error for the record's
+        throw new StoreAwayException(file.called(), e);
+      }
+      broken().add(file.called(), file.records(), octet, e, out);
     }
     // Only once the record is out: a failure between must not lose it.
-    current = after;
-    return record != null;
+    current = split.readTo(records.octet(), records.index());
+    return emitted;
   }
 
   /** It has a fingerprint from now on, by which it is known again if it grows. */
@@ -288,67 +298,36 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     if (Fingerprint.isTaken(split.print())) {
       return split;
     }
-    FileSplit known = split.withPrint(Fingerprint.upTo(opened(split).octets(), split.fileLength()));
+    long print = Fingerprint.upTo(input().fileOf(split).octets(), split.fileLength());
+    FileSplit known = split.withPrint(print);
     current = known;
     return known;
   }
 
   private void passed(FileSplit split) throws IOException {
-    closeReader();
+    input().closeReader();
     splits.add(split.nextPass());
-    current = splits.take();
-  }
-
-  /** The file of a part. */
-  private OpenInput<T> opened(FileSplit split) throws IOException {
-    OpenInput<T> open = file;
-    if (open == null || !open.name().equals(split.file())) {
-      if (files == null) {
-        throw new IllegalStateException("open was not called");
-      }
-      closeFile();
-      open = OpenInput.open(files, split.file(), settings.format());
-      file = open;
-      open.check(split);
-    }
-    return open;
-  }
-
-  private RecordReader<T> openReader(FileSplit split) throws IOException {
-    RecordReader<T> open = reader;
-    if (open == null) {
-      RecordFile<T> records = opened(split).records();
-      open =
-          split.begun()
-              ? records.at(split.at(), split.index())
-              : records.from(Math.max(split.at(), records.begin()));
-      reader = open;
-    }
-    return open;
-  }
-
-  private void closeReader() throws IOException {
-    RecordReader<T> open = reader;
-    reader = null;
-    if (open != null) {
-      open.close();
+    FileSplit next = splits.take();
+    current = next;
+    if (next == null
+        || !next.file().equals(split.file())
+        || next.fileLength() != split.fileLength()) {
+      input().closeFile(); // A later split of this name may be of another file.
     }
   }
 
-  private void closeFile() throws IOException {
-    OpenInput<T> open = file;
-    file = null;
-    if (open != null) {
-      open.close();
-    }
+  private SplitReader<T> input() {
+    return Objects.requireNonNull(input, "open was not called");
+  }
+
+  private BrokenRecords broken() {
+    return Objects.requireNonNull(broken, "open was not called");
   }
 
   @Override
   public void close() throws IOException {
-    closeReader();
-    closeFile();
-    if (files != null) {
-      files.close();
+    if (input != null) {
+      input.close();
     }
   }
 }

@@ -3,8 +3,10 @@ package io.cairn.api.files;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,21 @@ final class FileSplits {
   /** Takes the part that is read next; null at the end. */
   @Nullable FileSplit take() {
     return waiting.poll();
+  }
+
+  /** Leaves out what is left of a file. */
+  void removeFile(String name) {
+    waiting.removeIf(split -> split.file().equals(name));
+  }
+
+  /** The files of which something is left. */
+  Set<String> files(@Nullable FileSplit current) {
+    Set<String> names = new HashSet<>();
+    waiting.forEach(split -> names.add(split.file()));
+    if (current != null) {
+      names.add(current.file());
+    }
+    return names;
   }
 
   /** All parts, divided, in the order in which they are read. */

@@ -12,7 +12,8 @@ import java.util.function.Supplier;
  * app-2026-12-01.log.gz}, belong to {@code app.log} and are read first.
  *
  * <p>A record ends with its line. The last line of a file that is written no more is read without
- * an end, after a minute. What is cut off or deleted before it was read is lost.
+ * an end, after a minute. What is cut off or deleted before it was read is lost, and a warning
+ * names the file. Files compressed with other programs than gzip and zstd are left out.
  *
  * @param <T> the record type
  */

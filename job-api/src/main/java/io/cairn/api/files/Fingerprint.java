@@ -20,6 +20,9 @@ final class Fingerprint {
   /** Of a file of which nothing was read: it may still become another one. */
   static final long OF_NOTHING = 1;
 
+  /** A file of up to twice this length is told from another by all its bytes. */
+  private static final int CONTENT_END_BYTES = 128 << 10;
+
   private Fingerprint() {}
 
   static boolean isTaken(long print) {
@@ -41,8 +44,18 @@ final class Fingerprint {
 
   /** That of the first so many octets of a file, taken from where they begin and where they end. */
   static long upTo(BlobInput file, long length) throws IOException {
-    int start = (int) Math.min(length, START_BYTES);
-    int end = (int) Math.min(length - start, END_BYTES);
+    return ofEnds(file, length, START_BYTES, END_BYTES);
+  }
+
+  /** Like {@link #upTo}, of so much more that it tells two versions of a file apart. */
+  static long ofContent(BlobInput file, long length) throws IOException {
+    return ofEnds(file, length, CONTENT_END_BYTES, CONTENT_END_BYTES);
+  }
+
+  private static long ofEnds(BlobInput file, long length, int startBytes, int endBytes)
+      throws IOException {
+    int start = (int) Math.min(length, startBytes);
+    int end = (int) Math.min(length - start, endBytes);
     byte[] octets = new byte[start + end];
     file.readFully(0, octets, 0, start);
     file.readFully(length - end, octets, start, end);

@@ -4,6 +4,7 @@ import io.cairn.api.TaskContext;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.ForeignFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
@@ -65,20 +66,21 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
   }
 
   /**
-   * The files that are complete by their names, of a sink those that are committed. In the order of
-   * their names; directories are left out. Any thread.
+   * The files that are complete by their names, of a sink those that are committed, and the
+   * directories whose names fit. In the order of their names. Any thread.
    */
-  List<BlobInfo> now() throws IOException {
+  List<ForeignFile> now() throws IOException {
     String pattern = patternOf(given);
-    List<BlobInfo> seen = store.list("");
+    List<ForeignFile> seen = store.listForeign("");
     if (pattern.isEmpty()
-        && seen.stream().anyMatch(one -> isCalled(one, TransactionalFileSink.COMMITTED))) {
-      seen = store.list(TransactionalFileSink.COMMITTED);
+        && seen.stream()
+            .anyMatch(
+                one -> one.directory() && one.name().equals(TransactionalFileSink.COMMITTED))) {
+      seen = store.listForeign(TransactionalFileSink.COMMITTED);
     }
-    List<BlobInfo> complete =
+    List<ForeignFile> complete =
         seen.stream()
-            .filter(one -> !one.directory() && isMeant(one, pattern))
-            .filter(one -> !UnfinishedFiles.has(one.name(), pattern))
+            .filter(one -> fits(one.name(), pattern) && !UnfinishedFiles.has(one.name(), pattern))
             .toList();
     if (complete.size() > MOST_FILES) {
       throw new IOException(

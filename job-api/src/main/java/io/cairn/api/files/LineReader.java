@@ -46,9 +46,10 @@ final class LineReader implements Closeable {
    * The next line without its end; null at the end of the file.
    *
    * @throws CharacterCodingException if the line is not in UTF-8; the next one can be read
-   * @throws IOException also if a line is longer than {@value #MAX_LINE_BYTES} bytes
+   * @throws BrokenRecordException if it is longer than {@value #MAX_LINE_BYTES} bytes; the next one
+   *     can be read
    */
-  @Nullable String readLine() throws IOException {
+  @Nullable String readLine() throws IOException, BrokenRecordException {
     carried.reset();
     long from = position;
     while (true) {
@@ -58,7 +59,8 @@ final class LineReader implements Closeable {
       int end = indexOfLineEnd();
       int length = end - next;
       if (carried.size() + length > MAX_LINE_BYTES) {
-        throw new IOException("a line at byte " + from + " is longer than " + MAX_LINE_BYTES);
+        var unused = skipLine();
+        throw new BrokenRecordException("it is longer than " + MAX_LINE_BYTES + " bytes");
       }
       if (end < limit) {
         int begin = next;
@@ -74,11 +76,17 @@ final class LineReader implements Closeable {
 
   /** Leaves a line out, whatever is in it; false at the end of the file. */
   boolean skipLine() throws IOException {
-    try {
-      return readLine() != null;
-    } catch (CharacterCodingException e) {
-      return true;
+    long from = position;
+    while (next < limit || fill()) {
+      int end = indexOfLineEnd();
+      int after = Math.min(end + 1, limit);
+      position += after - next;
+      next = after;
+      if (end < limit) {
+        break;
+      }
     }
+    return position > from;
   }
 
   private String joined(int begin, int length) throws CharacterCodingException {

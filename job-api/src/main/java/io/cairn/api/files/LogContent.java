@@ -12,19 +12,51 @@ import java.util.zip.ZipException;
 final class LogContent implements Closeable {
   private static final int BLOCK_BYTES = 1 << 16;
 
-  private final BlobInput file;
+  private final ReopenedInput file;
   private final Optional<Compression> packed;
 
   /** The first octets, taken last: if they are the same, nothing was cut off before. */
   private byte[] start = new byte[0];
 
-  private LogContent(BlobInput file, Optional<Compression> packed) {
+  private LogContent(ReopenedInput file, Optional<Compression> packed) {
     this.file = file;
     this.packed = packed;
   }
 
-  static LogContent open(BlobInput file) throws IOException {
-    return new LogContent(file, Compression.of(file));
+  static LogContent open(InputFiles store, String name) throws IOException {
+    ReopenedInput file = new ReopenedInput(() -> store.open(name));
+    try {
+      return new LogContent(file, Compression.of(file));
+    } catch (IOException e) {
+      file.close();
+      throw e;
+    }
+  }
+
+  /** Whether the store has failed at the last read, though the file may be well. */
+  boolean isAway() {
+    return file.isAway();
+  }
+
+  /** The length of its {@link LeadingHole}; 0 without one. */
+  long hole() throws IOException {
+    if (!LeadingHole.begins(start())) {
+      return 0;
+    }
+    try (InputStream raw = file.stream(0);
+        InputStream in = isPacked() ? packed.orElseThrow().unpack(raw) : raw) {
+      long zeros = LeadingHole.lengthOf(in);
+      return isPacked() ? zeros : Math.min(zeros, length());
+    } catch (EOFException | ZipException e) { // whoever reads its lines is told of the damage
+      return 0;
+    }
+  }
+
+  /** The records of a packed file, behind a hole of this length. */
+  <T> RecordFile<T> unpacked(long hole, ReadFormat<T> format) throws IOException {
+    return hole == 0
+        ? format.open(file)
+        : PackedFile.open(file, LeadingHole.without(hole, packed.orElseThrow()), format);
   }
 
   boolean isPacked() {
@@ -83,6 +115,9 @@ final class LogContent implements Closeable {
   boolean is(TailedFile known) throws IOException {
     if (isPacked() && known.packed() != Fingerprint.UNKNOWN) {
       return packedPrint() == known.packed();
+    }
+    if (known.packed() != Fingerprint.UNKNOWN && known.start() == LeadingHole.START) {
+      return false; // Nothing but zeros could be compared.
     }
     if (!isPacked() && known.read() != TailedFile.ALL && file.length() < known.read()) {
       return false;

@@ -1,255 +1,269 @@
 package io.cairn.api.files;
 
 import io.cairn.api.InputPart;
-import io.cairn.storage.blob.BlobInfo;
+import io.cairn.api.TaskMetrics;
+import io.cairn.storage.blob.ForeignFile;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files of one log, each with how far it is read. Whenever names or lengths have changed, each
- * is looked for by its content: under its name first, then under the others. Of the task's thread.
+ * The files of one log, each with how far it is read. Whenever names, lengths or times have
+ * changed, each is looked for by its content: under its name first, then under the others. Of the
+ * task's thread.
  */
 final class LogFiles {
   private static final Logger log = LoggerFactory.getLogger(LogFiles.class);
 
-  /** A listing may miss a file that is there, as over NFS: it counts as gone after so long. */
-  private static final long GONE_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
-
   /** Whoever packs a file does not pause for so long. */
   private static final long PACKED_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** A program that is told to write elsewhere has done so by then. */
-  private static final long CLOSED_AFTER_NANOS = TimeUnit.MINUTES.toNanos(1);
+  /** Each missing file is looked for once a second, so only this many are remembered for long. */
+  private static final int MOST_MISSING = 32;
 
   private final String name;
   private final InputFiles store;
   private final InputPart part;
-  private final List<Reading> readings = new ArrayList<>();
+  private final TaskMetrics.Counter skipped;
+  private final List<LogReading> readings = new ArrayList<>();
 
-  /** Those of the last look, with their lengths. */
-  private Map<String, Long> seen = Map.of();
+  /** The files of the last look, by path. */
+  private Map<String, ForeignFile> seen = Map.of();
 
   /** Whether the next look has to begin with the contents, whatever the names are. */
   private boolean unsure;
 
+  /** Whether files are there that will be read, but are not among the readings yet. */
+  private boolean behind;
+
   /** Files that may be copies, or be packed right now. */
   private final Map<String, Waiting> waiting = new HashMap<>();
 
+  /** Files that cannot be unpacked here, and of which a person was told. */
+  private final Set<String> unsupported = new HashSet<>();
+
   private record Waiting(long length, long sinceNanos) {}
 
-  /** One of the files. */
-  static final class Reading {
-    private TailedFile known;
-    private long length;
-    private long lengthSince;
-    private long missingSince;
-    private boolean missing;
-    private boolean closed;
-
-    /** Whether there is a newer file, and since when. */
-    private boolean older;
-
-    private long olderSince;
-
-    /** Up to this length there is nothing to read: half a line, at most. */
-    private long nothingUpTo = -1;
-
-    Reading(TailedFile known) {
-      this.known = known;
-    }
-
-    TailedFile known() {
-      return known;
-    }
-
-    void set(TailedFile readTo) {
-      known = readTo;
-    }
-
-    void noteNothingUpTo(long octet) {
-      nothingUpTo = Math.max(octet, length); // it may have been longer when it was listed
-    }
-
-    private boolean isPacked() {
-      return known.packed() != Fingerprint.UNKNOWN;
-    }
-
-    /** How much there is to read; of a packed file at least so much. */
-    long left() {
-      if (missing || length <= nothingUpTo || known.read() == TailedFile.ALL) {
-        return 0;
-      }
-      return isPacked() ? length : Math.max(0, length - known.read());
-    }
-
-    private void seen(String under, long now, long nowLong) {
-      known = known.named(under);
-      nothingUpTo = nothingUpTo == Long.MAX_VALUE ? -1 : nothingUpTo;
-      if (missing || length != nowLong) {
-        length = nowLong;
-        lengthSince = now;
-      }
-      missing = false;
-    }
-  }
-
-  LogFiles(String name, InputFiles store, InputPart part) {
+  LogFiles(String name, InputFiles store, InputPart part, TaskMetrics metrics) {
     this.name = name;
     this.store = store;
     this.part = part;
+    this.skipped = metrics.counter("skipped_files");
   }
 
   InputPart part() {
     return part;
   }
 
-  List<Reading> readings() {
+  List<LogReading> readings() {
     return readings;
   }
 
-  /** One that a checkpoint knows. */
-  void add(TailedFile restored) {
-    readings.add(new Reading(restored));
+  /** Adds a file that a checkpoint knows, or that was taken for a log of its own. */
+  void add(LogReading reading) {
+    reading.set(reading.known().ofLog(name));
+    readings.add(reading);
   }
 
   /**
    * Takes note of what is there now.
    *
    * @param there the files of this log
+   * @param empty whether the directory has no file of any log
+   * @param patient whether to wait until a packed file is surely complete
    */
-  void update(List<BlobInfo> there, long now) throws IOException {
-    Map<String, Long> lengths = new LinkedHashMap<>();
+  void update(List<ForeignFile> there, long now, boolean empty, boolean patient)
+      throws IOException {
+    Map<String, ForeignFile> listed = new LinkedHashMap<>();
     there.stream()
-        .sorted(Comparator.comparing(BlobInfo::path, LogNames.oldestFirst(name)))
-        .forEach(file -> lengths.put(file.path(), file.length()));
-    Map<String, Long> before = seen;
+        .sorted(Comparator.comparing(ForeignFile::path, LogNames.oldestFirst(name)))
+        .forEach(file -> listed.put(file.path(), file));
+    Map<String, ForeignFile> before = seen.keySet().equals(listed.keySet()) ? seen : Map.of();
     seen = Map.of(); // if this fails, all of it is to be done again
     unsure = false;
-    boolean sameNames = before.keySet().equals(lengths.keySet());
-    Map<String, Long> free = new LinkedHashMap<>(lengths);
-    List<Reading> lost = new ArrayList<>();
-    List<Reading> furthestFirst = new ArrayList<>(readings);
-    furthestFirst.sort(Comparator.comparingLong((Reading one) -> one.known.read()).reversed());
-    for (Reading one : furthestFirst) {
-      String under = one.known.name();
-      Long length = free.get(under);
-      boolean same = sameNames && length != null && length.equals(before.get(under));
-      if (length != null && (same || is(under, one))) {
-        one.seen(under, now, length);
+    behind = true;
+    Map<String, ForeignFile> free = new LinkedHashMap<>(listed);
+    // Those that could be mistaken for other files choose last.
+    for (boolean indistinct : List.of(false, true)) {
+      List<LogReading> some =
+          readings.stream()
+              .filter(one -> one.isIndistinct() == indistinct)
+              .sorted(Comparator.comparingLong((LogReading one) -> one.known().read()).reversed())
+              .toList();
+      for (LogReading lost : notUnderTheirNames(some, free, before, now)) {
+        if (!find(lost, free, now)) {
+          lost.notSeen(now, empty);
+        }
+      }
+    }
+    forget(now);
+    behind = !begin(free, now, patient);
+    readings.sort(Comparator.comparing(one -> one.known().name(), LogNames.oldestFirst(name)));
+    waiting.keySet().retainAll(free.keySet());
+    unsupported.retainAll(free.keySet());
+    rank(now);
+    seen = unsure ? Map.of() : listed;
+  }
+
+  private List<LogReading> notUnderTheirNames(
+      List<LogReading> some,
+      Map<String, ForeignFile> free,
+      Map<String, ForeignFile> before,
+      long now)
+      throws IOException {
+    List<LogReading> lost = new ArrayList<>();
+    for (LogReading one : some) {
+      String under = one.known().name();
+      ForeignFile file = free.get(under);
+      if (file != null
+          && ((!one.isMissing() && file.equals(before.get(under))) || is(under, one))) {
+        one.seen(under, now, file.length());
         free.remove(under);
       } else {
         lost.add(one);
       }
     }
-    find(lost, free, now);
-    begin(free, now);
-    readings.sort(Comparator.comparing(one -> one.known.name(), LogNames.oldestFirst(name)));
-    waiting.keySet().retainAll(free.keySet());
-    for (Reading one : readings) {
-      boolean older = one != readings.get(readings.size() - 1);
-      one.olderSince = older && !one.older ? now : one.olderSince;
-      one.older = older;
-      boolean closed = isClosed(one, now);
-      if (closed && !one.closed) {
-        one.nothingUpTo = -1; // now half a line counts
-      }
-      one.closed = closed;
+    return lost;
+  }
+
+  private void rank(long now) {
+    boolean hasNewer = false;
+    for (int i = readings.size() - 1; i >= 0; i--) {
+      readings.get(i).ranked(hasNewer, now);
+      hasNewer |= !readings.get(i).isMissing();
     }
-    seen = unsure ? Map.of() : lengths;
   }
 
   private @Nullable LogContent open(String file) throws IOException {
     try {
-      return LogContent.open(store.open(file));
+      return LogContent.open(store, file);
     } catch (NoSuchFileException e) { // renamed since the directory was read
       return null;
     }
   }
 
-  private boolean is(String file, Reading one) throws IOException {
+  private boolean is(String file, LogReading one) throws IOException {
+    if (unsupported.contains(file)) {
+      return false;
+    }
     try (LogContent content = open(file)) {
-      if (content == null || !content.is(one.known)) {
+      if (content == null || !content.is(one.known())) {
         return false;
       }
+      if (one.isPacked() && !content.isPacked() && file.equals(name)) {
+        return false; // The current file only begins as an old one did.
+      }
       if (content.isPacked() && !one.isPacked()) {
-        one.known = one.known.packedAs(content.packedPrint());
-        one.nothingUpTo = -1;
+        one.packedAs(content.packedPrint());
       }
       return true;
     }
   }
 
-  /** Those that are not where they were have another name now, or are gone. */
-  private void find(List<Reading> lost, Map<String, Long> free, long now) throws IOException {
-    for (Reading one : lost) {
-      boolean found = false;
-      Iterator<Map.Entry<String, Long>> files = free.entrySet().iterator();
-      while (!found && files.hasNext()) {
-        Map.Entry<String, Long> file = files.next();
-        if (is(file.getKey(), one)) {
-          one.seen(file.getKey(), now, file.getValue());
-          files.remove();
-          found = true;
-        }
-      }
-      if (!found && !one.missing) {
-        one.missing = true;
-        one.missingSince = now;
+  /** One that is not where it was may have another name now. */
+  private boolean find(LogReading one, Map<String, ForeignFile> free, long now) throws IOException {
+    for (ForeignFile file : free.values()) {
+      if (is(file.path(), one)) {
+        one.seen(file.path(), now, file.length());
+        free.remove(file.path());
+        return true;
       }
     }
-    readings.removeIf(
-        one -> {
-          boolean gone = one.missing && now - one.missingSince >= GONE_AFTER_NANOS;
-          if (gone && !one.isPacked() && one.length > one.known.read()) {
-            log.warn(
-                "{} is gone, and {} bytes of it were not read",
-                store.called(one.known.name()),
-                one.length - one.known.read());
-          }
-          return gone;
-        });
+    return false;
   }
 
-  /** What nobody knows is new; the older files first, so that no line overtakes an older one. */
-  private void begin(Map<String, Long> free, long now) throws IOException {
-    for (Map.Entry<String, Long> file : free.entrySet()) {
-      String path = file.getKey();
+  /** Tells of files that have gone while they may have had more lines, and forgets old ones. */
+  private void forget(long now) {
+    for (LogReading one : readings) {
+      boolean current = one.known().name().equals(name) && !one.isPacked();
+      if (one.becomesLost(now) && (one.hasUnread() || current)) {
+        skipped.increment();
+        log.warn(
+            "{} was deleted, truncated or moved away; {} not read unless it comes back",
+            store.called(one.known().name()),
+            one.hasUnread()
+                ? "it had more than the " + one.known().read() + " bytes that were read, which is"
+                : "whatever was written after byte " + one.known().read() + " is");
+      }
+    }
+    boolean crowded = readings.stream().filter(LogReading::isMissing).count() > MOST_MISSING;
+    readings.removeIf(one -> one.isForgotten(now, crowded));
+  }
+
+  /**
+   * What nobody knows is new; the older files first, so that no line overtakes an older one.
+   *
+   * @return false if some have to wait for a file that may still be being packed
+   */
+  private boolean begin(Map<String, ForeignFile> free, long now, boolean patient)
+      throws IOException {
+    for (ForeignFile file : free.values()) {
+      String path = file.path();
+      if (file.length() == 0 || unsupported.contains(path)) {
+        continue;
+      }
       try (LogContent content = open(path)) {
-        if (content == null || content.length() == 0 || isCopy(path, content, now)) {
+        if (content == null
+            || content.length() == 0
+            || isLeftOut(path, content)
+            || isCopy(path, content, now)) {
           continue;
         }
-        if (content.length() != file.getValue() && isKnown(content)) {
+        if (content.length() != file.length() && isKnown(content)) {
           unsure = true;
           continue; // renamed since the directory was read
         }
-        if (content.isPacked() && waitedNanos(path, content, now) < PACKED_AFTER_NANOS) {
-          return;
+        if (patient && content.isPacked() && waitedNanos(path, content, now) < PACKED_AFTER_NANOS) {
+          return false;
         }
         byte[] start = content.start();
         if (start.length > 0) {
-          Reading fresh = new Reading(TailedFile.fresh(name, path, start, content.packedPrint()));
-          fresh.seen(path, now, file.getValue());
+          LogReading fresh =
+              new LogReading(TailedFile.fresh(name, path, start, content.packedPrint()));
+          fresh.seen(path, now, file.length());
           readings.add(fresh);
         }
       }
     }
+    return true;
+  }
+
+  /** Whether it is compressed in a way that cannot be read here, or too short to tell. */
+  private boolean isLeftOut(String path, LogContent content) throws IOException {
+    if (content.isPacked()) {
+      return false;
+    }
+    boolean named = !LogNames.unpacked(path).equals(path);
+    if (named && content.length() < Compression.HEAD_BYTES) {
+      return true;
+    }
+    if (!(named && !path.endsWith(".gz")) && UnsupportedCompression.of(content.file()).isEmpty()) {
+      return false;
+    }
+    unsupported.add(path);
+    skipped.increment();
+    log.warn(
+        "{} is left out: only gzip and zstd can be read. Lines that were not read before it was"
+            + " compressed are missing; use one of these, or logrotate's delaycompress",
+        store.called(path));
+    return true;
   }
 
   private boolean isKnown(LogContent content) throws IOException {
-    for (Reading one : readings) {
-      if (content.is(one.known)) {
+    for (LogReading one : readings) {
+      if (!one.isIndistinct() && content.is(one.known())) {
         return true;
       }
     }
@@ -279,7 +293,7 @@ final class LogFiles {
     }
     long waited = waitedNanos(path, content, now);
     unsure |= waited < PACKED_AFTER_NANOS; // it may be what was just cut off or renamed
-    return content.length() >= Fingerprint.START_BYTES || waited < CLOSED_AFTER_NANOS;
+    return content.length() >= Fingerprint.START_BYTES || waited < LogReading.CLOSED_AFTER_NANOS;
   }
 
   private boolean isBeginningOfNewest(LogContent content) throws IOException {
@@ -289,36 +303,40 @@ final class LogFiles {
   }
 
   private boolean hasReading(String path) {
-    return readings.stream().anyMatch(one -> !one.missing && one.known.name().equals(path));
+    return readings.stream().anyMatch(one -> !one.isMissing() && one.known().name().equals(path));
   }
 
   /** What is there turned out to be something else: each file is to be looked for anew. */
   void lookAgain() {
     seen = Map.of();
+    behind = true;
+  }
+
+  /** Whether all that the last listing has shown is read. */
+  boolean isReadToItsEnd() {
+    for (LogReading one : readings) {
+      if (one.left() > 0) {
+        return false;
+      }
+    }
+    return !behind;
   }
 
   /** All that is there now counts as read. */
   void skip() throws IOException {
-    for (Reading one : readings) {
-      try (LogContent content = open(one.known.name())) {
+    for (LogReading one : readings) {
+      try (LogContent content = open(one.known().name())) {
         if (content != null) {
           long end = content.isPacked() ? TailedFile.ALL : content.lastLineEnd();
           long print = content.isPacked() ? Fingerprint.UNKNOWN : content.endAt(end);
-          one.known = one.known.readTo(end, print);
+          one.set(one.known().readTo(end, print));
         }
       }
     }
   }
 
-  /** Whether a file is written no more, so that its last line needs no end. */
-  boolean isClosed(Reading one, long now) {
-    return one.older
-        && now - one.olderSince >= CLOSED_AFTER_NANOS
-        && now - one.lengthSince >= CLOSED_AFTER_NANOS;
-  }
-
   /** The oldest file in which there is something to read. */
-  Optional<Reading> next() {
+  Optional<LogReading> next() {
     return readings.stream().filter(one -> one.left() > 0).findFirst();
   }
 }

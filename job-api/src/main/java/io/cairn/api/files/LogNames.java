@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  * Pure.
  */
 final class LogNames {
-  private static final Pattern PACKED = Pattern.compile("\\.(gz|zst|bz2|xz|lz4|Z)$");
+  private static final Pattern PACKED =
+      Pattern.compile("\\.(gz|zst|bz2|xz|lz4|Z|zip|7z|lzma|lzo|lz|br)$");
 
   /** A number, or a date and time. */
   private static final String MARK = "(\\d[\\d._:TZ+-]*|old)";
@@ -52,6 +53,17 @@ final class LogNames {
       return within.group(1) + within.group(3);
     }
     return unpacked(name);
+  }
+
+  /**
+   * The name of the log that a file would belong to if all possible logs existed. Unlike {@link
+   * #logOf}, it depends on the name alone.
+   */
+  static String family(String name) {
+    String plain = older(name).orElse(unpacked(name));
+    Matcher within = WITHIN.matcher(plain);
+    String family = within.matches() ? within.group(1) + within.group(3) : plain;
+    return family.equals(name) ? name : family(family);
   }
 
   /**

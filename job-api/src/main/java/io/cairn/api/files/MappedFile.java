@@ -1,5 +1,6 @@
 package io.cairn.api.files;
 
+import io.cairn.api.BadRecordException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -47,11 +48,17 @@ record MappedFile<T, R>(RecordFile<T> file, ReadFormat.Mapping<? super T, ? exte
       if (record == null) {
         return null;
       }
+      @Nullable R mapped;
       try {
-        return mapping.apply(record);
+        mapped = mapping.apply(record);
       } catch (Exception e) {
         throw new BrokenRecordException(e).in(String.valueOf(record));
       }
+      if (mapped == null) {
+        throw new BrokenRecordException(new BadRecordException("the mapping returned null"))
+            .in(String.valueOf(record));
+      }
+      return mapped;
     }
 
     @Override

@@ -1,51 +1,45 @@
 package io.cairn.api.files;
 
 import io.cairn.api.InputPart;
-import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
-import io.cairn.api.TaskMetrics;
-import io.cairn.storage.blob.BlobInfo;
+import io.cairn.api.files.FileChanges.Verdict;
+import io.cairn.api.files.TakenFiles.Taken;
+import io.cairn.storage.blob.BlobInput;
+import io.cairn.storage.blob.ForeignFile;
+import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the files that come into a directory. Each name belongs to one instance, by a rule that all
- * know; it remembers the names that it has taken for as long as they are there. Of the task's
- * thread.
+ * Finds the complete files of a watched directory that one instance has still to read. A file is
+ * complete when no writer is known to have it open, and its length and time have stayed the same
+ * for a while. Of the task's thread.
  */
 final class NewFiles {
   private static final Logger log = LoggerFactory.getLogger(NewFiles.class);
 
-  /** A listing may miss a file that is there, as over NFS: it counts as gone after so long. */
-  private static final long GONE_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
-
   private final TaskContext context;
   private final InputFiles files;
   private final DirectoryWatch watch;
-  private final TaskList<SeenFile> kept;
-  private final TaskMetrics.Counter changed;
+  private final TakenFiles taken;
+  private final FileChanges changes;
+  private final FormerNames formerNames;
   private final InputPart part;
 
-  /** What was taken, by id. */
-  private final Map<Long, SeenFile> taken = new HashMap<>();
-
-  /** Of those that were taken and are not there, since when. */
-  private final Map<Long, Long> gone = new HashMap<>();
+  /** Keeps track of files that cannot be opened to compare them with earlier ones. */
+  private final Outage comparing;
 
   /** Own files that may still grow, by path. */
   private Map<String, Growing> growing = new HashMap<>();
-
-  /** Changed files that somebody has heard of. */
-  private final Set<Long> told = new HashSet<>();
 
   /** The last file by name, and since when. */
   private String last = "";
@@ -55,106 +49,126 @@ final class NewFiles {
   /** Whether this instance has the newest file, for whose successor time waits. */
   private boolean ownsLast;
 
-  private record Growing(long length, long sinceNanos) {}
+  private boolean toldOfDirectory;
+
+  private record Growing(ForeignFile file, long sinceNanos) {}
 
   /** Goes on from what the checkpoint knows. */
   NewFiles(TaskContext context, InputFiles files, DirectoryWatch watch) {
     this.context = context;
     this.files = files;
     this.watch = watch;
-    this.kept =
-        context.taskList(
-            "watched-files", Serializers.records(SeenFile.class), TaskList.Sharing.TO_ALL);
-    this.changed = context.metrics().counter("changed_files");
+    this.taken = new TakenFiles(context, files.given().toString());
+    this.changes = new FileChanges(context, files);
+    this.formerNames = new FormerNames(watch.settled().toNanos());
+    this.comparing = new Outage(files.given().toString());
     this.part = context.inputPart("files");
     this.ownsLast = context.instance() == 0;
-    List<SeenFile> restored = kept.get();
-    if (restored.isEmpty() && context.restoredSplits().isPresent()) {
-      throw new IllegalStateException(
-          files.given()
-              + " was not watched before: nobody knows which of its files came later. Submit the"
-              + " job with --drop-state "
-              + context.operatorId()
-              + " to read all that are there now");
-    }
-    for (SeenFile file : restored) {
-      if (isOwn(file.id())) {
-        taken.put(file.id(), file);
-      }
-    }
   }
 
   /**
    * Looks at what is there now.
    *
-   * @param now by {@link System#nanoTime}
-   * @return own files that are complete and were not read before
+   * @param unread the files of which this instance has splits. What has become of such a file is
+   *     judged once they are read.
+   * @return what is complete and was not read before
    */
-  List<FileSplit> added(List<BlobInfo> there, long now) throws IOException {
-    List<FileSplit> added = new ArrayList<>();
+  List<FileSplit> added(DirectoryLooks.Look look, Set<String> unread) throws IOException {
+    long now = look.nanos();
+    List<ForeignFile> there = withoutDirectories(look.files());
+    formerNames.update(there, now);
+    List<Growing> complete = new ArrayList<>();
     Map<String, Growing> still = new HashMap<>();
     Set<Long> ids = new HashSet<>();
-    for (BlobInfo file : there) {
+    for (ForeignFile file : there) {
       long id = SeenFile.idOf(file.path());
-      if (!isOwn(id)) {
-        continue;
-      }
-      ids.add(id);
-      SeenFile before = taken.get(id);
-      if (before != null) {
-        check(file, before);
+      if (!taken.isOwn(id) || !ids.add(id) || isUnchanged(id, file)) {
         continue;
       }
       Growing seen = growing.get(file.path());
-      if (seen == null || seen.length() != file.length()) {
-        seen = new Growing(file.length(), now);
-      }
-      if (now - seen.sinceNanos() >= watch.settled().toNanos()) {
-        taken.put(id, new SeenFile(id, file.length()));
-        added.add(FileSplit.whole(file.path(), file.length()));
-      } else {
-        still.put(file.path(), seen);
+      seen = seen == null || !seen.file().equals(file) ? new Growing(file, now) : seen;
+      still.put(file.path(), seen);
+      if (!file.open()
+          && now - seen.sinceNanos() >= watch.settled().toNanos()
+          && !unread.contains(file.path())) {
+        complete.add(seen);
       }
     }
     growing = still;
-    forget(ids, now);
+    List<FileSplit> added = take(complete, now);
+    taken.listed(ids, added.size(), now);
     noteLast(there.isEmpty() ? "" : there.get(there.size() - 1).path(), now);
     return added;
   }
 
-  private boolean isOwn(long id) {
-    return Math.floorMod(id, context.parallelism()) == context.instance();
-  }
-
-  private void check(BlobInfo file, SeenFile before) {
-    if (file.length() != before.length() && told.add(before.id())) {
-      changed.increment();
-      log.warn(
-          "{} had {} bytes when it was read and has {} now, which is not read again: give each file"
-              + " a name of its own, and write it under another until it is complete",
-          files.called(file.path()),
-          before.length(),
-          file.length());
-    }
-  }
-
-  private void forget(Set<Long> there, long now) {
-    gone.keySet().removeAll(there);
-    for (long id : taken.keySet()) {
-      if (!there.contains(id)) {
-        gone.putIfAbsent(id, now);
+  private List<ForeignFile> withoutDirectories(List<ForeignFile> all) {
+    for (ForeignFile one : all) {
+      if (one.directory() && !toldOfDirectory && context.instance() == 0) {
+        toldOfDirectory = true;
+        log.warn(
+            "{} is a directory; files in subdirectories are not read", files.called(one.path()));
       }
     }
-    gone.entrySet()
-        .removeIf(
-            one -> {
-              boolean over = now - one.getValue() >= GONE_AFTER_NANOS;
-              if (over) {
-                taken.remove(one.getKey());
-                told.remove(one.getKey());
-              }
-              return over;
-            });
+    return all.stream().filter(one -> !one.directory()).toList();
+  }
+
+  private boolean isUnchanged(long id, ForeignFile file) {
+    Taken before = taken.get(id);
+    if (before == null || before.wasMissing || before.length != file.length()) {
+      return false;
+    }
+    if (before.modifiedMicros == ForeignFile.UNKNOWN_TIME) { // an older release has taken it
+      before.modifiedMicros = file.modifiedMicros();
+    }
+    return before.modifiedMicros == file.modifiedMicros();
+  }
+
+  private List<FileSplit> take(List<Growing> complete, long now) throws IOException {
+    List<FileSplit> added = new ArrayList<>();
+    IOException failure = null;
+    for (Growing one : complete) {
+      ForeignFile file = one.file();
+      long id = SeenFile.idOf(file.path());
+      try {
+        Verdict verdict = judge(id, file);
+        taken.put(id, file.length(), file.modifiedMicros(), verdict.content());
+        verdict.unread().ifPresent(added::add);
+        growing.remove(file.path());
+      } catch (NoSuchFileException | EOFException e) {
+        log.debug("{} has changed since it was listed", file.path(), e);
+      } catch (IOException e) {
+        failure = e;
+      }
+    }
+    if (failure == null) {
+      comparing.end();
+    } else {
+      comparing.failed(failure, now);
+    }
+    return added;
+  }
+
+  private Verdict judge(long id, ForeignFile file) throws IOException {
+    Taken before = taken.get(id);
+    if (before != null) {
+      return changes.of(file, before);
+    }
+    Optional<String> former = formerNames.of(file.path());
+    if (former.isEmpty()) {
+      return Verdict.whole(file);
+    }
+    return changes.renamed(
+        file, former.get(), Optional.ofNullable(taken.get(SeenFile.idOf(former.get()))));
+  }
+
+  /** Notes what a file holds as it is opened to be read, to tell it from later ones. */
+  void opened(FileSplit split, BlobInput file) throws IOException {
+    Taken known = taken.get(SeenFile.idOf(split.file()));
+    if (known != null
+        && known.content == Fingerprint.UNKNOWN
+        && known.length == split.fileLength()) {
+      known.content = Fingerprint.ofContent(file, known.length);
+    }
   }
 
   /**
@@ -167,21 +181,38 @@ final class NewFiles {
       lastSince = now;
     }
     if (now - lastSince >= DirectoryWatch.SETTLED.toNanos()) {
-      ownsLast = name.isEmpty() ? context.instance() == 0 : isOwn(SeenFile.idOf(name));
+      ownsLast = name.isEmpty() ? context.instance() == 0 : taken.isOwn(SeenFile.idOf(name));
     }
   }
 
-  /** There is nothing to read now. */
-  void pause() {
-    if (watch.holdsTime()) {
-      part.pause(ownsLast || !growing.isEmpty());
+  /**
+   * There is nothing to read now.
+   *
+   * @param proofAgeNanos the age of the listing that shows it; negative without one, and then the
+   *     watermark waits
+   */
+  void pause(long proofAgeNanos) {
+    if (proofAgeNanos < 0 || !growing.isEmpty()) {
+      hold();
+    } else if (watch.holdsTime()) {
+      part.pause(ownsLast);
+    } else {
+      part.idle(proofAgeNanos);
     }
+  }
+
+  /** There is something to read, but not now. */
+  void hold() {
+    part.pause(true);
+  }
+
+  /** See {@link io.cairn.api.Source#inputTrouble}. */
+  Optional<String> trouble(long now) {
+    return comparing.trouble(now);
   }
 
   /** Makes what was taken part of the next checkpoint. */
   void keep() {
-    List<SeenFile> all = new ArrayList<>(taken.values());
-    all.add(SeenFile.NONE);
-    kept.set(all);
+    taken.keep();
   }
 }

@@ -2,6 +2,8 @@ package io.cairn.api.files;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,39 +25,53 @@ record OpenInput<T>(String name, String called, ReopenedInput octets, RecordFile
   static <T> OpenInput<T> open(InputFiles files, String name, ReadFormat<T> format)
       throws IOException {
     String called = files.called(name);
-    ReopenedInput octets = new ReopenedInput(() -> files.open(name));
+    ReopenedInput octets;
+    try {
+      octets = new ReopenedInput(() -> files.open(name));
+    } catch (NoSuchFileException e) {
+      throw e;
+    } catch (AccessDeniedException | IllegalArgumentException e) {
+      throw UnreadableFileException.of(called, e);
+    } catch (IOException e) {
+      throw new StoreAwayException(called, e);
+    }
     try {
       return new OpenInput<>(name, called, octets, format.open(octets));
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) {
+      boolean away = octets.isAway();
       octets.close();
-      throw new IOException(called + ": " + e.getMessage(), e);
+      throw away ? new StoreAwayException(called, e) : UnreadableFileException.of(called, e);
     }
   }
 
   /**
    * A part of it is what it was. What was added behind does not matter: none of it belongs to a
    * part.
+   *
+   * @param watched whether the source finds out by itself what has become of the file
    */
-  void check(FileSplit split) throws IOException {
+  void check(FileSplit split, boolean watched) throws IOException {
     long now = octets.length();
-    if (now == split.fileLength()) {
+    if (now == split.fileLength() && !Fingerprint.isTaken(split.print())) {
       return;
     }
     if (now < split.fileLength() || !isAsItWas(split)) {
-      throw new IOException(
-          called
-              + " has changed: it had "
-              + split.fileLength()
-              + " bytes at the checkpoint and has "
-              + now
-              + " now; the job cannot go on from there. "
-              + WAY_OUT);
+      throw new UnreadableFileException(
+          "%s has changed: it had %d bytes at the checkpoint and has %s now; %s"
+              .formatted(
+                  called,
+                  split.fileLength(),
+                  now == split.fileLength() ? "others" : now,
+                  watched ? "put it back" : "the job cannot go on from there. " + WAY_OUT),
+          null);
     }
-    log.warn(
-        "{} has grown by {} bytes, which are not read. {}",
-        called,
-        now - split.fileLength(),
-        WAY_OUT);
+    if (now > split.fileLength() && !watched) {
+      log.warn(
+          "{} has grown by {} bytes, which are not read. {}",
+          called,
+          now - split.fileLength(),
+          WAY_OUT);
+    }
   }
 
   private boolean isAsItWas(FileSplit split) throws IOException {

@@ -30,13 +30,24 @@ public final class PackedFile<T> implements RecordFile<T> {
    * Opens what a packed file holds, and any other file as it is.
    *
    * @param format of the content; must not need its length before it was read to its end
+   * @throws IOException also if it is compressed in a way for which there is no {@link Compression}
    */
   public static <T> RecordFile<T> open(BlobInput file, ReadFormat<T> format) throws IOException {
     Optional<Compression> compression = Compression.of(file);
-    if (compression.isEmpty()) {
-      return format.open(file);
+    if (compression.isPresent()) {
+      return open(file, compression.get(), format);
     }
-    UnpackedInput unpacked = new UnpackedInput(file, compression.get());
+    Optional<String> other = UnsupportedCompression.of(file);
+    if (other.isPresent()) {
+      throw new IOException(
+          "it is compressed with " + other.get() + ", and only gzip and zstd can be read");
+    }
+    return format.open(file);
+  }
+
+  static <T> RecordFile<T> open(BlobInput file, Compression compression, ReadFormat<T> format)
+      throws IOException {
+    UnpackedInput unpacked = new UnpackedInput(file, compression);
     return new PackedFile<>(file.length(), format.open(unpacked), unpacked);
   }
 

@@ -29,6 +29,10 @@ record TailedFile(
     return new TailedFile(log, now, start, startBytes, read, end, packed);
   }
 
+  TailedFile ofLog(String other) {
+    return new TailedFile(other, name, start, startBytes, read, end, packed);
+  }
+
   TailedFile packedAs(long print) {
     return new TailedFile(log, name, start, startBytes, read, Fingerprint.UNKNOWN, print);
   }

@@ -1,5 +1,6 @@
 package io.cairn.api.files;
 
+import io.cairn.api.BadRecordException;
 import io.cairn.storage.blob.BlobInput;
 import java.io.EOFException;
 import java.io.IOException;
@@ -100,11 +101,17 @@ record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat
       if (line == null || line.isEmpty()) {
         return null;
       }
+      @Nullable T record;
       try {
-        return parser.parse(line);
+        record = parser.parse(line);
       } catch (Exception e) {
         throw new BrokenRecordException(e).in(line);
       }
+      if (record == null) {
+        throw new BrokenRecordException(new BadRecordException("the parser returned null"))
+            .in(line);
+      }
+      return record;
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.cairn.api.files;
 
 import io.cairn.api.TaskContext;
-import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.ForeignFile;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -36,8 +36,14 @@ record WatchedLogs(InputFiles files, String pattern) {
   }
 
   /** All files that may be of a log. Any thread. */
-  List<BlobInfo> now() throws IOException {
-    return files.store().list("").stream()
+  List<ForeignFile> now() throws IOException {
+    List<ForeignFile> there = files.store().listForeign("");
+    if (there.stream().anyMatch(one -> one.directory() && one.name().equals(pattern))) {
+      throw new IllegalStateException(
+          "it was missing when the task began, and is a directory now; a restart reads it. End the"
+              + " URI of a directory with a slash");
+    }
+    return there.stream()
         .filter(one -> !one.directory() && !UnfinishedFiles.has(one.name(), pattern))
         .toList();
   }
@@ -47,9 +53,9 @@ record WatchedLogs(InputFiles files, String pattern) {
    *
    * @param known logs that were seen before
    */
-  Map<String, List<BlobInfo>> byLog(List<BlobInfo> there, Collection<String> known) {
+  Map<String, List<ForeignFile>> byLog(List<ForeignFile> there, Collection<String> known) {
     Set<String> logs = new HashSet<>(known);
-    for (BlobInfo one : there) {
+    for (ForeignFile one : there) {
       String name = LogNames.unpacked(one.name());
       if (LogNames.older(name).isEmpty() && InputFiles.fits(name, pattern)) {
         logs.add(name);
@@ -58,8 +64,8 @@ record WatchedLogs(InputFiles files, String pattern) {
     if (!pattern.isEmpty() && pattern.indexOf('*') < 0) {
       logs.add(pattern); // renamed just now, perhaps
     }
-    Map<String, List<BlobInfo>> byLog = new HashMap<>();
-    for (BlobInfo one : there) {
+    Map<String, List<ForeignFile>> byLog = new HashMap<>();
+    for (ForeignFile one : there) {
       String log = LogNames.logOf(one.name(), logs);
       if (InputFiles.fits(log, pattern) || InputFiles.fits(one.name(), pattern)) {
         byLog.computeIfAbsent(log, unused -> new ArrayList<>()).add(one);

@@ -27,24 +27,29 @@ final class WholeLines implements BlobInput {
   private final byte[] octets;
   private final long end;
 
-  private WholeLines(LogContent content, long from, byte[] octets, long end) {
+  /** Whether it is one line that is too long, of which only the end is in memory. */
+  private final boolean tooLong;
+
+  private WholeLines(LogContent content, long from, byte[] octets, long end, boolean tooLong) {
     this.content = content;
     this.from = from;
     this.octets = octets;
     this.end = end;
+    this.tooLong = tooLong;
   }
 
   /**
    * Reads them.
    *
+   * @param begin where the next line begins
    * @param closed whether the last line needs no end
    * @return null if this is not the file that is known, or not any more
    */
-  static @Nullable WholeLines after(TailedFile known, LogContent content, boolean closed)
-      throws IOException {
-    int before = (int) Math.min(known.read(), Fingerprint.END_BYTES);
-    long from = known.read() - before;
-    long left = content.length() - known.read();
+  static @Nullable WholeLines after(
+      TailedFile known, long begin, LogContent content, boolean closed) throws IOException {
+    int before = (int) Math.min(begin, Fingerprint.END_BYTES);
+    long from = begin - before;
+    long left = content.length() - begin;
     if (left < 0) {
       return null;
     }
@@ -61,13 +66,43 @@ final class WholeLines implements BlobInput {
       }
       if (end > before || left <= most) {
         long to = end > before || !closed ? from + end : from + octets.length;
-        return content.is(known) ? new WholeLines(content, from, octets, to) : null;
+        return content.is(known) ? new WholeLines(content, from, octets, to, false) : null;
       }
       if (most >= MAX_LINE_BYTES) {
-        throw new IOException(
-            "a line at byte %d is longer than %d".formatted(known.read(), MAX_LINE_BYTES));
+        return longLine(known, begin, content, closed);
       }
     }
+  }
+
+  /** Finds the end of a line that is too long; nothing is next as long as it has none. */
+  private static @Nullable WholeLines longLine(
+      TailedFile known, long begin, LogContent content, boolean closed) throws IOException {
+    byte[] block = new byte[MOST_BYTES];
+    long end = -1;
+    try {
+      for (long at = begin + MAX_LINE_BYTES; end < 0 && at < content.length(); at += MOST_BYTES) {
+        int count = (int) Math.min(MOST_BYTES, content.length() - at);
+        content.file().readFully(at, block, 0, count);
+        for (int i = 0; i < count && end < 0; i++) {
+          end = block[i] == '\n' ? at + i + 1 : -1;
+        }
+      }
+      end = end >= 0 ? end : closed ? content.length() : begin;
+      byte[] last = new byte[(int) Math.min(end, Fingerprint.END_BYTES)];
+      content.file().readFully(end - last.length, last, 0, last.length);
+      return content.is(known) ? new WholeLines(content, end - last.length, last, end, true) : null;
+    } catch (EOFException e) { // cut off since it was opened
+      return null;
+    }
+  }
+
+  boolean isTooLong() {
+    return tooLong;
+  }
+
+  /** What is wrong with a line that {@linkplain #isTooLong is too long}. */
+  static BrokenRecordException tooLong() {
+    return new BrokenRecordException("it is longer than " + MAX_LINE_BYTES + " bytes");
   }
 
   /** How far the file is read once this is. */

@@ -2,6 +2,7 @@ package io.cairn.agent.runtime;
 
 import io.cairn.agent.OneLine;
 import io.cairn.agent.Thrown;
+import io.cairn.api.files.BrokenLineException;
 import io.cairn.storage.state.IncompatibleStateException;
 import org.jspecify.annotations.Nullable;
 
@@ -18,13 +19,28 @@ public record TaskFailure(
     int task, String reason, @Nullable Exception thrown, boolean consequence, boolean incurable) {
   /** Of what the job's code has thrown. */
   static TaskFailure of(int task, Throwable thrown, boolean consequence) {
-    boolean silent = thrown.getClass() == InterruptedException.class && thrown.getMessage() == null;
     return new TaskFailure(
         task,
-        silent ? "InterruptedException: the job's own code interrupted it" : OneLine.of(thrown),
+        reasonOf(thrown),
         Thrown.copyOf(thrown),
         consequence,
         Thrown.isCausedBy(thrown, IncompatibleStateException.class));
+  }
+
+  /** Every viewer of the cluster sees the reason, so it leaves out the values of a broken line. */
+  private static String reasonOf(Throwable thrown) {
+    if (thrown instanceof BrokenLineException broken) {
+      return "BrokenLineException: " + OneLine.of(broken.withoutValues());
+    }
+    boolean silent = thrown.getClass() == InterruptedException.class && thrown.getMessage() == null;
+    return silent ? "InterruptedException: the job's own code interrupted it" : OneLine.of(thrown);
+  }
+
+  /** The reason for the person who runs the job in their own process, and may see its records. */
+  public String reasonWithValues() {
+    return thrown != null && reason.startsWith("BrokenLineException: ")
+        ? String.valueOf(thrown.getMessage())
+        : reason;
   }
 
   /** Nothing of the job's was thrown. */

@@ -1,0 +1,96 @@
+package io.cairn.api.files;
+
+import io.cairn.storage.blob.BlobInput;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+
+/**
+ * The zeros at the start of a log that was truncated under a writer which did not open it for
+ * appending, as {@code copytruncate} does to {@code program > app.log}. The writer goes on at its
+ * old position. Positions in checkpoints count the hole, and formats see the file without it.
+ */
+final class LeadingHole {
+  private static final int BLOCK_BYTES = 1 << 16;
+  private static final byte[] ZEROS = new byte[BLOCK_BYTES];
+
+  /** The fingerprint of the start of every file with a large hole. */
+  static final long START = Fingerprint.of(ZEROS, 0, Fingerprint.START_BYTES);
+
+  private LeadingHole() {}
+
+  /** Whether content that begins so has a hole. A single zero may begin a text in UTF-16. */
+  static boolean begins(byte[] start) {
+    return start.length > 1 && start[0] == 0 && start[1] == 0;
+  }
+
+  /** How many zeros a stream begins with. */
+  static long lengthOf(InputStream in) throws IOException {
+    byte[] block = new byte[BLOCK_BYTES];
+    long length = 0;
+    while (true) {
+      int count = in.readNBytes(block, 0, BLOCK_BYTES);
+      int data = Arrays.mismatch(block, 0, count, ZEROS, 0, count);
+      if (data >= 0 || count == 0) {
+        return length + Math.max(0, data);
+      }
+      length += count;
+    }
+  }
+
+  /** A file without its first bytes. */
+  static BlobInput without(long hole, BlobInput file) {
+    return hole == 0 ? file : new Behind(file, hole);
+  }
+
+  /** A compression that leaves out the first bytes of what it unpacks. */
+  static Compression without(long hole, Compression compression) {
+    return hole == 0 ? compression : new Skipping(compression, hole);
+  }
+
+  private record Behind(BlobInput file, long hole) implements BlobInput {
+    @Override
+    public long length() {
+      return file.length() - hole;
+    }
+
+    @Override
+    public void readFully(long position, byte[] bytes, int offset, int count) throws IOException {
+      file.readFully(hole + position, bytes, offset, count);
+    }
+
+    @Override
+    public InputStream stream(long from) throws IOException {
+      return file.stream(hole + from);
+    }
+
+    @Override
+    public void close() throws IOException {
+      file.close();
+    }
+  }
+
+  private record Skipping(Compression compression, long hole) implements Compression {
+    @Override
+    public String name() {
+      return compression.name();
+    }
+
+    @Override
+    public boolean packs(byte[] head) {
+      return compression.packs(head);
+    }
+
+    @Override
+    public InputStream unpack(InputStream packed) throws IOException {
+      InputStream content = compression.unpack(packed);
+      try {
+        content.skipNBytes(hole);
+        return content;
+      } catch (IOException e) {
+        content.close();
+        throw e;
+      }
+    }
+  }
+}

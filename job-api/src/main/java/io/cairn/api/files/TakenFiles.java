@@ -1,0 +1,138 @@
+package io.cairn.api.files;
+
+import io.cairn.api.Serializers;
+import io.cairn.api.TaskContext;
+import io.cairn.api.TaskList;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files of a watched directory that one instance has read or is about to read. Each name
+ * belongs to one instance, by a rule that all know. Of the task's thread.
+ *
+ * <p>A listing that lacks a file does not prove that it was deleted: a mount point without its disk
+ * is an empty directory. So time alone never makes a file forgotten. Other files must have come
+ * too, which bounds what a checkpoint holds.
+ */
+final class TakenFiles {
+  /** A file that is missing for so long was not merely overlooked by a listing, as over NFS. */
+  private static final long GONE_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  /** A missing file is remembered until so many others are taken: about 50 KB in a checkpoint. */
+  static final int LATER_FILES = 1_000;
+
+  private final TaskContext context;
+  private final TaskList<SeenFile> keptFiles;
+  private final @Nullable TaskList<FileVersion> keptVersions;
+  private final Map<Long, Taken> taken = new HashMap<>();
+
+  /** What is known of one file. */
+  static final class Taken {
+    long length;
+    long modifiedMicros;
+    long content;
+
+    /** Whether a listing has lacked it since it was last recognized. */
+    boolean wasMissing;
+
+    /** Whether that has lasted for ten minutes. */
+    boolean wasGone;
+
+    private boolean missing;
+    private long missingSince;
+    private int laterFiles;
+
+    private Taken(long length, FileVersion version) {
+      this.length = length;
+      this.modifiedMicros = version.modifiedMicros();
+      this.content = version.content();
+      this.laterFiles = version.laterFiles();
+    }
+  }
+
+  /** Goes on from what the checkpoint knows. */
+  TakenFiles(TaskContext context, String called) {
+    this.context = context;
+    this.keptFiles =
+        context.taskList(
+            "watched-files", Serializers.records(SeenFile.class), TaskList.Sharing.TO_ALL);
+    this.keptVersions =
+        context.formatLevel() < FileVersion.FORMAT_LEVEL
+            ? null
+            : context.taskList(
+                "watched-versions",
+                Serializers.records(FileVersion.class),
+                TaskList.Sharing.TO_ALL);
+    List<SeenFile> restored = keptFiles.get();
+    if (restored.isEmpty() && context.restoredSplits().isPresent()) {
+      throw new IllegalStateException(
+          called
+              + " was not watched before: nobody knows which of its files came later. Submit the"
+              + " job with --drop-state "
+              + context.operatorId()
+              + " to read all that are there now");
+    }
+    Map<Long, FileVersion> versions = new HashMap<>();
+    if (keptVersions != null) {
+      keptVersions.get().forEach(version -> versions.put(version.id(), version));
+    }
+    for (SeenFile file : restored) {
+      if (isOwn(file.id()) && !file.equals(SeenFile.NONE)) {
+        FileVersion version = versions.getOrDefault(file.id(), FileVersion.unknown(file.id()));
+        taken.put(file.id(), new Taken(file.length(), version));
+      }
+    }
+  }
+
+  boolean isOwn(long id) {
+    return Math.floorMod(id, context.parallelism()) == context.instance();
+  }
+
+  @Nullable Taken get(long id) {
+    return taken.get(id);
+  }
+
+  /** Remembers a file as it is now, in place of an earlier one of its name. */
+  void put(long id, long length, long modifiedMicros, long content) {
+    taken.put(id, new Taken(length, new FileVersion(id, modifiedMicros, content, 0)));
+  }
+
+  /**
+   * Notes which files a listing has, and forgets those that are long gone.
+   *
+   * @param added how many files were taken from this listing
+   */
+  void listed(Set<Long> there, int added, long now) {
+    taken.forEach(
+        (id, file) -> {
+          boolean missing = !there.contains(id);
+          file.missingSince = file.missing ? file.missingSince : now;
+          file.missing = missing;
+          file.wasMissing |= missing;
+          file.wasGone |= missing && now - file.missingSince >= GONE_AFTER_NANOS;
+          file.laterFiles = missing ? Math.min(LATER_FILES, file.laterFiles + added) : 0;
+        });
+    taken.values().removeIf(file -> file.wasGone && file.laterFiles >= LATER_FILES);
+  }
+
+  /** Makes what was taken part of the next checkpoint. */
+  void keep() {
+    List<SeenFile> files = new ArrayList<>();
+    List<FileVersion> versions = new ArrayList<>();
+    taken.forEach(
+        (id, file) -> {
+          files.add(new SeenFile(id, file.length));
+          versions.add(new FileVersion(id, file.modifiedMicros, file.content, file.laterFiles));
+        });
+    files.add(SeenFile.NONE);
+    keptFiles.set(files);
+    if (keptVersions != null) {
+      keptVersions.set(versions);
+    }
+  }
+}
