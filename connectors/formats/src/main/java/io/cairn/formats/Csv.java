@@ -24,13 +24,13 @@ import java.util.Locale;
  * new TransactionalFileSink<>(directory, Csv.of(Flight.class))
  * }</pre>
  *
- * <p>A file that is read has a row of titles among its first ten. A column is known by the name of
- * its component, whatever the case, spaces, dashes and underscores; the order is open, others are
- * left out, and one whose component is an {@code Optional} may be missing. Fields are separated by
- * semicolon, tab, bar or comma. The text is in UTF-8, with or without a mark, or in UTF-16; other
- * encodings are named by {@link #encoding}. Gzip and zstd may have packed it. Empty rows are left
- * out, and so are spaces around a cell. An empty cell is an empty string, or null, and broken for a
- * primitive. How values are written is said by {@link #spelling}.
+ * <p>A file that is read has a row of titles among its first ten that are not empty. A column is
+ * known by the name of its component, whatever the case, spaces, dashes and underscores; the order
+ * is open, others are left out, and one whose component is an {@code Optional} may be missing.
+ * Fields are separated by semicolon, tab, bar or comma. The text is in UTF-8, with or without a
+ * mark, or in UTF-16; other encodings are named by {@link #encoding}. Gzip and zstd may have packed
+ * it. Empty rows are left out, and so are spaces around a cell. An empty cell is an empty string,
+ * or null, and broken for a primitive. How values are written is said by {@link #spelling}.
  *
  * <p>Files that are written have titles and commas, and are in UTF-8. Immutable: each method
  * returns a format with one thing changed.

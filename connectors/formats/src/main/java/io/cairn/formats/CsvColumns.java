@@ -1,28 +1,24 @@
 package io.cairn.formats;
 
-import io.cairn.api.files.BrokenRecordException;
-import io.cairn.storage.blob.BlobInput;
-import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Finds the columns of a table of which nothing is known.
  *
  * @param type has a component for each
- * @param titled whether they have titles; else they are called by their numbers
- * @param separator between them
  * @param spelling with which most of them have a type
+ * @param notes say what was left out, and what can be read in two ways
  */
-record CsvColumns(RecordType type, boolean titled, char separator, Setting spelling) {
+record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
 
-  /** From so many rows the types are told. */
-  private static final int ROWS = 1_000;
+  private static final Pattern POINT_OR_THOUSANDS = Pattern.compile("[-+]?[1-9]\\d{0,2}\\.\\d{3}");
 
   /**
    * A way to write values.
@@ -39,112 +35,147 @@ record CsvColumns(RecordType type, boolean titled, char separator, Setting spell
     private Setting withDays(String pattern) {
       return new Setting(source + ".days(\"" + pattern + "\")", spelling.days(pattern));
     }
+
+    private Setting dayFirst() {
+      return withDays("dd/MM/yyyy");
+    }
+
+    private Setting monthFirst() {
+      return withDays("MM/dd/yyyy");
+    }
   }
 
-  static CsvColumns of(BlobInput octets, TextForm form) throws IOException {
-    List<List<String>> best = List.of();
-    char separator = ',';
-    for (char one : CsvLayout.SEPARATORS) {
-      List<List<String>> rows = rows(octets, form, one);
-      if (!rows.isEmpty() && cells(rows) > cells(best)) {
-        best = rows;
-        separator = one;
+  /** A column with its cells that are not empty. */
+  private record Column(String name, List<String> values) {
+    ScalarType type(Setting setting) {
+      TextColumn column = TextColumn.ofTable(setting.spelling);
+      values.forEach(column::add);
+      return column.type();
+    }
+
+    boolean isTyped(Setting setting) {
+      return !type(setting).isText();
+    }
+  }
+
+  static CsvColumns of(CsvSample sample) {
+    List<String> notes = new ArrayList<>();
+    List<Column> columns = columns(sample, notes);
+    Setting numbers = numbers(columns);
+    Setting setting = withDays(numbers, columns);
+    boolean clear = !numbers.equals(Setting.PLAIN) || areDecimalsClear(columns);
+    Map<String, ValueType> types = new LinkedHashMap<>();
+    for (Column column : columns) {
+      types.put(column.name, column.type(setting));
+      doubt(column, setting, clear)
+          .ifPresent(doubt -> notes.add("In column '" + column.name + "', " + doubt));
+    }
+    return new CsvColumns(Row.type(types), setting, notes);
+  }
+
+  /** Those that a record can name. */
+  private static List<Column> columns(CsvSample sample, List<String> notes) {
+    List<String> titles = sample.first().cells();
+    List<CsvSample.Line> data = sample.data();
+    List<Column> columns = new ArrayList<>();
+    for (int i = 0; i < titles.size(); i++) {
+      int place = i;
+      List<String> values =
+          data.stream().map(row -> row.cell(place)).filter(cell -> !cell.isEmpty()).toList();
+      String title = titles.get(i);
+      if (sample.isTitled() && title.isEmpty() && values.isEmpty()) {
+        continue; // Each line ends with a separator, or a spreadsheet has an empty column.
+      }
+      if (!sample.isTitled()) {
+        columns.add(new Column("column" + (i + 1), values));
+      } else if (Collections.frequency(titles, title) > 1) {
+        notes.add(
+            "Column %d is left out: %s. Give it a name of its own in the file."
+                .formatted(
+                    i + 1,
+                    title.isEmpty() ? "it has no name" : "another is called '" + title + "'"));
+      } else {
+        columns.add(new Column(title, values));
       }
     }
-    if (best.isEmpty()) {
-      throw new IOException("it is empty");
+    return columns;
+  }
+
+  /** Whether a number has a point that cannot group thousands, which then holds for all. */
+  private static boolean areDecimalsClear(List<Column> columns) {
+    return columns.stream()
+        .anyMatch(one -> one.isTyped(Setting.PLAIN) && !one.isTyped(Setting.DECIMAL_COMMA));
+  }
+
+  /** How else a column can be read, and the setting for that. */
+  private static Optional<String> doubt(Column column, Setting setting, boolean decimalsClear) {
+    if (column.isTyped(setting)) {
+      boolean number = Number.class.isAssignableFrom(column.type(setting).type());
+      return column.values.stream()
+          .filter(value -> number && !decimalsClear && POINT_OR_THOUSANDS.matcher(value).matches())
+          .findFirst()
+          .map(
+              value ->
+                  "%s is read as %s, but it may be %s. If points group thousands, say %s."
+                      .formatted(
+                          value,
+                          new BigDecimal(value).stripTrailingZeros().toPlainString(),
+                          value.replace(".", ""),
+                          "Spelling.decimalComma()"));
     }
-    List<List<String>> after = best.size() > 1 ? best.subList(1, best.size()) : best;
-    Setting setting = withDays(numbers(after), after);
-    List<String> first = best.get(0);
-    boolean titled = new HashSet<>(first).size() == first.size() && !first.contains("");
-    for (ScalarType type : types(first.size(), List.of(first), setting.spelling)) {
-      titled &= type.isText() || type.kind() == ScalarType.Kind.BOOLEAN;
+    if (column.isTyped(Setting.DECIMAL_COMMA) && column.isTyped(Setting.THOUSANDS_COMMA)) {
+      return column.values.stream()
+          .filter(value -> value.contains(","))
+          .findFirst()
+          .map(
+              value ->
+                  "%s may be %s or %s, so it stays text. Say %s."
+                      .formatted(
+                          value,
+                          value.replace(",", ""),
+                          value.replace(',', '.'),
+                          "Spelling.thousandsComma() or decimalComma()"));
     }
-    Map<String, ValueType> columns = new LinkedHashMap<>();
-    List<ScalarType> types =
-        types(first.size(), titled ? best.subList(1, best.size()) : best, setting.spelling);
-    for (int i = 0; i < first.size(); i++) {
-      columns.put(titled ? first.get(i) : "column" + (i + 1), types.get(i));
+    if (column.isTyped(setting.dayFirst()) && column.isTyped(setting.monthFirst())) {
+      return Optional.of(
+          column.values.get(0)
+              + " may begin with the day or the month, so it stays text."
+              + " Say Spelling.days(\"dd/MM/yyyy\") or days(\"MM/dd/yyyy\").");
     }
-    return new CsvColumns(Row.type(columns), titled, separator, setting);
+    return Optional.empty();
   }
 
   /** How numbers are written, unless a comma may mean two things. */
-  private static Setting numbers(List<List<String>> rows) {
-    boolean clear = typed(rows, Setting.DECIMAL_COMMA) != typed(rows, Setting.THOUSANDS_COMMA);
+  private static Setting numbers(List<Column> columns) {
+    boolean clear =
+        typed(columns, Setting.DECIMAL_COMMA) != typed(columns, Setting.THOUSANDS_COMMA);
     return clear
-        ? best(Setting.PLAIN, List.of(Setting.DECIMAL_COMMA, Setting.THOUSANDS_COMMA), rows)
+        ? best(Setting.PLAIN, List.of(Setting.DECIMAL_COMMA, Setting.THOUSANDS_COMMA), columns)
         : Setting.PLAIN;
   }
 
   /** With a pattern for days, unless the month may as well be the day. */
-  private static Setting withDays(Setting numbers, List<List<String>> rows) {
-    Setting dayFirst = numbers.withDays("dd/MM/yyyy");
-    Setting monthFirst = numbers.withDays("MM/dd/yyyy");
+  private static Setting withDays(Setting numbers, List<Column> columns) {
     List<Setting> others = new ArrayList<>();
     for (String pattern : List.of("dd.MM.yyyy", "d.M.yyyy", "yyyy/MM/dd")) {
       others.add(numbers.withDays(pattern));
     }
-    if (typed(rows, dayFirst) != typed(rows, monthFirst)) {
-      others.addAll(List.of(dayFirst, monthFirst));
+    if (typed(columns, numbers.dayFirst()) != typed(columns, numbers.monthFirst())) {
+      others.addAll(List.of(numbers.dayFirst(), numbers.monthFirst()));
     }
-    return best(numbers, others, rows);
+    return best(numbers, others, columns);
   }
 
-  private static Setting best(Setting given, List<Setting> others, List<List<String>> rows) {
+  private static Setting best(Setting given, List<Setting> others, List<Column> columns) {
     Setting best = given;
     for (Setting other : others) {
-      best = typed(rows, other) > typed(rows, best) ? other : best;
+      best = typed(columns, other) > typed(columns, best) ? other : best;
     }
     return best;
   }
 
   /** How many columns are more than text. */
-  private static long typed(List<List<String>> rows, Setting setting) {
-    return types(rows.get(0).size(), rows, setting.spelling).stream()
-        .filter(type -> !type.isText())
-        .count();
-  }
-
-  private static List<ScalarType> types(int width, List<List<String>> rows, Spelling spelling) {
-    List<TextColumn> columns =
-        Stream.generate(() -> TextColumn.ofTable(spelling)).limit(width).toList();
-    for (List<String> row : rows) {
-      for (int i = 0; i < columns.size(); i++) {
-        columns.get(i).add(row.get(i));
-      }
-    }
-    return columns.stream().map(TextColumn::type).toList();
-  }
-
-  private static int cells(List<List<String>> rows) {
-    return rows.isEmpty() ? 0 : rows.size() * rows.get(0).size();
-  }
-
-  /** The first rows, without those that are not as wide as most. */
-  private static List<List<String>> rows(BlobInput octets, TextForm form, char separator)
-      throws IOException {
-    Syntax syntax = CsvStyle.PLAIN.syntax(separator, form.lineEnd());
-    Map<Integer, List<List<String>>> byWidth = new HashMap<>();
-    try (TextRecords records = new TextRecords(octets, form, syntax, form.begin())) {
-      for (int i = 0; i < ROWS && !records.isAtEnd(); i++) {
-        CsvCells cells = CsvCells.of(records.next(), syntax);
-        if (!cells.isBlank()) {
-          byWidth
-              .computeIfAbsent(cells.texts().size(), unused -> new ArrayList<>())
-              .add(cells.texts());
-        }
-      }
-    } catch (BrokenRecordException e) {
-      if (byWidth.isEmpty()) {
-        throw new IOException(e.getMessage(), e);
-      }
-    }
-    int most = byWidth.values().stream().mapToInt(List::size).max().orElse(0);
-    return byWidth.values().stream()
-        .filter(rows -> rows.size() == most)
-        .findFirst()
-        .orElse(List.of());
+  private static long typed(List<Column> columns, Setting setting) {
+    return columns.stream().filter(column -> column.isTyped(setting)).count();
   }
 }

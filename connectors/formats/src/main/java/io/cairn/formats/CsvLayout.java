@@ -31,7 +31,7 @@ record CsvLayout(
   static final char[] SEPARATORS = {';', '\t', '|', ','};
 
   /** People write something above their tables: what it is, and when it was made. */
-  private static final int ROWS_BEFORE_TITLES = 10;
+  static final int ROWS_BEFORE_TITLES = 10;
 
   private static final int SHOWN_CHARACTERS = 60;
 
@@ -43,14 +43,14 @@ record CsvLayout(
   /**
    * The first rows of a file, and what they should be.
    *
-   * @param undecoded gets those that are in another encoding
+   * @param broken gets what is wrong with those that cannot be taken apart
    */
   private record Head(
       BlobInput octets,
       TextForm form,
       RecordMapping<?> mapping,
       CsvStyle style,
-      List<BrokenRecordException> undecoded) {}
+      List<BrokenRecordException> broken) {}
 
   /** What a separator makes of a row. */
   private record Row(Syntax syntax, int fitting, long end, CsvCells cells, String shown) {}
@@ -70,8 +70,15 @@ record CsvLayout(
       Row row = best(head, style.syntax(separator, form.lineEnd()));
       best = best == null || (row != null && row.fitting > best.fitting) ? row : best;
     }
-    if ((best == null || best.fitting == 0) && !head.undecoded.isEmpty()) {
-      throw new IOException(head.undecoded.get(0).getMessage(), head.undecoded.get(0));
+    for (BrokenRecordException one : head.broken) {
+      if (one.getCause() instanceof CharacterCodingException
+          && (best == null || best.fitting == 0)) {
+        throw new IOException(one.getMessage(), one);
+      }
+    }
+    if (best == null
+        && !head.broken.isEmpty()) { // It is not empty, so it must not be read as such.
+      throw new IOException(head.broken.get(0).getMessage(), head.broken.get(0));
     }
     if (best == null) {
       return null;
@@ -79,27 +86,27 @@ record CsvLayout(
     return style.titled() ? titled(head, best) : untitled(head, best);
   }
 
-  /** The row that has most titles; without titles the first one. */
+  /** The row that has most titles; without titles the first one that is not empty. */
   private static @Nullable Row best(Head head, Syntax syntax) throws IOException {
     List<String> wanted = head.mapping.calledInFile();
     Row best = null;
     try (TextRecords records = new TextRecords(head.octets, head.form, syntax, head.form.begin())) {
-      int rows = head.style.titled() ? ROWS_BEFORE_TITLES : 1;
-      for (int i = 0; i < rows && !records.isAtEnd(); i++) {
+      int rows = 0;
+      while (rows < ROWS_BEFORE_TITLES && !records.isAtEnd()) {
         String text;
         CsvCells cells;
         try {
           text = records.next();
           cells = CsvCells.of(text, syntax);
         } catch (BrokenRecordException e) {
-          if (e.getCause() instanceof CharacterCodingException) {
-            head.undecoded.add(e);
-          }
+          head.broken.add(e);
+          rows++;
           continue; // no titles, whatever it is
         }
-        if (text.isBlank()) {
+        if (text.isBlank() || (head.style.titled() && cells.isBlank())) {
           continue;
         }
+        rows += head.style.titled() ? 1 : ROWS_BEFORE_TITLES;
         int fitting = cells.texts().size() == wanted.size() ? 1 : 0;
         if (head.style.titled()) {
           ColumnNames names = new ColumnNames(cells.texts());

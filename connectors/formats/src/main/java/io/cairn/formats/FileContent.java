@@ -13,6 +13,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,15 +22,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param format the class that reads it, such as {@code Parquet}
  * @param rows the first ones, with a text for each column; null where nothing stands
- * @param source the record, and how the file is read with it
+ * @param source the record, and how the file is read with it. The rows were read in just that way.
+ * @param notes sentences about what was left out, cannot be read, or can be read in two ways
  */
 public record FileContent(
-    String format, List<Column> columns, List<List<@Nullable String>> rows, String source) {
+    String format,
+    List<Column> columns,
+    List<List<@Nullable String>> rows,
+    String source,
+    List<String> notes) {
 
   /** From so many objects the fields are told. */
   private static final int OBJECTS = 1_000;
 
   private static final int MAGIC_OCTETS = 4;
+
+  /** How an array of JSON begins, unlike a header such as {@code [id],[name]}. */
+  private static final Pattern ARRAY = Pattern.compile("\\[\\s*($|[\\[\\]{\"\\d-])");
+
+  /** Content without notes. */
+  public FileContent(
+      String format, List<Column> columns, List<List<@Nullable String>> rows, String source) {
+    this(format, columns, rows, source, List.of());
+  }
 
   /**
    * A column.
@@ -75,7 +90,12 @@ public record FileContent(
       columns.add(new Column(column.name(), JavaSource.shown(column.name(), column.type())));
     }
     String source = JavaSource.of(name, opened.type, opened.format, opened.settings);
-    return new FileContent(opened.format, columns, rows(opened.file, length, rows), source);
+    List<String> notes = new ArrayList<>(opened.notes);
+    // The types of a text are a guess, so all rows that it rests on are tried.
+    boolean guessed = opened.format.equals("Csv") || opened.format.equals("JsonLines");
+    int tried = guessed ? Math.max(rows, CsvSample.ROWS) : rows;
+    List<List<@Nullable String>> shown = rows(opened.file, length, rows, tried, notes);
+    return new FileContent(opened.format, columns, shown, source, List.copyOf(notes));
   }
 
   private static Opened parquet(BlobInput octets, Class<?> unmarked) throws IOException {
@@ -83,7 +103,12 @@ public record FileContent(
     return new Opened("Parquet", "", type, ParquetFile.open(octets, Row.mapping(type)));
   }
 
-  private record Opened(String format, String settings, RecordType type, RecordFile<Row> file) {}
+  private record Opened(
+      String format, String settings, RecordType type, RecordFile<Row> file, List<String> notes) {
+    Opened(String format, String settings, RecordType type, RecordFile<Row> file) {
+      this(format, settings, type, file, List.of());
+    }
+  }
 
   private static Opened text(BlobInput octets, @Nullable Charset encoding) throws IOException {
     List<Opened> content = new ArrayList<>();
@@ -97,7 +122,7 @@ public record FileContent(
               return opened.file;
             });
     Opened opened = content.get(0);
-    return new Opened(opened.format, opened.settings, opened.type, file);
+    return new Opened(opened.format, opened.settings, opened.type, file, opened.notes);
   }
 
   private static boolean isJson(BlobInput octets, TextForm form) throws IOException {
@@ -105,7 +130,7 @@ public record FileContent(
         new TextRecords(octets, form, Syntax.lines(form.lineEnd()), form.begin())) {
       while (!lines.isAtEnd()) {
         String line = lines.next().strip();
-        if (line.startsWith("[")) {
+        if (ARRAY.matcher(line).lookingAt()) {
           throw new IOException("it is an array of JSON; write one object a line");
         }
         if (!line.isEmpty()) {
@@ -124,53 +149,90 @@ public record FileContent(
     try (TextRecords lines =
         new TextRecords(octets, form, Syntax.lines(form.lineEnd()), form.begin())) {
       for (int i = 0; i < OBJECTS && !lines.isAtEnd(); i++) {
-        columns.add(mapper.readTree(lines.next()));
+        try {
+          columns.add(mapper.readTree(lines.next()));
+        } catch (JsonProcessingException | BrokenRecordException e) {
+          // Once there are fields, the reader names a broken line as it does in a job.
+          if (columns.record().components().isEmpty()) {
+            String why =
+                e instanceof JsonProcessingException json ? Mappers.reason(json) : e.getMessage();
+            throw new IOException("it is no JSON with an object a line: " + why, e);
+          }
+        }
       }
-    } catch (JsonProcessingException e) {
-      throw new IOException("it is no JSON with an object a line: " + Mappers.reason(e), e);
-    } catch (BrokenRecordException e) {
-      throw new IOException(e.getMessage(), e);
     }
     RecordType type = columns.record();
     return new Opened("JsonLines", "", type, JsonLines.of(Row.mapping(type)).open(octets));
   }
 
+  /** Opens a table with exactly the settings that are shown, as a job would. */
   private static Opened table(BlobInput octets, TextForm form) throws IOException {
-    CsvColumns columns = CsvColumns.of(octets, form);
-    Csv<Row> csv =
-        Csv.of(Row.mapping(columns.type()))
-            .separator(columns.separator())
-            .encoding(form.charset())
-            .spelling(columns.spelling().spelling());
+    CsvSample sample = CsvSample.of(octets, form);
+    CsvColumns columns = CsvColumns.of(sample);
+    Csv<Row> csv = Csv.of(Row.mapping(columns.type()));
     StringBuilder settings = new StringBuilder();
-    if (form.unit() == 1 && !form.charset().equals(StandardCharsets.UTF_8)) {
+    if (!form.equals(TextForm.of(octets, null))) {
+      csv = csv.encoding(form.charset());
       settings.append("\n    .encoding(Charset.forName(\"" + form.charset() + "\"))");
     }
-    if (!columns.titled()) {
+    if (!sample.isTitled()) {
       csv = csv.withoutTitles();
       settings.append("\n    .withoutTitles()");
     }
+    if (!findsSeparator(csv, octets, sample)) {
+      csv = csv.separator(sample.separator());
+      String literal = sample.separator() == '\t' ? "\\t" : String.valueOf(sample.separator());
+      settings.append("\n    .separator('" + literal + "')");
+    }
     String spelling = columns.spelling().source();
     if (!spelling.isEmpty()) {
+      csv = csv.spelling(columns.spelling().spelling());
       settings.append("\n    .spelling(Spelling.standard()" + spelling + ")");
     }
-    return new Opened("Csv", settings.toString(), columns.type(), csv.open(octets));
+    List<String> notes = new ArrayList<>();
+    if (sample.header() > 0) {
+      long line = TextReader.lineOf(octets, form, sample.first().begin());
+      notes.add("The header is in line " + line + ". The lines above it are left out.");
+    }
+    notes.addAll(columns.notes());
+    return new Opened("Csv", settings.toString(), columns.type(), csv.open(octets), notes);
   }
 
-  private static List<List<@Nullable String>> rows(RecordFile<Row> file, long length, int most)
+  /** Whether the reader comes to the same separator when it is not told. */
+  private static boolean findsSeparator(Csv<Row> csv, BlobInput octets, CsvSample sample) {
+    try {
+      return csv.open(octets) instanceof CsvFile<Row> file
+          && file.layout().syntax().separator() == sample.separator();
+    } catch (IOException e) {
+      return false; // If it fails with the separator too, that failure is told.
+    }
+  }
+
+  /**
+   * Reads the first rows.
+   *
+   * @param most so many are returned; a broken one among them is an error
+   * @param tried so many are read; the first broken one of the others is added to the notes
+   */
+  private static List<List<@Nullable String>> rows(
+      RecordFile<Row> file, long length, int most, int tried, List<String> notes)
       throws IOException {
     List<List<@Nullable String>> rows = new ArrayList<>();
     try (RecordReader<Row> reader = file.at(file.begin(), 0)) {
-      while (rows.size() < most && reader.octet() < length) {
+      for (int read = 0; read < tried && reader.octet() < length; ) {
         long octet = reader.octet();
         try {
           Row row = reader.next();
-          if (row != null) {
+          if (row != null && read++ < most) {
             rows.add(row.shown());
           }
         } catch (BrokenRecordException e) {
           long line = file.lineOf(octet);
-          throw new IOException((line == 0 ? "" : "line " + line + ": ") + e.getMessage(), e);
+          if (read < most) {
+            throw new IOException((line == 0 ? "" : "line " + line + ": ") + e.getMessage(), e);
+          }
+          notes.add("A job takes line " + line + " for a bad record: " + e.getMessage());
+          break;
         }
       }
     }

@@ -70,7 +70,13 @@ final class JavaSource {
             .append("\n    .title(\"")
             .append(component)
             .append("\", \"")
-            .append(column.name().replace("\\", "\\\\").replace("\"", "\\\""))
+            .append(
+                column
+                    .name()
+                    .replace("\\", "\\\\")
+                    .replace("\"", "\\\"")
+                    .replace("\n", "\\n")
+                    .replace("\r", "\\r"))
             .append("\")");
       }
       components.add(typeOf(column.name(), column.type()) + " " + component);

@@ -20,6 +20,11 @@ final class WayOut {
 
   private WayOut() {}
 
+  /** Whether some programs write this where there is nothing. */
+  static boolean isNullMark(String text) {
+    return NULLS.contains(text);
+  }
+
   /**
    * The end of a sentence that begins with the value, such as {@code , not a number}.
    *

@@ -2,6 +2,7 @@ package io.cairn.formats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
@@ -96,7 +97,40 @@ class FileContentTest {
   @ParameterizedTest
   @ValueSource(strings = {"day;x\n03/04/2024;a\n", "price;x\n1,234;a\n"})
   void whatMayMeanTwoThingsStaysText(String table) throws Exception {
-    assertEquals("String", shown(Octets.of(table)).columns().get(0).type());
+    FileContent content = shown(Octets.of(table));
+    assertEquals("String", content.columns().get(0).type());
+    assertTrue(content.notes().get(0).contains("so it stays text. Say Spelling."));
+  }
+
+  @Test
+  void aPointIsInDoubtOnlyIfNoOtherNumberSettlesIt() throws Exception {
+    assertTrue(shown(Octets.of("a,b\n1.750,7\n")).notes().get(0).contains("may be 1750"));
+    assertEquals(List.of(), shown(Octets.of("a,b\n1.750,7.5\n")).notes());
+    assertEquals(List.of("1750", "7.5"), shown(Octets.of("a;b\n1.750;7,5\n")).rows().get(0));
+  }
+
+  @Test
+  void whatAJobWouldLeaveOutOrFailAtIsNoted() throws Exception {
+    assertEquals(
+        List.of(
+            "The header is in line 3. The lines above it are left out.",
+            "Column 2 is left out: another is called 'x'. Give it a name of its own in the file.",
+            "Column 3 is left out: another is called 'x'. Give it a name of its own in the file.",
+            "A job takes line 6 for a bad record: it has 4 columns instead of 3"),
+        shown(Octets.of("Sales\n\nid,x,x\n1,2,3\n4,5,6\n7,8,9,10\n")).notes());
+    List<String> json = shown(Octets.of("{\"a\":1}\n{\"a\":2}\n{\"a\":\n")).notes();
+    assertTrue(json.get(0).startsWith("A job takes line 3 for a bad record"), json::toString);
+  }
+
+  record Pair(int a, int b) {}
+
+  @Test
+  void aTableBelowEmptyOrBrokenLinesIsNotTakenForEmpty() throws Exception {
+    Csv<Pair> csv = Csv.of(Pair.class);
+    List<Pair> one = List.of(new Pair(1, 2));
+    assertEquals(one, Octets.read(csv, Octets.of("\n".repeat(12) + "a,b\n1,2\n")));
+    assertEquals(one, Octets.read(csv.withoutTitles(), Octets.of("\n1,2\n")));
+    assertThrows(IOException.class, () -> csv.open(Octets.of("\"a\"x,b\n")));
   }
 
   @Test

@@ -53,6 +53,9 @@ import picocli.CommandLine.Spec;
 public final class ShowFileCommand implements Callable<Integer> {
   private static final int MOST_ROWS = 1_000;
 
+  /** The directory in which a sink keeps what it has committed. */
+  private static final String COMMITTED = "committed";
+
   @Mixin private OutputOptions output = new OutputOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -88,7 +91,8 @@ public final class ShowFileCommand implements Callable<Integer> {
     try (BlobStore store = BlobStores.open(uri.resolve("."), hadoop)) {
       String name = typed.isEmpty() ? first(store) : typed;
       try (BlobInput octets = store.openForeign(name)) {
-        output.show(spec, json(name, FileContent.of(octets, name, rows, encoding)), this::lines);
+        String last = name.substring(name.lastIndexOf('/') + 1);
+        output.show(spec, json(name, FileContent.of(octets, last, rows, encoding)), this::lines);
         return ExitCode.OK;
       }
     } catch (NoSuchFileException | FileNotFoundException e) {
@@ -100,12 +104,17 @@ public final class ShowFileCommand implements Callable<Integer> {
     }
   }
 
+  /** As a job does, it takes the committed files of a sink, and finds no rows in an empty one. */
   private static String first(BlobStore directory) throws IOException {
-    return directory.list("").stream()
-        .filter(one -> !one.directory() && !one.name().startsWith("_"))
-        .map(BlobInfo::name)
-        .filter(name -> !name.startsWith("."))
-        .min(Comparator.naturalOrder())
+    boolean ofSink =
+        directory.list("").stream()
+            .anyMatch(one -> one.directory() && one.name().equals(COMMITTED));
+    return directory.list(ofSink ? COMMITTED : "").stream()
+        .filter(
+            one -> !one.directory() && !one.name().startsWith("_") && !one.name().startsWith("."))
+        .min(
+            Comparator.comparing((BlobInfo one) -> one.length() == 0).thenComparing(BlobInfo::name))
+        .map(BlobInfo::path)
         .orElseThrow(() -> new IOException("it has no files"));
   }
 
@@ -123,6 +132,7 @@ public final class ShowFileCommand implements Callable<Integer> {
       row.forEach(cells::add);
     }
     json.put("source", content.source());
+    content.notes().forEach(json.putArray("notes")::add);
     return json;
   }
 
@@ -147,6 +157,10 @@ public final class ShowFileCommand implements Callable<Integer> {
     List<String> lines = new ArrayList<>(table.lines(look));
     lines.add("");
     json.path("source").asText().lines().forEach(lines::add);
+    if (!json.path("notes").isEmpty()) {
+      lines.add("");
+      json.path("notes").forEach(note -> lines.add(note.asText().replaceAll("\\p{Cntrl}", " ")));
+    }
     return lines;
   }
 }

@@ -72,6 +72,20 @@ class ShowFileCommandTest {
   }
 
   @Test
+  void aNumberThatMayMeanAnotherIsNamedAlsoInTheOutputOfASink() throws Exception {
+    Path committed = Files.createDirectory(directory.resolve("committed"));
+    Files.createFile(committed.resolve("a.csv"));
+    Files.writeString(committed.resolve("b.csv"), "origin;miles\nDTW;1.750\nLAS;407\n");
+    assertEquals(ExitCode.OK, run("file", "show", directory.toString()), err::toString);
+    assertTrue(
+        out.toString()
+            .endsWith(
+                "Csv.of(B.class)\n\nIn column 'miles', 1.750 is read as 1.75, but it may be 1750."
+                    + " If points group thousands, say Spelling.decimalComma().\n"),
+        out::toString);
+  }
+
+  @Test
   void whatIsNotThereIsSaidInALine() {
     assertEquals(ExitCode.FAILED, run("file", "show", "/nowhere/at.all"));
     assertEquals("cairn: there is no file /nowhere/at.all\n", err.toString());
