@@ -56,8 +56,7 @@ class ShownAsReadTest {
       tables.add(table);
       FileContent shown =
           assertDoesNotThrow(
-              () -> FileContent.of(table.file, "t.csv", 1_000, table.encoding),
-              table.text);
+              () -> FileContent.of(table.file, "t.csv", 1_000, table.encoding), table.text);
       assertEquals(
           table.names, shown.columns().stream().map(FileContent.Column::name).toList(), table.text);
       assertIterableEquals(table.rows, shown.rows(), table.text);
@@ -136,7 +135,8 @@ class ShownAsReadTest {
     boolean marked = !charset.equals(WINDOWS) && random.nextBoolean();
     byte[] bytes = ((marked ? "\uFEFF" : "") + text).getBytes(charset);
     Charset given = charset.equals(WINDOWS) ? WINDOWS : null;
-    return new Saved(names, rows, Octets.of(random.nextInt(5) == 0 ? gzip(bytes) : bytes), given, text);
+    return new Saved(
+        names, rows, Octets.of(random.nextInt(5) == 0 ? gzip(bytes) : bytes), given, text);
   }
 
   /** What people write above a table; spreadsheets fill it up with separators. */
