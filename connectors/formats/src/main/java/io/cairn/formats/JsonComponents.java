@@ -1,0 +1,63 @@
+package io.cairn.formats;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.cairn.api.files.BrokenRecordException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads some of the components of a record from a JSON object that does not hold the whole record,
+ * such as its key. Names and values are understood as by {@link Messages#json}. Of one thread.
+ */
+public final class JsonComponents {
+  private final RecordType record;
+  private final JsonInput input;
+
+  /** For the components of this class. */
+  public JsonComponents(Class<? extends Record> type) {
+    this.record = RecordMapping.of(type).record();
+    this.input =
+        new JsonInput(
+            Mappers.build(JsonMapper.builder(), new JavaTimeModule()), Spelling.standard());
+  }
+
+  /** The name of the component that a field of this name is read into, if there is one. */
+  public Optional<String> componentOf(String field) {
+    int index = input.names(record, record.names()).find(field);
+    return index < 0 ? Optional.empty() : Optional.of(record.names().get(index));
+  }
+
+  /**
+   * Reads the values of these components, each as the record would hold it.
+   *
+   * @return the values by the names of their components; those that would be null are left out
+   * @throws BrokenRecordException if it is no object, or a value does not fit its component
+   */
+  public Map<String, Object> read(byte[] json, Collection<String> components)
+      throws BrokenRecordException {
+    Object found = input.parse(factory -> factory.createParser(json), record);
+    if (!(found instanceof @Nullable Object[] parts) || parts.length != record.names().size()) {
+      throw new BrokenRecordException("it is no object of JSON");
+    }
+    Map<String, Object> values = new HashMap<>();
+    for (int i = 0; i < parts.length; i++) {
+      RecordType.Component component = record.components().get(i);
+      if (!components.contains(component.name())) {
+        continue;
+      }
+      try {
+        Object value = component.type().from(parts[i], Spelling.standard());
+        if (value != null) {
+          values.put(component.name(), value);
+        }
+      } catch (UnfitValueException e) {
+        throw RecordMapping.broken(e.in(component.name()));
+      }
+    }
+    return values;
+  }
+}
