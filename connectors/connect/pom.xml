@@ -17,8 +17,10 @@
   <properties>
     <!-- Connectors use classes of the client that are no API; 4.4 has moved some that Debezium needs. -->
     <kafka.version>4.3.2</kafka.version>
-    <!-- The newest whose connectors for PostgreSQL and JDBC are both there. -->
-    <debezium.version>3.6.0.Final</debezium.version>
+    <!-- Older versions lose rows of a COPY when they go on from a checkpoint. -->
+    <debezium.version>3.7.1.Final</debezium.version>
+    <!-- The JDBC sink is not published for every version of Debezium. -->
+    <debezium.jdbc.version>3.6.0.Final</debezium.jdbc.version>
   </properties>
 
   <dependencies>
@@ -62,6 +64,11 @@
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
+      <artifactId>cairn-jdbc</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.cairn</groupId>
       <artifactId>cairn-dev-cluster</artifactId>
       <scope>test</scope>
     </dependency>
@@ -91,9 +98,30 @@
     <dependency>
       <groupId>io.debezium</groupId>
       <artifactId>debezium-connector-jdbc</artifactId>
-      <version>${debezium.version}</version>
+      <version>${debezium.jdbc.version}</version>
       <scope>test</scope>
       <exclusions>
+        <!-- The shared libraries of Debezium, which are copied below. -->
+        <exclusion>
+          <groupId>io.debezium</groupId>
+          <artifactId>debezium-api</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.debezium</groupId>
+          <artifactId>debezium-config</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.debezium</groupId>
+          <artifactId>debezium-connect-plugins</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.debezium</groupId>
+          <artifactId>debezium-connector-common</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.debezium</groupId>
+          <artifactId>debezium-util</artifactId>
+        </exclusion>
         <!-- Hibernate, whose version is said below, and the drivers of other databases. -->
         <exclusion>
           <groupId>org.hibernate</groupId>
@@ -133,4 +161,54 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- The JDBC sink needs Debezium's shared libraries in its own version: see DebeziumIT. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>debezium-jdbc</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/debezium-jdbc</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.debezium</groupId>
+                  <artifactId>debezium-api</artifactId>
+                  <version>${debezium.jdbc.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.debezium</groupId>
+                  <artifactId>debezium-config</artifactId>
+                  <version>${debezium.jdbc.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.debezium</groupId>
+                  <artifactId>debezium-connect-plugins</artifactId>
+                  <version>${debezium.jdbc.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.debezium</groupId>
+                  <artifactId>debezium-connector-common</artifactId>
+                  <version>${debezium.jdbc.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.debezium</groupId>
+                  <artifactId>debezium-util</artifactId>
+                  <version>${debezium.jdbc.version}</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,26 +1,23 @@
 package io.cairn.connect;
 
+import io.cairn.api.InputPart;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
 import io.cairn.api.TaskList;
+import io.cairn.connect.RunningConnector.Division;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.metrics.PluginMetrics;
-import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.source.SourceConnector;
-import org.apache.kafka.connect.source.SourceConnectorContext;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.connect.source.SourceRecord;
 import org.apache.kafka.connect.source.SourceTask;
-import org.apache.kafka.connect.source.SourceTaskContext;
-import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,68 +31,41 @@ final class ConnectSource<T> implements Source<T> {
   /** So long a task may take to stop: then a new one may begin. */
   private static final Duration STOPPING = Duration.ofSeconds(10);
 
+  /** Older proof that the input is read to its end does not keep the source idle. */
+  private static final long OLDEST_PROOF_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** From this format level on, offsets may have entries of Cairn's own, and proof has an age. */
+  private static final int LEVEL_OF_PROOF = 7;
+
   private final Connector connector;
-  private final Connector.Reading<T> reading;
-  private @Nullable Running running;
+  private final Conversion<T> conversion;
+  private final List<Polling> tasks = new ArrayList<>();
+  private final List<Polling> leaving = new ArrayList<>();
+  private @Nullable Running<T> running;
   private boolean elsewhere;
+
+  /** What the tasks work by, and what they are to work by once the old ones have stopped. */
+  private @Nullable Division current;
+
+  private @Nullable Division coming;
+  private long leavingSince;
 
   /** Which task was read last; they take turns. */
   private int turn;
 
-  private long leavingSince;
-
-  private record Running(
-      SourceConnector connector,
+  private record Running<T>(
+      RunningConnector connector,
       Map<String, String> settings,
-      int mostTasks,
       Offsets offsets,
       TaskList<SourceOffset> kept,
-      Asked asked,
-      List<Polling> tasks,
-      List<Polling> leaving) {}
+      Emitter<T> emitter,
+      InputPart split,
+      int formatLevel) {}
 
-  ConnectSource(Connector connector, Connector.Reading<T> reading) {
+  ConnectSource(Connector connector, Conversion<T> conversion) {
     this.connector = connector;
-    this.reading = reading;
+    this.conversion = conversion;
   }
-
-  /** What the connector asks for, from any thread. */
-  private static final class Asked implements SourceConnectorContext {
-    private final Offsets offsets;
-    private final Figures figures = new Figures();
-    private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
-    private volatile boolean division;
-
-    Asked(Offsets offsets) {
-      this.offsets = offsets;
-    }
-
-    @Override
-    public void requestTaskReconfiguration() {
-      division = true;
-    }
-
-    @Override
-    public void raiseError(Exception e) {
-      failure.compareAndSet(null, e);
-    }
-
-    @Override
-    public PluginMetrics pluginMetrics() {
-      return figures;
-    }
-
-    @Override
-    public OffsetStorageReader offsetStorageReader() {
-      return offsets;
-    }
-  }
-
-  private record OfTask(
-      Map<String, String> configs,
-      OffsetStorageReader offsetStorageReader,
-      PluginMetrics pluginMetrics)
-      implements SourceTaskContext {}
 
   @Override
   public void open(TaskContext context) throws Exception {
@@ -108,74 +78,91 @@ final class ConnectSource<T> implements Source<T> {
     }
     Offsets offsets = new Offsets(kept.get());
     Map<String, String> settings = connector.settings(context.operatorId());
-    int most = Integer.parseInt(settings.getOrDefault("tasks.max", "1"));
-    SourceConnector made = Settings.made(connector.type(), SourceConnector.class, "the connector");
-    Asked asked = new Asked(offsets);
-    Settings.validate(made, connector.toString(), settings);
-    Running now =
-        new Running(
-            made, settings, most, offsets, kept, asked, new ArrayList<>(), new ArrayList<>());
+    conversion.open(context, settings);
+    Running<T> now =
+        new Running<>(
+            new RunningConnector(connector, settings, offsets),
+            settings,
+            offsets,
+            kept,
+            new Emitter<>(connector, conversion, context, connector.failures(settings)),
+            context.inputPart("connector"),
+            context.formatLevel());
     running = now;
-    try {
-      made.initialize(asked);
-      made.start(settings);
-      divide(now);
-    } catch (ConnectException | ConfigException e) {
-      throw new IOException(connector + " cannot start: " + e.getMessage(), e);
-    }
+    now.connector().begin();
   }
 
-  /** Has the connector say what each task does, and begins with that. */
-  private void divide(Running now) throws IOException {
-    for (Map<String, String> settings : now.connector().taskConfigs(now.mostTasks())) {
-      String called = connector + "-" + now.tasks().size();
-      SourceTask task =
-          Settings.made(now.connector().taskClass().getName(), SourceTask.class, "the task");
-      SafeOffsets safe = new SafeOffsets(now.offsets().copy());
-      Polling polling =
-          new Polling(
-              new Polling.Start(called, new OfTask(settings, safe, now.asked().figures), safe),
-              task,
-              Transforms.of(now.settings()));
-      now.tasks().add(polling);
-      polling.begin();
-    }
-  }
-
-  /** Its input is to be divided anew: once all tasks have stopped, as they may hold something. */
-  private boolean isDividing(Running now) throws Exception {
-    if (now.asked().division && now.leaving().isEmpty()) {
-      now.asked().division = false;
-      leave(now);
+  /** Follows the connector's division of its input. Old tasks stop first: they may hold things. */
+  private boolean isDividing(Running<T> now) throws Exception {
+    Division wanted = now.connector().takeDivision();
+    if (wanted != null && (coming != null || !wanted.equals(current))) {
+      coming = wanted;
+      leave();
       leavingSince = System.nanoTime();
     }
-    if (now.leaving().isEmpty()) {
-      return false;
+    Division next = coming;
+    if (next == null) {
+      return current == null;
     }
     boolean late = System.nanoTime() - leavingSince > STOPPING.toNanos();
-    if (!late && !now.leaving().stream().allMatch(Polling::isOver)) {
+    if (!late && !leaving.stream().allMatch(Polling::isOver)) {
       return true;
     }
-    end(now, Duration.ZERO);
-    divide(now);
+    end(Duration.ZERO);
+    for (Map<String, String> settings : next.tasks()) {
+      begin(now, next.taskClass(), settings);
+    }
+    current = next;
+    coming = null;
     return false;
   }
 
-  private static void leave(Running now) {
-    now.tasks().forEach(Polling::leave);
-    now.leaving().addAll(now.tasks());
-    now.tasks().clear();
+  private void begin(Running<T> now, String taskClass, Map<String, String> settings)
+      throws IOException {
+    SafeOffsets safe = new SafeOffsets(now.offsets().copy());
+    Callable<SourceTask> task = () -> Settings.made(taskClass, SourceTask.class, "the task");
+    if (now.connector().readsPostgres()) {
+      PostgresTask.Setup setup =
+          new PostgresTask.Setup(
+              taskClass, safe, now.connector()::validate, now.formatLevel() >= LEVEL_OF_PROOF);
+      task = () -> new PostgresTask(setup, settings);
+    }
+    Failures failures = connector.failures(now.settings());
+    Transforms<SourceRecord> transforms;
+    try {
+      transforms = Transforms.of(now.settings(), connector.isDebezium());
+    } catch (RuntimeException e) {
+      throw failures.failure("the transforms of " + connector + " cannot start", e);
+    }
+    Polling polling =
+        new Polling(
+            new Polling.Start(
+                connector.describe() + (tasks.isEmpty() ? "" : " (task " + tasks.size() + ")"),
+                task,
+                new ConnectTaskContext(settings, safe, now.connector().pluginMetrics()),
+                safe,
+                conversion::ignores,
+                failures),
+            transforms);
+    tasks.add(polling);
+    polling.begin();
   }
 
-  private static void end(Running now, Duration most) throws InterruptedException {
-    for (Polling task : now.leaving()) {
+  private void leave() {
+    tasks.forEach(Polling::leave);
+    leaving.addAll(tasks);
+    tasks.clear();
+  }
+
+  private void end(Duration most) throws InterruptedException {
+    for (Polling task : leaving) {
       task.end(most);
     }
-    now.leaving().clear();
+    leaving.clear();
   }
 
-  private Running running() {
-    Running now = running;
+  private Running<T> running() {
+    Running<T> now = running;
     if (now == null) {
       throw new IllegalStateException("open was not called");
     }
@@ -187,48 +174,53 @@ final class ConnectSource<T> implements Source<T> {
     if (elsewhere) {
       return Poll.end();
     }
-    Running now = running();
-    Exception raised = now.asked().failure.get();
-    if (raised != null) {
-      throw new IOException(connector + " has failed: " + raised, raised);
-    }
+    Running<T> now = running();
     if (isDividing(now)) {
+      now.split().pause(true);
       return Poll.idle(NOTHING_NOW);
     }
-    for (int i = now.tasks().size(); i > 0; i--) {
-      turn = (turn + 1) % now.tasks().size();
-      Polling task = now.tasks().get(turn);
-      Polling.Batch batch = task.next();
+    for (int i = tasks.size(); i > 0; i--) {
+      turn = (turn + 1) % tasks.size();
+      Polling task = tasks.get(turn);
+      List<Polling.Item> batch = task.next();
       if (batch != null) {
-        emit(batch, out);
-        for (SourceRecord record : batch.read()) {
-          now.offsets().passed(record);
-          task.confirmations().passed(record);
+        now.split().begin();
+        for (Polling.Item item : batch) { // all at once: no checkpoint may come between
+          now.emitter().emit(item, out);
+          now.offsets().passed(item.read());
+          task.confirmations().passed(item.read());
         }
         return Poll.more();
       }
     }
+    reportIdleness(now);
     return Poll.idle(NOTHING_NOW);
   }
 
-  /** All at once: no checkpoint may come between. */
-  private void emit(Polling.Batch batch, Output<T> out) throws Exception {
-    for (SourceRecord record : batch.changed()) {
-      T made;
-      try {
-        made = reading.read(record);
-      } catch (InterruptedException e) {
-        throw e;
-      } catch (Exception e) { // each form has its own way to refuse
-        throw new IOException(
-            "%s: a record of '%s' at %s cannot be read: %s"
-                .formatted(connector, record.topic(), record.sourceOffset(), e.getMessage()),
-            e);
-      }
-      if (made != null) {
-        out.emit(made);
-      }
+  /** The source is idle only while each of its tasks has lately read its input to the end. */
+  private void reportIdleness(Running<T> now) {
+    long age = now.connector().trouble().isPresent() ? Long.MAX_VALUE : 0;
+    for (Polling task : tasks) {
+      OptionalLong at = task.readToEndAt();
+      age = Math.max(age, at.isPresent() ? System.nanoTime() - at.getAsLong() : Long.MAX_VALUE);
     }
+    if (age > OLDEST_PROOF_NANOS) {
+      now.split().pause(true);
+    } else if (now.formatLevel() >= LEVEL_OF_PROOF) {
+      now.split().idle(age);
+    } else {
+      now.split().idle();
+    }
+  }
+
+  @Override
+  public Optional<String> inputTrouble() {
+    Running<T> now = running;
+    return now == null
+        ? Optional.empty()
+        : now.connector()
+            .trouble()
+            .or(() -> tasks.stream().flatMap(task -> task.trouble().stream()).findFirst());
   }
 
   @Override
@@ -246,18 +238,21 @@ final class ConnectSource<T> implements Source<T> {
     }
     Offsets offsets = running().offsets().copy();
     List<Runnable> all =
-        running().tasks().stream().map(task -> task.confirmations().atCheckpoint(offsets)).toList();
+        tasks.stream().map(task -> task.confirmations().atCheckpoint(offsets)).toList();
     return Optional.of(() -> all.forEach(Runnable::run));
   }
 
   @Override
   public void close() throws Exception {
-    Running now = running;
+    Running<T> now = running;
     if (now != null) {
       running = null;
-      leave(now);
-      end(now, STOPPING);
-      now.connector().stop();
+      leave();
+      try {
+        end(STOPPING);
+      } finally {
+        now.connector().stop(STOPPING);
+      }
     }
   }
 }

@@ -1,56 +1,67 @@
 package io.cairn.connect;
 
+import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
 import io.cairn.api.TaskList;
 import io.cairn.api.outbox.OutboxStore;
+import io.cairn.api.outbox.RefusedRecordsException;
+import io.cairn.api.outbox.RefusedRecordsException.Refusal;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Gives records to the task of a connector that writes, each with an offset that it keeps whatever
  * fails. The connector keeps no marks, so after a failure it may be given records again that it
  * has: with the same offsets, in the same order.
  *
- * <p>The task's thread gives them their places; the one that delivers does the rest.
+ * <p>A connector does not say which record it refuses, and may only fail when it is asked to flush.
+ * After such a failure the store searches: it has each batch flushed at once, and gives the records
+ * of a batch that fails one by one.
+ *
+ * <p>The task's thread gives records their places; the one that delivers does the rest.
  */
 final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Place, T>> {
-  private static final Logger log = LoggerFactory.getLogger(ConnectStore.class);
-
   /** Kafka gives a connector 500 at a time, if nothing is said. */
   private static final int MOST_RECORDS = 500;
 
-  private static final long AGAIN_MILLIS = 1_000;
-
   /** Then it counts as an outage, and the records are given anew. */
-  private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final Connector connector;
   private final String topic;
   private final StructForm<T> form;
+  private final Duration patience;
   private final Numbering numbering = new Numbering();
-  private @Nullable Opened opened;
-  private volatile @Nullable Writer writer;
-  private volatile boolean closed;
+  private volatile @Nullable SinkSession session;
 
-  private record Opened(Map<String, String> settings, int instance, int parallelism) {}
+  /** Whether a record has been refused since all that waited was last written. */
+  private boolean searching;
+
+  /** Behind the last record that the search has had written, by partition. */
+  private final Map<Integer, Long> searched = new HashMap<>();
+
+  /** A record with its index among those that the outbox has given. */
+  private record Indexed(int index, SinkRecord record) {}
 
   ConnectStore(Connector connector, String topic, StructForm<T> form) {
+    this(connector, topic, form, PATIENCE);
+  }
+
+  ConnectStore(Connector connector, String topic, StructForm<T> form, Duration patience) {
     this.connector = connector;
     this.topic = topic;
     this.form = form;
+    this.patience = patience;
   }
 
   Serializer<Map.Entry<Place, T>> serializer() {
@@ -68,55 +79,59 @@ final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Plac
   }
 
   @Override
+  public BadRecordPolicy badRecordPolicy() {
+    return connector.policy();
+  }
+
+  @Override
+  public String describe() {
+    return connector.describe();
+  }
+
+  @Override
   public void open(TaskContext context) throws IOException {
     TaskList<Numbering.Next> kept =
         context.taskList("connect-places", Numbering.SERIALIZER, TaskList.Sharing.TO_ALL);
-    numbering.open(kept, context.instance(), context.parallelism());
+    Place first =
+        numbering.open(kept, context.instance(), context.parallelism(), System.currentTimeMillis());
     Map<String, String> settings = connector.settings(context.operatorId());
     settings.put("topics", topic);
-    opened = new Opened(settings, context.instance(), context.parallelism());
+    session =
+        new SinkSession(
+            connector, settings, context.instance(), context.parallelism(), first, patience);
+  }
+
+  private SinkSession session() {
+    SinkSession open = session;
+    if (open == null) {
+      throw new IllegalStateException("open was not called");
+    }
+    return open;
   }
 
   @Override
   public OptionalLong takeOver(String outbox) throws Exception {
-    Opened open = opened;
-    if (open == null) {
-      throw new IllegalStateException("open was not called");
-    }
-    end(); // what it still holds comes again
-    return withOwnClasses(
-        () -> {
-          writer = Writer.start(connector, open.settings(), open.instance(), open.parallelism());
-          return OptionalLong.empty();
-        });
-  }
-
-  /** Connectors look for drivers and the like where the thread says, which is not the job's own. */
-  private static <R> R withOwnClasses(Callable<R> work) throws Exception {
-    Thread thread = Thread.currentThread();
-    ClassLoader before = thread.getContextClassLoader();
-    thread.setContextClassLoader(ConnectStore.class.getClassLoader());
-    try {
-      return work.call();
-    } finally {
-      thread.setContextClassLoader(before);
-    }
-  }
-
-  private Writer writer() throws IOException {
-    Writer now = writer;
-    if (now == null || closed) {
-      throw new IOException(connector + " is closed");
-    }
-    return now;
+    session().restart(); // what it still holds comes again
+    return OptionalLong.empty();
   }
 
   @Override
   public void write(String outbox, long part, Iterable<Map.Entry<Place, T>> records)
       throws Exception {
-    List<SinkRecord> some = new ArrayList<>();
+    List<Indexed> some = new ArrayList<>();
+    int index = -1;
     for (Map.Entry<Place, T> one : records) {
-      some.add(record(one.getKey(), one.getValue()));
+      index++;
+      Place place = one.getKey();
+      if (searching && place.offset() < searched.getOrDefault(place.partition(), 0L)) {
+        continue;
+      }
+      try {
+        some.add(new Indexed(index, record(place, one.getValue())));
+      } catch (RuntimeException e) { // such as a decimal with too many digits
+        put(some);
+        throw refusal(index, "it does not fit its schema in Connect", e.toString());
+      }
       if (some.size() == MOST_RECORDS) {
         put(some);
         some = new ArrayList<>();
@@ -138,51 +153,63 @@ final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Plac
         TimestampType.CREATE_TIME);
   }
 
-  private void put(List<SinkRecord> records) throws Exception {
-    patiently(
-        () -> {
-          writer().put(records);
-          return true;
-        });
+  private void put(List<Indexed> records) throws Exception {
+    if (!searching) {
+      try {
+        session().put(records.stream().map(Indexed::record).toList());
+      } catch (SinkSession.RefusedException e) {
+        throw beginSearch(e);
+      }
+      return;
+    }
+    try {
+      writeAtOnce(records);
+    } catch (SinkSession.RefusedException ofSome) {
+      session().restart();
+      for (Indexed one : records) {
+        try {
+          writeAtOnce(List.of(one));
+        } catch (SinkSession.RefusedException e) {
+          throw refusal(one.index(), connector + " refuses it with " + e.getMessage(), e.detail());
+        }
+      }
+    }
+  }
+
+  private void writeAtOnce(List<Indexed> records) throws Exception {
+    session().put(records.stream().map(Indexed::record).toList());
+    session().flush();
+    records.forEach(
+        one -> searched.put(one.record().kafkaPartition(), one.record().kafkaOffset() + 1));
+  }
+
+  /** The outbox answers this by giving all records since the last flush again. */
+  private IOException beginSearch(SinkSession.RefusedException why) {
+    searching = true;
+    return new IOException(
+        connector + " refuses a record with " + why.getMessage() + "; looking for that record");
+  }
+
+  private static RefusedRecordsException refusal(int index, String reason, String detail) {
+    return new RefusedRecordsException(List.of(new Refusal(index, reason, detail)));
   }
 
   @Override
   public void flush() throws Exception {
-    patiently(() -> writer().flush());
-  }
-
-  /** Does something that the connector may put off, until it says that it is done. */
-  private void patiently(Callable<Boolean> step) throws Exception {
-    long since = System.nanoTime();
-    String why = "it holds records back; tell it by its settings to write them sooner";
-    while (System.nanoTime() - since < PATIENCE_NANOS) {
-      try {
-        if (withOwnClasses(step)) {
-          return;
-        }
-      } catch (RetriableException e) {
-        why = String.valueOf(e.getMessage());
-      }
-      Thread.sleep(writer().pauseMillis(AGAIN_MILLIS));
-    }
-    throw new IOException(connector + " has not written for a minute: " + why);
-  }
-
-  private void end() {
-    Writer before = writer;
-    writer = null;
     try {
-      if (before != null) {
-        before.stop();
-      }
-    } catch (RuntimeException e) { // all that it has not written is given anew
-      log.warn("{} does not stop well: {}", connector, e.toString());
+      session().flush();
+    } catch (SinkSession.RefusedException e) {
+      throw beginSearch(e);
     }
+    searching = false;
+    searched.clear();
   }
 
   @Override
   public void close() {
-    closed = true;
-    end();
+    SinkSession open = session;
+    if (open != null) {
+      open.close();
+    }
   }
 }

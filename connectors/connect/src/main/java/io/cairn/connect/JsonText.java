@@ -35,11 +35,8 @@ final class JsonText {
 
   private JsonText() {}
 
-  /** The value, or null if there is none. What is text or octets already is taken for JSON. */
-  static byte @Nullable [] of(@Nullable Schema schema, @Nullable Object value) {
-    if (value == null) {
-      return null;
-    }
+  /** The value as JSON. What is text or bytes already is taken for JSON. */
+  static byte[] of(@Nullable Schema schema, Object value) {
     if (value instanceof byte[] octets) {
       return octets;
     }
@@ -84,7 +81,10 @@ final class JsonText {
       out.append(before);
       text(field.name());
       out.append(':');
-      write(field.schema(), struct.get(field));
+      // Struct.get would give the column's default in place of a NULL.
+      Object value =
+          field.schema().isOptional() ? struct.getWithoutDefault(field.name()) : struct.get(field);
+      write(field.schema(), value);
       before = ',';
     }
     out.append(before == '{' ? "{}" : "}");

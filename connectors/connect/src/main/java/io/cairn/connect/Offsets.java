@@ -61,9 +61,15 @@ final class Offsets implements OffsetStorageReader {
   @Override
   public <T> Map<Map<String, T>, Map<String, Object>> offsets(
       Collection<Map<String, T>> partitions) {
+    return each(this, partitions);
+  }
+
+  /** Asks a reader for the offset of each partition. */
+  static <T> Map<Map<String, T>, Map<String, Object>> each(
+      OffsetStorageReader reader, Collection<Map<String, T>> partitions) {
     Map<Map<String, T>, Map<String, Object>> found = new HashMap<>();
     for (Map<String, T> partition : partitions) {
-      Map<String, Object> offset = offset(partition);
+      Map<String, Object> offset = reader.offset(partition);
       if (offset != null) {
         found.put(partition, offset);
       }

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.connect.connector.Connector;
+import org.apache.kafka.connect.errors.RetriableException;
 
 /** What a connector is told, and whether it can work with that. */
 final class Settings {
@@ -18,11 +20,17 @@ final class Settings {
           "value.converter", "nothing is converted, as nothing is written to Kafka",
           "header.converter", "nothing is converted, as nothing is written to Kafka",
           "topics", "the topic is given to Connector.sink",
-          "errors.tolerance", "a record that fails ends the task",
-          "errors.deadletterqueue", "a record that fails ends the task",
+          "errors.tolerance", "Connector.onBadRecord says what happens to a bad record",
+          "errors.deadletterqueue", "Connector.deadLetters says where bad records go",
           "exactly.once.support", "offsets are always part of the checkpoint",
           "transaction.boundary", "offsets are always part of the checkpoint",
           "offsets.storage.topic", "offsets are always part of the checkpoint");
+
+  /** Validation gives only text, so this is all that tells an outage from a wrong setting. */
+  private static final Pattern UNREACHABLE =
+      Pattern.compile(
+          "(?i)connection.*(refused|reset|attempt failed)|timed out|unreachable|no route to host"
+              + "|communications link failure|is (starting up|shutting down)");
 
   private Settings() {}
 
@@ -67,8 +75,9 @@ final class Settings {
    * Has the connector judge its settings.
    *
    * @throws IOException naming each one that is wrong
+   * @throws RetriableException if it asks its server in order to judge them, and cannot reach it
    */
-  static void validate(Connector connector, String called, Map<String, String> settings)
+  static void validate(Connector connector, Map<String, String> settings, Failures failures)
       throws IOException {
     List<String> wrong = new ArrayList<>();
     try {
@@ -80,10 +89,13 @@ final class Settings {
     } catch (ConfigException e) {
       wrong.add(String.valueOf(e.getMessage()));
     }
+    String said = failures.hide(String.join("; ", wrong));
+    if (!wrong.isEmpty() && wrong.stream().allMatch(one -> UNREACHABLE.matcher(one).find())) {
+      throw new RetriableException(said);
+    }
     if (!wrong.isEmpty()) {
       throw new IOException(
-          "%s cannot work with its settings; change them by Connector.set: %s"
-              .formatted(called, String.join("; ", wrong).replaceAll("\\s+", " ")));
+          "it cannot work with its settings; change them by Connector.set: " + said);
     }
   }
 }

@@ -32,9 +32,20 @@ final class Transforms<R extends ConnectRecord<R>> implements AutoCloseable {
   private Transforms() {}
 
   /** Makes those that the settings name. */
-  @SuppressWarnings("unchecked") // a transform takes any record, as Kafka Connect has it
   static <R extends ConnectRecord<R>> Transforms<R> of(Map<String, String> settings)
       throws IOException {
+    return of(settings, false);
+  }
+
+  /**
+   * Makes those that the settings name.
+   *
+   * @param keepsNulls whether a NULL stays NULL unless a transform's settings say otherwise; most
+   *     transforms would put the column's default in its place
+   */
+  @SuppressWarnings("unchecked") // a transform takes any record, as Kafka Connect has it
+  static <R extends ConnectRecord<R>> Transforms<R> of(
+      Map<String, String> settings, boolean keepsNulls) throws IOException {
     Transforms<R> all = new Transforms<>();
     Map<String, Predicate<R>> predicates = new HashMap<>();
     for (String name : names(settings.get("predicates"))) {
@@ -53,6 +64,9 @@ final class Transforms<R extends ConnectRecord<R>> implements AutoCloseable {
       }
       Transformation<R> transform =
           Settings.made(type(name, own), Transformation.class, "the transform");
+      if (keepsNulls) {
+        own.putIfAbsent("replace.null.with.default", "false");
+      }
       transform.configure(own);
       all.steps.add(new Step<>(transform, only == null ? null : predicates.get(only), negated));
     }

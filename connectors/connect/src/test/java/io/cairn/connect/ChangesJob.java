@@ -7,10 +7,7 @@ import io.cairn.api.Serializers;
 import io.cairn.api.Stream;
 import io.cairn.api.files.TransactionalFileSink;
 
-/**
- * Reads the changes of the table {@code orders} by Debezium. Each becomes a line of the output, and
- * by Debezium's connector for JDBC a row of {@code copies}.
- */
+/** Reads the changes of the table {@code orders} by Debezium. Each becomes a line of the output. */
 public final class ChangesJob implements Job {
   record Order(int id, String article) {}
 
@@ -34,19 +31,9 @@ public final class ChangesJob implements Job {
             .set("transforms.row.type", "io.debezium.transforms.ExtractNewRecordState");
     Stream<Order> orders =
         job.source("orders", 1, changes.source(Order.class), Serializers.records(Order.class));
-    orders.sink("copies", 1, copies(database).sink(Order.class, "copies", "id"));
     orders.sink(
         "lines",
         1,
         () -> new TransactionalFileSink<>(arguments.location("output"), order -> "" + order.id()));
-  }
-
-  static Connector copies(String database) {
-    return Connector.of("io.debezium.connector.jdbc.JdbcSinkConnector")
-        .set("connection.url", database)
-        .set("connection.username", "cairn")
-        .set("connection.password", "none")
-        .set("insert.mode", "upsert")
-        .set("primary.key.mode", "record_key");
   }
 }

@@ -1,18 +1,17 @@
 package io.cairn.connect;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.cli.demo.JobJar;
-import io.cairn.connect.ChangesJob.Order;
 import io.cairn.servers.PostgresServer;
 import java.io.File;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -31,8 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.apache.kafka.connect.errors.ConnectException;
-import org.apache.kafka.connect.sink.SinkRecord;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,8 +46,17 @@ class DebeziumIT {
   /** What a build would put into the job's jar. */
   private static final Pattern LIBRARIES =
       Pattern.compile(
-          "connect-|kafka-clients|debezium|sketches|protobuf|postgresql|jackson-(core|databind|ann)"
-              + "|hibernate|jakarta|jboss|classmate|byte-buddy|jaxb|txw2|istack|antlr4|agroal");
+          "connect-|kafka-clients|debezium|sketches|protobuf|postgresql"
+              + "|jackson-(core|databind|ann)");
+
+  /** What the JDBC sink needs besides. */
+  private static final Pattern HIBERNATE =
+      Pattern.compile(
+          "hibernate|jakarta|jboss|classmate|byte-buddy|jaxb|txw2|istack|antlr4|agroal");
+
+  /** The artifacts that are of the source's version of Debezium. */
+  private static final Pattern NEWER =
+      Pattern.compile("debezium-(api|config|connect-plugins|connector-(common|postgres)|util)-");
 
   /** Rows of one transaction. */
   private static final int ROWS = 3;
@@ -59,7 +66,7 @@ class DebeziumIT {
   private int written;
 
   @Test
-  void eachChangeOfATableIsReadOnceAndWrittenToAnother() throws Exception {
+  void eachChangeOfATableIsReadOnceAndEachRecordIsWritten() throws Exception {
     assumeTrue(PostgresServer.possible(), "PostgreSQL is not installed");
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
     ClusterPlan plan = ClusterPlan.small("connect", ClusterPlan.Store.FILE, false);
@@ -69,14 +76,12 @@ class DebeziumIT {
       sql("create table orders (id int primary key, article text)");
       sql("create table copies (id int primary key, article text)");
       cluster.start();
-      var unused =
-          new JobSubmission(
-                  jar(),
-                  ChangesJob.class.getName(),
-                  "changes",
-                  Map.of("database", server.url(), "output", directory.toUri().toString()),
-                  new JobSubmission.Policy(1_000, 120_000, 3, 200))
-              .send(cluster.admin());
+      submit(cluster, "copies", CopiesJob.class, Map.of("database", server.url()));
+      submit(
+          cluster,
+          "changes",
+          ChangesJob.class,
+          Map.of("database", server.url(), "output", directory.toUri().toString()));
       until(
           cluster,
           () -> !sql("select 1 from pg_stat_replication where state = 'streaming'").isEmpty());
@@ -92,8 +97,10 @@ class DebeziumIT {
       List<Integer> all = IntStream.rangeClosed(1, written).boxed().toList();
       until(cluster, () -> lines().contains(written));
       assertEquals(all, lines());
-      until(cluster, () -> sql("select id from copies").contains(written));
-      assertEquals(all, sql("select id from copies natural join orders order by id"));
+      int before = sql("select id from copies").size();
+      until(cluster, () -> sql("select id from copies").size() > before);
+      List<Integer> copied = sql("select id from copies where article = 'Maß ' || id order by id");
+      assertEquals(IntStream.rangeClosed(1, copied.size()).boxed().toList(), copied);
     }
   }
 
@@ -104,38 +111,70 @@ class DebeziumIT {
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
     try (PostgresServer server = PostgresServer.start(directory)) {
       database = server;
-      sql("create table copies (id int primary key check (id < 2), article text)");
-      Connector copies = ChangesJob.copies(server.url());
-      Map<String, String> settings = copies.settings("copies");
-      settings.put("topics", "copies");
-      Writer writer = Writer.start(copies, settings, 0, 1);
-      try {
-        writer.put(List.of(order(1)));
-        assertTrue(writer.flush());
-        writer.put(List.of(order(2)));
-        assertThrows(ConnectException.class, writer::flush);
-      } finally {
-        writer.stop();
+      sql("create table copies (id int primary key check (id <> 2))");
+      List<URL> places = new ArrayList<>();
+      for (Path place : withLibrariesOfJdbcSink(classPath())) {
+        places.add(place.toUri().toURL());
       }
-      assertEquals(List.of(1), sql("select id from copies"));
+      ClassLoader before = Thread.currentThread().getContextClassLoader();
+      try (URLClassLoader loader =
+          new URLClassLoader(places.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+        Thread.currentThread().setContextClassLoader(loader);
+        Object copy =
+            loader
+                .loadClass(RefusedCopy.class.getName())
+                .getConstructor(String.class)
+                .newInstance(server.url());
+        SourceRun.assertSays("SQLSTATE 23514", String.valueOf(((Callable<?>) copy).call()));
+      } finally {
+        Thread.currentThread().setContextClassLoader(before);
+      }
+      assertEquals(List.of(1, 3), sql("select id from copies order by id"));
     }
   }
 
-  private static SinkRecord order(int id) {
-    StructForm<Order> form = StructForm.of(Order.class, List.of("id"));
-    Order order = new Order(id, "a");
-    return new SinkRecord(
-        "copies", 0, form.key(), form.keyOf(order), form.schema(), form.value(order), id);
+  private static List<Path> classPath() {
+    return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+        .map(Path::of)
+        .toList();
   }
 
-  private Path jar() throws IOException {
+  /**
+   * The JDBC sink is of an older Debezium than the source, and does not run with the newer shared
+   * libraries. The build copies its own, which take their place here.
+   */
+  private static List<Path> withLibrariesOfJdbcSink(List<Path> places) throws IOException {
+    try (Stream<Path> own = Files.list(Path.of("target/debezium-jdbc"))) {
+      Stream<Path> others =
+          places.stream()
+              .filter(place -> !NEWER.matcher(place.getFileName().toString()).lookingAt());
+      return Stream.concat(own, others).toList();
+    }
+  }
+
+  private void submit(
+      LocalCluster cluster, String name, Class<?> job, Map<String, String> arguments)
+      throws Exception {
+    boolean writes = job == CopiesJob.class;
     List<Path> places =
         new ArrayList<>(List.of(Path.of("target/test-classes"), Path.of("target/classes")));
-    Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-        .map(Path::of)
-        .filter(place -> LIBRARIES.matcher(place.getFileName().toString()).lookingAt())
-        .forEach(places::add);
-    return JobJar.pack(directory.resolve("job.jar"), places);
+    for (Path place : classPath()) {
+      String file = place.getFileName().toString();
+      if (LIBRARIES.matcher(file).lookingAt() || (writes && HIBERNATE.matcher(file).lookingAt())) {
+        places.add(place);
+      }
+    }
+    Path jar =
+        JobJar.pack(
+            directory.resolve(name + ".jar"), writes ? withLibrariesOfJdbcSink(places) : places);
+    var unused =
+        new JobSubmission(
+                jar,
+                job.getName(),
+                name,
+                arguments,
+                new JobSubmission.Policy(1_000, 120_000, 3, 200))
+            .send(cluster.admin());
   }
 
   /** Writes on until new rows have come out twice; others are under way then. */
@@ -175,7 +214,10 @@ class DebeziumIT {
     long deadline = System.nanoTime() + BOUND.toNanos();
     while (!condition.call()) {
       if (System.nanoTime() > deadline) {
-        throw new AssertionError("not in time: " + cluster.admin().get("jobs/changes"));
+        throw new AssertionError(
+            "not in time: "
+                + cluster.admin().get("jobs/changes")
+                + cluster.admin().get("jobs/copies"));
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
     }

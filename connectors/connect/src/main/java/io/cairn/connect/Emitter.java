@@ -1,0 +1,90 @@
+package io.cairn.connect;
+
+import io.cairn.api.BadRecordException;
+import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.BadRecords;
+import io.cairn.api.Output;
+import io.cairn.api.SideOutput;
+import io.cairn.api.TaskContext;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.kafka.connect.source.SourceRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Converts and emits a connector's records, under the policy for bad ones. Of the task's thread.
+ */
+final class Emitter<T> {
+  private static final Logger log = LoggerFactory.getLogger(Emitter.class);
+
+  /** An offset may be long, and a failure's line has to leave room for the way out. */
+  private static final int LONGEST_POSITION = 160;
+
+  private final Conversion<T> conversion;
+  private final BadRecords policy;
+  private final Optional<SideOutput<BadSourceRecord>> deadLetters;
+  private final Failures failures;
+
+  Emitter(Connector connector, Conversion<T> conversion, TaskContext context, Failures failures) {
+    this.conversion = conversion;
+    this.deadLetters = connector.deadLetters();
+    this.policy = new BadRecords(context, connector.policy(), deadLetters.isPresent());
+    this.failures = failures;
+  }
+
+  void emit(Polling.Item item, Output<T> out) throws Exception {
+    if (item.ignored()) {
+      return;
+    }
+    RuntimeException failure = item.failure();
+    if (failure != null) {
+      String reason = "a transform threw " + failure.getClass().getSimpleName();
+      bad(item.read(), new BadRecordException(reason, failure), out);
+      return;
+    }
+    try {
+      T made = conversion.convert(item.read(), item.transformed());
+      if (made != null) {
+        out.emit(made);
+        policy.good();
+      }
+    } catch (BadRecordException e) {
+      bad(item.read(), e, out);
+    }
+  }
+
+  private void bad(SourceRecord record, BadRecordException why, Output<T> out) throws Exception {
+    String position = positionOf(record);
+    try {
+      policy.bad(position, String.valueOf(why.getMessage()));
+    } catch (IllegalStateException e) { // the causes may quote the record, so only the log has them
+      log.warn("the record at {} is bad: {}", position, failures.describe(why));
+      throw e;
+    }
+    if (policy.action() == BadRecordPolicy.Action.DEAD_LETTER) {
+      out.emit(
+          deadLetters.orElseThrow(), BadSourceRecord.of(record, position, failures.describe(why)));
+    }
+  }
+
+  @SuppressWarnings("ConstantValue") // a connector need not give offsets
+  private String positionOf(SourceRecord record) {
+    if (record.sourceOffset() == null) {
+      return "'" + record.topic() + "'";
+    }
+    if (record.sourceOffset().get("lsn") instanceof Long lsn) { // the rest adds nothing for people
+      return "'%s' {lsn=%s}".formatted(record.topic(), ReplicationSlot.lsn(lsn));
+    }
+    // Debezium keeps primary keys in the offset during an incremental snapshot.
+    String offset =
+        record.sourceOffset().entrySet().stream()
+            .filter(entry -> !entry.getKey().startsWith("incremental_snapshot"))
+            .map(entry -> entry.getKey() + "=" + entry.getValue())
+            .sorted()
+            .collect(Collectors.joining(", "));
+    String shown = failures.hide(offset);
+    return "'%s' {%s}"
+        .formatted(record.topic(), shown.substring(0, Math.min(shown.length(), LONGEST_POSITION)));
+  }
+}

@@ -1,0 +1,92 @@
+package io.cairn.connect;
+
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Paces the attempts of a source connector whose failures may pass, and remembers the last failure
+ * for the alarm. One thread makes the attempts; any thread may ask for the {@link #trouble}.
+ */
+final class Outage {
+  private static final Logger log = LoggerFactory.getLogger(Outage.class);
+
+  /** The pause doubles with each failure. */
+  private static final long FIRST_PAUSE_MILLIS = 10;
+
+  private static final long LONGEST_PAUSE_MILLIS = 2_000;
+
+  /** A connector that has restarted may give a few empty polls before it fails again. */
+  private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private final String called;
+  private final Failures failures;
+  private final CountDownLatch stopping;
+  private long pauseMillis = FIRST_PAUSE_MILLIS;
+  private long nextLogAt;
+
+  /** When the first poll after the last failure returned. */
+  private volatile long answeredAt;
+
+  private volatile boolean answered;
+  private volatile long since;
+  private volatile @Nullable String lastError;
+
+  /** Pauses end early once {@code stopping} is counted down. */
+  Outage(String called, Failures failures, CountDownLatch stopping) {
+    this.called = called;
+    this.failures = failures;
+    this.stopping = stopping;
+  }
+
+  /** Notes a failure, and pauses before the next attempt. */
+  void failed(Throwable thrown) throws InterruptedException {
+    long now = System.nanoTime();
+    if (!isOn()) {
+      since = now;
+      pauseMillis = FIRST_PAUSE_MILLIS;
+      nextLogAt = now + CALM_NANOS;
+    }
+    answered = false;
+    lastError = failures.describe(thrown);
+    if (now - nextLogAt >= 0) {
+      nextLogAt = now + LOG_INTERVAL_NANOS;
+      log.warn("{} cannot read now; trying again: {}", called, lastError);
+    }
+    boolean unused = stopping.await(pauseMillis, TimeUnit.MILLISECONDS);
+    pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, pauseMillis * 2);
+  }
+
+  /** Notes a poll that has given nothing. That ends an outage only if no failure follows soon. */
+  void answered() {
+    if (!answered) {
+      answeredAt = System.nanoTime();
+      answered = true;
+    }
+  }
+
+  /** Notes that the connector works. */
+  void end() {
+    lastError = null;
+  }
+
+  boolean isOn() {
+    return lastError != null && (!answered || System.nanoTime() - answeredAt < CALM_NANOS);
+  }
+
+  /** Says since when and why the connector cannot read; empty if it can. */
+  Optional<String> trouble() {
+    String error = lastError;
+    if (error == null || !isOn()) {
+      return Optional.empty();
+    }
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - since);
+    return Optional.of(
+        "%s has not been able to read for %d s: %s".formatted(called, seconds, error));
+  }
+}

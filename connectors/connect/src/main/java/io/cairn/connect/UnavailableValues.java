@@ -1,0 +1,74 @@
+package io.cairn.connect;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognizes the placeholder that Debezium gives for a value that is not in the log. PostgreSQL
+ * stores large values apart (TOAST), and does not log them when an update leaves them unchanged.
+ * The placeholder has another form for each type of column. Immutable.
+ */
+final class UnavailableValues {
+  private static final String HEX = "hex:";
+
+  private final ByteBuffer bytes;
+  private final String text;
+
+  /** The form of an hstore that is given as JSON. */
+  private final String json;
+
+  /** The only element of an array of UUIDs. */
+  private final String uuid;
+
+  UnavailableValues(Map<String, String> settings) {
+    String given =
+        settings.getOrDefault("unavailable.value.placeholder", "__debezium_unavailable_value");
+    byte[] placeholder =
+        given.startsWith(HEX)
+            ? HexFormat.of().parseHex(given.substring(HEX.length()))
+            : given.getBytes(UTF_8);
+    bytes = ByteBuffer.wrap(placeholder);
+    text = new String(placeholder, UTF_8);
+    json = "{\"" + text + "\":\"" + text + "\"}";
+    uuid = UUID.nameUUIDFromBytes(placeholder).toString();
+  }
+
+  boolean isPlaceholder(@Nullable Object value) {
+    if (value instanceof String string) {
+      return string.equals(text) || string.equals(json);
+    }
+    if (value instanceof byte[] array) {
+      return bytes.equals(ByteBuffer.wrap(array));
+    }
+    if (value instanceof ByteBuffer buffer) {
+      return bytes.equals(buffer);
+    }
+    if (value instanceof Map<?, ?> map) {
+      return map.size() == 1 && text.equals(map.get(text));
+    }
+    if (value instanceof List<?> list) {
+      return (list.size() == 1 && (isPlaceholder(list.get(0)) || uuid.equals(list.get(0))))
+          || spellsPlaceholder(list);
+    }
+    return false;
+  }
+
+  /** An array of whole numbers has one element for each byte of the placeholder. */
+  private boolean spellsPlaceholder(List<?> list) {
+    if (list.size() != bytes.limit()) {
+      return false;
+    }
+    for (int i = 0; i < list.size(); i++) {
+      if (!(list.get(i) instanceof Number number) || number.longValue() != bytes.get(i)) {
+        return false;
+      }
+    }
+    return true;
+  }
+}
