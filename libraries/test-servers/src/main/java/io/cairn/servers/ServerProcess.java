@@ -7,6 +7,7 @@ import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,10 +53,18 @@ final class ServerProcess implements Closeable {
     if (line == null) {
       throw new IOException(main + " has ended; see " + log);
     }
-    Thread drain = new Thread(() -> out.lines().forEach(each -> {}), "server-output");
+    Thread drain = new Thread(() -> discard(out), "server-output");
     drain.setDaemon(true);
     drain.start();
     return new ServerProcess(process, line.substring(READY.length()).strip());
+  }
+
+  private static void discard(BufferedReader out) {
+    try {
+      out.transferTo(Writer.nullWriter());
+    } catch (IOException closed) {
+      return; // Killing the process closes the stream.
+    }
   }
 
   /**
