@@ -45,7 +45,19 @@
     <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-test-servers</artifactId>
-      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- This and the next two: for the workload kafka-windows. -->
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-kafka</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-jdbc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
     </dependency>
     <dependency>
       <!-- For what is done once, before all tests: SharedClasses. -->

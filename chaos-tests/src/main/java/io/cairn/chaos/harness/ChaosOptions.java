@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -47,8 +48,10 @@ public record ChaosOptions(
       """
       Usage: bin/chaos [options]
 
-        --suite short|full   short (the default): six faults, a minute or two. full: every fault
-                             against every workload, on HDFS
+        --suite short|full|servers
+                             short (the default): six faults, a minute or two. full: every fault
+                             of the cluster against its workloads, on HDFS. servers: faults of
+                             Kafka and PostgreSQL, and kills, against the workload kafka-windows
         --nemesis A,B+C,…    faults, in an order that is drawn; B+C: both at once; A@MOMENT: then
         --workload W,…       all of them at the same time
         --minutes M          so long after its start no further round begins
@@ -79,6 +82,13 @@ public record ChaosOptions(
   private static final List<String> SHORT_WORKLOADS = List.of("bank", "sequence", "registers");
   private static final List<String> MIXES =
       List.of("kill-leader+kill-agent", "kill-all-coordinators+kill-all-agents");
+  private static final List<String> KILLS_BESIDE_SERVERS =
+      List.of(
+          "kill-leader",
+          "kill-agent",
+          "kill-all-agents",
+          "postgres-down+kill-agent",
+          "kafka-unreachable+kill-leader");
   private static final int SEEDS = 1_000_000;
 
   /** Copies its lists. */
@@ -95,24 +105,23 @@ public record ChaosOptions(
    */
   public static ChaosOptions parse(List<String> words) {
     Words given = new Words(words);
-    boolean full = given.isSecond("--suite", "short", "full");
+    String suite = given.text("--suite", "short");
+    if (!Set.of("short", "full", "servers").contains(suite)) {
+      throw new IllegalArgumentException("--suite is short, full or servers, not '" + suite + "'");
+    }
+    boolean full = suite.equals("full");
     boolean inContainers = given.isSecond("--backend", "processes", "containers");
     boolean onHdfs =
         given.isSecond("--store", "file", "hdfs", full && !inContainers ? "hdfs" : "file");
-    List<String> nemeses = given.list("--nemesis", full ? List.of() : SHORT_NEMESES);
+    List<String> nemeses = given.list("--nemesis", nemesesOf(suite));
     List<String> leftOut = new ArrayList<>();
     if (nemeses.isEmpty()) {
       nemeses = everything(new Lacks(inContainers, onHdfs), leftOut);
     }
-    List<String> workloads = given.list("--workload", full ? Workloads.NAMES : SHORT_WORKLOADS);
     nemeses.forEach(each -> check(each));
-    workloads.forEach(
-        each -> {
-          if (!Workloads.NAMES.contains(each)) {
-            throw new IllegalArgumentException(
-                "no workload '" + each + "'; there are " + Workloads.NAMES);
-          }
-        });
+    boolean ofServers = needsOf(nemeses).contains(Need.SERVERS);
+    List<String> workloads = given.list("--workload", workloadsOf(suite, ofServers));
+    checkWorkloads(workloads, ofServers);
     long seed = given.number("--seed", 1 + ThreadLocalRandom.current().nextInt(SEEDS));
     double minutes = given.decimal("--minutes", 0);
     int rounds = (int) given.number("--rounds", minutes > 0 ? 0 : nemeses.size());
@@ -140,12 +149,49 @@ public record ChaosOptions(
     return options;
   }
 
-  /** Every fault that there can be here, and some at the same time. */
+  /** Those of the full suite depend on the machine, and are left empty here. */
+  private static List<String> nemesesOf(String suite) {
+    if (!suite.equals("servers")) {
+      return suite.equals("full") ? List.of() : SHORT_NEMESES;
+    }
+    List<String> all = new ArrayList<>(Lacks.faultsOf(Need.SERVERS));
+    all.addAll(KILLS_BESIDE_SERVERS);
+    return all;
+  }
+
+  private static List<String> workloadsOf(String suite, boolean ofServers) {
+    if (ofServers || suite.equals("servers")) {
+      return List.of(Workloads.KAFKA_WINDOWS);
+    }
+    return suite.equals("full")
+        ? Workloads.NAMES.stream().filter(name -> !name.equals(Workloads.KAFKA_WINDOWS)).toList()
+        : SHORT_WORKLOADS;
+  }
+
+  private static void checkWorkloads(List<String> workloads, boolean ofServers) {
+    for (String each : workloads) {
+      if (!Workloads.NAMES.contains(each)) {
+        throw new IllegalArgumentException(
+            "no workload '" + each + "'; there are " + Workloads.NAMES);
+      }
+    }
+    if (ofServers && !workloads.contains(Workloads.KAFKA_WINDOWS)) {
+      throw new IllegalArgumentException(
+          "faults of Kafka and PostgreSQL need the workload " + Workloads.KAFKA_WINDOWS);
+    }
+  }
+
+  private static Set<Need> needsOf(List<String> nemeses) {
+    Set<Need> needs = EnumSet.noneOf(Need.class);
+    nemeses.forEach(each -> needs.addAll(Nemeses.all().named(each.split("@", 2)[0]).needs()));
+    return needs;
+  }
+
+  /** Every fault of the cluster that there can be here, and some at the same time. */
   private static List<String> everything(Lacks lacks, List<String> leftOut) {
     List<String> all = new ArrayList<>(Nemeses.all().names());
     for (Need need : Need.values()) {
-      lacks
-          .reason(need)
+      (need == Need.SERVERS ? Optional.of("they are in --suite servers") : lacks.reason(need))
           .ifPresent(
               why -> {
                 all.removeAll(Lacks.faultsOf(need));
@@ -167,8 +213,10 @@ public record ChaosOptions(
 
   /** The cluster that it begins with. */
   ScenePlan scene() {
-    Set<Need> needs = EnumSet.noneOf(Need.class);
-    nemeses.forEach(each -> needs.addAll(Nemeses.all().named(each.split("@", 2)[0]).needs()));
+    Set<Need> needs = needsOf(nemeses);
+    if (workloads.contains(Workloads.KAFKA_WINDOWS)) {
+      needs.add(Need.SERVERS);
+    }
     return new ScenePlan(coordinators, agents, inContainers, onHdfs, needs, seed);
   }
 

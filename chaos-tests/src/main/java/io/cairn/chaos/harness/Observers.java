@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -124,9 +125,11 @@ final class Observers implements AutoCloseable {
       JsonNode health = scene.admin().get("health");
       standstills.look(now, jobs, health, checkpoints);
       movement.look(now, health);
+      workloads.forEach(workload -> workload.health(now, Optional.of(health)));
     } catch (AdminException noMajority) {
       standstills.unanswered();
       movement.unanswered();
+      workloads.forEach(workload -> workload.health(chronicle.now(), Optional.empty()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -12,7 +12,10 @@ public enum Need {
   DISKS("disks that can fail"),
 
   /** The store has servers. */
-  HDFS("servers of a store");
+  HDFS("servers of a store"),
+
+  /** Jobs reach a Kafka and a PostgreSQL that can fail. */
+  SERVERS("Kafka and PostgreSQL");
 
   private final String words;
 

@@ -1,6 +1,7 @@
 package io.cairn.chaos.nemesis;
 
 import io.cairn.chaos.faults.disk.Damage;
+import io.cairn.chaos.faults.servers.Servers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,6 +52,10 @@ public final class Nemeses {
     }
     for (StoreFiles files : StoreFiles.values()) {
       all.add(new Named(kebab(files), files));
+    }
+    for (ServerFault.Kind kind : ServerFault.Kind.values()) {
+      all.add(new ServerFault("kafka-" + kebab(kind), Servers::kafka, kind));
+      all.add(new ServerFault("postgres-" + kebab(kind), Servers::postgres, kind));
     }
     ServiceLoader.load(Nemesis.class).forEach(all::add);
     return new Nemeses(all);

@@ -3,6 +3,7 @@ package io.cairn.chaos.nemesis;
 import io.cairn.chaos.faults.clock.FakeClock;
 import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.chaos.faults.net.FaultNetwork;
+import io.cairn.chaos.faults.servers.Servers;
 import io.cairn.cli.admin.AdminClient;
 import io.cairn.process.HostPort;
 import io.cairn.storage.blob.BlobStore;
@@ -104,6 +105,11 @@ public interface Scene {
 
   /** What a coordinator or agent has its data on; empty when no fault of disks was asked for. */
   default Optional<SmallDisk> disk(String name) {
+    return Optional.empty();
+  }
+
+  /** Kafka and PostgreSQL; empty when no workload uses them. */
+  default Optional<Servers> servers() {
     return Optional.empty();
   }
 

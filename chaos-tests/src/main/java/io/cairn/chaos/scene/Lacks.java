@@ -2,6 +2,7 @@ package io.cairn.chaos.scene;
 
 import io.cairn.chaos.faults.clock.FakeClock;
 import io.cairn.chaos.faults.disk.SmallDisk;
+import io.cairn.chaos.faults.servers.Servers;
 import io.cairn.chaos.nemesis.Need;
 import io.cairn.chaos.nemesis.Nemeses;
 import java.util.List;
@@ -18,12 +19,13 @@ public record Lacks(boolean inContainers, boolean onHdfs) {
 
   /** Why there can be none of it; empty when there can. */
   public Optional<String> reason(Need need) {
-    if (inContainers && Set.of(Need.CLOCKS, Need.DISKS).contains(need)) {
+    if (inContainers && Set.of(Need.CLOCKS, Need.DISKS, Need.SERVERS).contains(need)) {
       return Optional.of("containers have no " + need.words());
     }
     try {
       return switch (need) {
         case NETWORK -> Optional.empty();
+        case SERVERS -> Servers.missing();
         case HDFS ->
             onHdfs ? Optional.empty() : Optional.of("the store is a directory; say --store hdfs");
         case CLOCKS -> FakeClock.missing().map(why -> "there are no " + need.words() + ": " + why);

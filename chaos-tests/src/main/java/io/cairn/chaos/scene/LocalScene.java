@@ -6,6 +6,8 @@ import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.clock.FakeClock;
 import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.chaos.faults.net.FaultNetwork;
+import io.cairn.chaos.faults.servers.Servers;
+import io.cairn.chaos.nemesis.Need;
 import io.cairn.chaos.nemesis.Scene;
 import io.cairn.cli.admin.AdminClient;
 import io.cairn.cli.cluster.ClusterPlan;
@@ -53,6 +55,7 @@ public final class LocalScene implements Scene, AutoCloseable {
   private final Map<String, List<HostPort>> members = new LinkedHashMap<>();
   private final List<String> everStarted = new ArrayList<>();
   private final Set<String> struckFiles = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable Servers servers;
   private volatile AdminClient admin;
   private int added;
 
@@ -98,6 +101,10 @@ public final class LocalScene implements Scene, AutoCloseable {
       cluster.start();
       LocalScene scene = new LocalScene(cluster, stage, gates, hdfs);
       scene.learnMembers();
+      if (scenePlan.needs().contains(Need.SERVERS)) {
+        progress.accept("starting Kafka and PostgreSQL");
+        scene.servers = Servers.start(directory, scenePlan.seed());
+      }
       return scene;
     } catch (Exception | AssertionError e) {
       if (cluster != null) {
@@ -385,9 +392,17 @@ public final class LocalScene implements Scene, AutoCloseable {
   }
 
   @Override
+  public Optional<Servers> servers() {
+    return Optional.ofNullable(servers);
+  }
+
+  @Override
   public void close() throws IOException {
     gates.remove();
     cluster.close();
+    if (servers != null) {
+      servers.close();
+    }
     stage.close();
     if (hdfs != null) {
       hdfs.close();

@@ -49,9 +49,20 @@ public final class ChaosJob {
       long interval)
       throws IOException {
     Path scratch = Files.createDirectories(site.directory().resolve("jar-" + name));
+    return submit(site, JobJar.of(code, scratch), code, name, arguments, interval);
+  }
+
+  /** The same from a jar that holds the job's libraries too. */
+  static ChaosJob submit(
+      Site site,
+      Path jar,
+      Class<? extends Job> code,
+      String name,
+      Map<String, String> arguments,
+      long interval) {
     JobSubmission submission =
         new JobSubmission(
-            JobJar.of(code, scratch),
+            jar,
             code.getName(),
             name,
             arguments,

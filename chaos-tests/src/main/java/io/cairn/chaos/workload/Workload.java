@@ -1,8 +1,10 @@
 package io.cairn.chaos.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.chaos.check.Flow;
 import io.cairn.chaos.check.Verdict;
 import java.util.List;
+import java.util.Optional;
 
 /** Work that the cluster does while faults strike. Of the thread that runs the rounds. */
 public interface Workload {
@@ -20,6 +22,9 @@ public interface Workload {
 
   /** What must come of it as long as it is not ended; none: it has no output. */
   List<Flow> flows();
+
+  /** Is given each answer of {@code GET /health}, on another thread; empty when none came. */
+  default void health(long nowMillis, Optional<JsonNode> health) {}
 
   /** Ends it, which needs a healthy cluster, and says what it found. */
   List<Verdict> finish() throws Exception;

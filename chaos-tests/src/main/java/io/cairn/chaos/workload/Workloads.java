@@ -6,8 +6,12 @@ import java.util.List;
 
 /** The workloads by name. */
 public final class Workloads {
+  /** The workload that needs Kafka and PostgreSQL. */
+  public static final String KAFKA_WINDOWS = "kafka-windows";
+
   public static final List<String> NAMES =
-      List.of("flight-delays", "bank", "sequence", "sink", "parts", "slow", "registers");
+      List.of(
+          "flight-delays", "bank", "sequence", "sink", "parts", "slow", "registers", KAFKA_WINDOWS);
 
   private Workloads() {}
 
@@ -28,6 +32,7 @@ public final class Workloads {
       case "parts" -> new SequenceLoad(name, false, 2, seed -> Pace.STEADY);
       case "slow" -> new SequenceLoad(name, false, 1, Pace::slow);
       case "registers" -> new RegistersLoad();
+      case KAFKA_WINDOWS -> new KafkaWindowsLoad();
       default ->
           throw new IllegalArgumentException("no workload '" + name + "'; there are " + NAMES);
     };

@@ -44,6 +44,17 @@ class ChaosOptionsTest {
   }
 
   @Test
+  void theSuiteOfServersHasAllTheirFaultsAndTheirWorkload() {
+    ChaosOptions servers = parse("--suite servers");
+    assertEquals(10, Lacks.faultsOf(Need.SERVERS).size());
+    assertTrue(servers.nemeses().containsAll(Lacks.faultsOf(Need.SERVERS)));
+    assertEquals(List.of("kafka-windows"), servers.workloads());
+    assertEquals(List.of("kafka-windows"), parse("--nemesis kafka-down").workloads());
+    assertEquals(Set.of(Need.SERVERS), parse("--workload kafka-windows").scene().needs());
+    assertWrong("--nemesis kafka-down --workload bank", "faults of Kafka and PostgreSQL need the");
+  }
+
+  @Test
   void faultsTogetherMayHarmWhatEitherMay() {
     assertEquals(Blast.AGENTS, Nemeses.all().named("kill-leader+kill-agent").blast());
     assertEquals(Blast.STORE, Nemeses.all().named("kill-datanode+pause-leader").blast());
@@ -57,6 +68,7 @@ class ChaosOptionsTest {
     assertEquals(Set.of(Need.DISKS), parse("--nemesis disk-full,vote-bit-flip").scene().needs());
     Set<Need> possible = EnumSet.allOf(Need.class);
     possible.removeIf(need -> new Lacks(false, true).reason(need).isPresent());
+    possible.remove(Need.SERVERS);
     assertEquals(possible, parse("--suite full").scene().needs());
     assertEquals(Set.of(Need.NETWORK), parse("--suite full --backend containers").scene().needs());
     assertEquals(5, parse("--coordinators 5").scene().coordinators());

@@ -1,0 +1,161 @@
+package io.cairn.chaos.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Every pause in delivery longer than 30 s is an alarm that names the server. Pauses are measured
+ * at the stores, and compared with what {@code GET /health} says. Thread-safe.
+ *
+ * <p>The server to name is one that had a fault during the pause: without Kafka, PostgreSQL gets
+ * nothing either. The alarm must stay while that fault lasts, and must go when delivery is steady
+ * again. If no server had a fault, as when agents are killed, any alarm about the job will do.
+ */
+public final class PausesTold {
+  private static final long PAUSE_MILLIS = 30_000;
+
+  /** Stores and alarms are looked at one after the other, each about once a second. */
+  private static final long PATIENCE_MILLIS = 3_000;
+
+  /** Delivery is steady while no pause is longer. */
+  private static final long GAP_MILLIS = 5_000;
+
+  /** After steady delivery for this long, no alarm may say that a server is in trouble. */
+  private static final long STEADY_MILLIS = 30_000;
+
+  private static final Set<String> OF_SERVERS = Set.of("output-waits", "input-unreachable");
+
+  /**
+   * What is seen of a store.
+   *
+   * @param address by which an alarm names it
+   * @param delivered how many records it has; this only grows
+   * @param faulty whether it has a fault now
+   */
+  public record Store(String name, String address, long delivered, boolean faulty) {}
+
+  /** The time since a store last got something. */
+  private static final class Pause {
+    private final long sinceMillis;
+    private final long delivered;
+    private final Set<String> suspects = new HashSet<>();
+    private long untoldSinceMillis = -1;
+    private boolean told;
+    private boolean counted;
+    private boolean reported;
+
+    private Pause(long sinceMillis, long delivered) {
+      this.sinceMillis = sinceMillis;
+      this.delivered = delivered;
+    }
+  }
+
+  private final String job;
+  private final Map<String, Pause> pauses = new LinkedHashMap<>();
+  private final List<String> violations = new ArrayList<>();
+  private boolean faultLasts;
+  private long lookedMillis;
+  private long steadySinceMillis = -1;
+  private boolean staleReported;
+  private long longPauses;
+  private long ofServers;
+  private long longestMillis;
+
+  /** Judges the alarms whose subject is the job of this name. */
+  public PausesTold(String job) {
+    this.job = job;
+  }
+
+  /** Takes one look at all stores. */
+  public synchronized void delivered(long nowMillis, List<Store> stores) {
+    lookedMillis = nowMillis;
+    faultLasts = stores.stream().anyMatch(Store::faulty);
+    for (Store store : stores) {
+      Pause pause = pauses.get(store.name());
+      if (pause == null || pause.delivered < store.delivered()) {
+        pause = new Pause(nowMillis, store.delivered());
+        pauses.put(store.name(), pause);
+      }
+      stores.stream().filter(Store::faulty).map(Store::address).forEach(pause.suspects::add);
+      long length = nowMillis - pause.sinceMillis;
+      longestMillis = Math.max(longestMillis, length);
+      if (length > PAUSE_MILLIS && !pause.counted) {
+        pause.counted = true;
+        longPauses++;
+        ofServers += pause.suspects.isEmpty() ? 0 : 1;
+      }
+      if (steadySinceMillis < 0 || faultLasts || length > GAP_MILLIS) {
+        steadySinceMillis = nowMillis;
+      }
+    }
+  }
+
+  /** Takes an answer of {@code GET /health}. */
+  public synchronized void health(long nowMillis, JsonNode health) {
+    List<JsonNode> alarms = new ArrayList<>();
+    for (JsonNode alarm : health.path("alarms")) {
+      for (JsonNode subject : alarm.path("subjects")) {
+        if (subject.asText().equals(job)) {
+          alarms.add(alarm);
+        }
+      }
+    }
+    pauses.forEach((store, pause) -> judge(nowMillis, store, pause, alarms));
+    if (lookedMillis - steadySinceMillis > STEADY_MILLIS
+        && !staleReported
+        && alarms.stream().anyMatch(alarm -> OF_SERVERS.contains(alarm.path("kind").asText()))) {
+      staleReported = true;
+      violations.add(
+          "delivery is steady, and at %d ms health said: %s".formatted(nowMillis, alarms));
+    }
+  }
+
+  private void judge(long nowMillis, String store, Pause pause, List<JsonNode> alarms) {
+    boolean named = alarms.stream().anyMatch(alarm -> names(alarm, pause.suspects));
+    pause.told |= named;
+    if (named || !pause.counted || (pause.told && !faultLasts)) {
+      pause.untoldSinceMillis = -1;
+    } else if (pause.untoldSinceMillis < 0) {
+      pause.untoldSinceMillis = nowMillis;
+    } else if (nowMillis - pause.untoldSinceMillis >= PATIENCE_MILLIS && !pause.reported) {
+      pause.reported = true;
+      violations.add(
+          "%s has got nothing since %d ms, and at %d ms no alarm named %s: %s"
+              .formatted(
+                  store,
+                  pause.sinceMillis,
+                  nowMillis,
+                  pause.suspects.isEmpty() ? job : pause.suspects,
+                  alarms));
+    }
+  }
+
+  private static boolean names(JsonNode alarm, Set<String> addresses) {
+    String text = alarm.toString();
+    return addresses.isEmpty()
+        || addresses.stream()
+            .anyMatch(each -> Pattern.compile(Pattern.quote(each) + "\\b").matcher(text).find());
+  }
+
+  /** No majority of the coordinators answers, which whoever asks is told. */
+  public synchronized void unanswered() {
+    pauses.values().forEach(pause -> pause.untoldSinceMillis = -1);
+  }
+
+  /** Returns what was found. */
+  public synchronized Verdict verdict() {
+    return Verdict.of(
+            "a pause in delivery over 30 s is an alarm that names the server",
+            longPauses,
+            violations)
+        .with(
+            "%d of them while a server had a fault; the longest took %d ms"
+                .formatted(ofServers, longestMillis));
+  }
+}

@@ -1,0 +1,134 @@
+package io.cairn.chaos.faults.servers;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes events that happen now to Kafka, a little out of order, and remembers when the broker had
+ * each. Two partitions are busy, one is idle most of the time, and one is never written. It writes
+ * on a thread of its own; any thread may call it.
+ */
+public final class EventWriter implements AutoCloseable {
+  /** Each key has an event in every tick, so a job makes this many results a second. */
+  public static final int KEYS = 20;
+
+  private static final long TICK_MILLIS = 200;
+  private static final int MAX_DISORDER_MILLIS = 1_000;
+  private static final int BUSY_PARTITIONS = 2;
+
+  /** The rarely written partition gets an event in one of so many ticks: about every 30 s. */
+  private static final int RARE_ONE_IN = 150;
+
+  /** Longer than any fault lasts: the producer must not give up on an event. */
+  private static final String DELIVERY_TIMEOUT_MILLIS = "900000";
+
+  /**
+   * An event that Kafka has.
+   *
+   * @param atMillis its event time
+   * @param storedMillis when its acknowledgement was seen; the broker had it by then
+   */
+  public record Sent(long number, String key, long atMillis, long storedMillis) {}
+
+  private record Unconfirmed(long number, String key, long at, Future<RecordMetadata> answer) {}
+
+  private final KafkaProducer<String, String> producer;
+  private final Random random;
+  private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+  private final Queue<String> extraKeys = new ConcurrentLinkedQueue<>();
+  private final Queue<Sent> sent = new ConcurrentLinkedQueue<>();
+  private volatile @Nullable Exception failure;
+  private long next;
+
+  EventWriter(String broker, long seed) {
+    this.random = new Random(seed);
+    this.producer =
+        new KafkaProducer<>(
+            Map.of(
+                "bootstrap.servers", broker,
+                "client.id", FaultyKafka.HARNESS,
+                "delivery.timeout.ms", DELIVERY_TIMEOUT_MILLIS,
+                "max.block.ms", DELIVERY_TIMEOUT_MILLIS),
+            new StringSerializer(),
+            new StringSerializer());
+  }
+
+  /** Begins to write. */
+  public void start() {
+    var unused = thread.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Adds one event with this key to the next tick. */
+  public void add(String key) {
+    extraKeys.add(key);
+  }
+
+  /** Waits for all acknowledgements, so no further events pile up while the broker is down. */
+  private void tick() {
+    try {
+      List<Unconfirmed> batch = new ArrayList<>();
+      for (int i = 0; i < KEYS; i++) {
+        batch.add(send("key-" + i, random.nextInt(BUSY_PARTITIONS)));
+      }
+      if (random.nextInt(RARE_ONE_IN) == 0) {
+        batch.add(send("rare", BUSY_PARTITIONS));
+      }
+      for (String key = extraKeys.poll(); key != null; key = extraKeys.poll()) {
+        batch.add(send(key, 0));
+      }
+      for (Unconfirmed event : batch) {
+        event.answer().get();
+        sent.add(new Sent(event.number(), event.key(), event.at(), System.currentTimeMillis()));
+      }
+    } catch (ExecutionException | RuntimeException e) {
+      failure = e;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Unconfirmed send(String key, int partition) {
+    long number = next++;
+    long at = System.currentTimeMillis() - random.nextInt(MAX_DISORDER_MILLIS);
+    String json = "{\"number\":%d,\"item\":\"%s\",\"at\":%d}".formatted(number, key, at);
+    return new Unconfirmed(
+        number,
+        key,
+        at,
+        producer.send(new ProducerRecord<>(FaultyKafka.EVENTS, partition, key, json)));
+  }
+
+  /**
+   * Stops writing, and returns all events.
+   *
+   * @throws IllegalStateException when it is not known which events Kafka has
+   */
+  public List<Sent> finish() throws InterruptedException {
+    thread.shutdown();
+    if (!thread.awaitTermination(2, TimeUnit.MINUTES) || failure != null) {
+      throw new IllegalStateException("Kafka has not acknowledged every event: " + failure);
+    }
+    return List.copyOf(sent);
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+    producer.close(Duration.ZERO);
+  }
+}

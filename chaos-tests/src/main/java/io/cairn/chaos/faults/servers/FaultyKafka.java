@@ -1,0 +1,218 @@
+package io.cairn.chaos.faults.servers;
+
+import io.cairn.chaos.Await;
+import io.cairn.chaos.faults.net.FaultNetwork;
+import io.cairn.process.FreePorts;
+import io.cairn.process.HostPort;
+import io.cairn.servers.KafkaServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Kafka broker with the topics of events and results. It has two listeners: the one for jobs is
+ * behind the proxy, the other is for the harness.
+ *
+ * <p>Kafka never asks for more in-sync replicas than a topic has replicas. So that the results can
+ * become read-only, their topic has a second replica on a broker that is gone for good.
+ */
+public final class FaultyKafka implements FaultyServer {
+  /** Names of the topics. */
+  public static final String EVENTS = "events";
+
+  public static final String RESULTS = "results";
+  public static final String LATE = "late";
+  public static final String DEAD_LETTERS = "results-dead-letters";
+
+  /** The topic of results refuses a larger message. A producer's batches have half of it. */
+  public static final int MAX_MESSAGE_BYTES = 32 << 10;
+
+  static final int EVENT_PARTITIONS = 4;
+
+  /** The client id of the harness's producer, which no quota slows. */
+  static final String HARNESS = "harness";
+
+  private static final int RESULT_PARTITIONS = 2;
+
+  /** For each producer: about half of what a sink instance sends. */
+  private static final double THROTTLED_BYTES_PER_SECOND = 500;
+
+  private static final Duration BOUND = Duration.ofMinutes(2);
+
+  private final KafkaServer server;
+  private final HostPort direct;
+  private final HostPort front;
+  private final Admin admin;
+  private final TopicReader reader;
+
+  private FaultyKafka(KafkaServer server, HostPort direct, HostPort front) {
+    this.server = server;
+    this.direct = direct;
+    this.front = front;
+    this.admin = Admin.create(Map.of("bootstrap.servers", direct.toString()));
+    List<TopicPartition> read = new ArrayList<>();
+    read.add(new TopicPartition(LATE, 0));
+    read.add(new TopicPartition(DEAD_LETTERS, 0));
+    for (int i = 0; i < RESULT_PARTITIONS; i++) {
+      read.add(new TopicPartition(RESULTS, i));
+    }
+    this.reader = new TopicReader(direct.toString(), read);
+  }
+
+  static FaultyKafka start(Path directory, FaultNetwork network) throws Exception {
+    List<HostPort> free =
+        FreePorts.find(4).stream().map(port -> new HostPort("127.0.0.1", port)).toList();
+    HostPort direct = free.get(0);
+    HostPort behind = free.get(1);
+    HostPort front = free.get(2);
+    String voters = "1@" + free.get(3);
+    Map<String, String> settings =
+        Map.of(
+            "controller.quorum.voters",
+            voters,
+            "listeners",
+            "PLAINTEXT://%s,JOBS://%s,CONTROLLER://%s".formatted(direct, behind, free.get(3)),
+            "advertised.listeners",
+            "PLAINTEXT://%s,JOBS://%s".formatted(direct, front),
+            "listener.security.protocol.map",
+            "PLAINTEXT:PLAINTEXT,JOBS:PLAINTEXT,CONTROLLER:PLAINTEXT",
+            "auto.create.topics.enable",
+            "false");
+    FaultyKafka kafka = new FaultyKafka(KafkaServer.start(directory, settings), direct, front);
+    try {
+      network.front(kafka.name(), front, behind);
+      Path second = Files.createDirectory(directory.resolve("second-broker"));
+      KafkaServer.start(second, Map.of("node.id", "2", "controller.quorum.voters", voters)).kill();
+      kafka.createTopics();
+      return kafka;
+    } catch (Exception | AssertionError e) {
+      kafka.close();
+      throw e;
+    }
+  }
+
+  private void createTopics() throws Exception {
+    Await.until(
+        BOUND,
+        () -> admin.describeCluster().nodes().get().size() == 1,
+        () -> "Kafka notices that its second broker is gone");
+    admin
+        .createTopics(
+            List.of(
+                topic(EVENTS, EVENT_PARTITIONS, List.of(1)),
+                topic(LATE, 1, List.of(1)),
+                topic(DEAD_LETTERS, 1, List.of(1)),
+                topic("cairn-outbox-marks", 1, List.of(1))
+                    .configs(Map.of("cleanup.policy", "compact")),
+                topic(RESULTS, RESULT_PARTITIONS, List.of(1, 2))
+                    .configs(Map.of("max.message.bytes", "" + MAX_MESSAGE_BYTES))))
+        .all()
+        .get();
+    setQuota(HARNESS, (double) Integer.MAX_VALUE);
+  }
+
+  private static NewTopic topic(String name, int partitions, List<Integer> brokers) {
+    Map<Integer, List<Integer>> replicas = new HashMap<>();
+    for (int i = 0; i < partitions; i++) {
+      replicas.put(i, brokers);
+    }
+    return new NewTopic(name, replicas);
+  }
+
+  /** Returns the address of the listener that no fault of the network harms. */
+  HostPort direct() {
+    return direct;
+  }
+
+  @Override
+  public String name() {
+    return "kafka";
+  }
+
+  @Override
+  public HostPort address() {
+    return front;
+  }
+
+  @Override
+  public void crash() throws InterruptedException {
+    server.kill();
+  }
+
+  @Override
+  public void restart() throws IOException {
+    server.restart();
+  }
+
+  /** Producers get the error NOT_ENOUGH_REPLICAS. */
+  @Override
+  public void setReadOnly(boolean readOnly) throws Exception {
+    ConfigEntry entry = new ConfigEntry("min.insync.replicas", readOnly ? "2" : "1");
+    admin
+        .incrementalAlterConfigs(
+            Map.of(
+                new ConfigResource(ConfigResource.Type.TOPIC, RESULTS),
+                List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET))))
+        .all()
+        .get();
+  }
+
+  @Override
+  public void setThrottled(boolean throttled) throws Exception {
+    setQuota(null, throttled ? THROTTLED_BYTES_PER_SECOND : null);
+  }
+
+  /** Without a client id it sets the default for all clients; without a rate it removes one. */
+  private void setQuota(@Nullable String clientId, @Nullable Double bytesPerSecond)
+      throws Exception {
+    ClientQuotaEntity who =
+        new ClientQuotaEntity(Collections.singletonMap(ClientQuotaEntity.CLIENT_ID, clientId));
+    var rate = new ClientQuotaAlteration.Op("producer_byte_rate", bytesPerSecond);
+    admin.alterClientQuotas(List.of(new ClientQuotaAlteration(who, List.of(rate)))).all().get();
+  }
+
+  @Override
+  public long delivered() {
+    return reader.count(RESULTS);
+  }
+
+  @Override
+  public List<Result> results() {
+    return reader.all(RESULTS).stream().map(ResultJson::result).toList();
+  }
+
+  @Override
+  public List<Result> deadLetters() {
+    return reader.all(DEAD_LETTERS).stream().map(ResultJson::result).toList();
+  }
+
+  /** Returns the numbers of the events that the job has found late, with any duplicates. */
+  public List<Long> lateEvents() {
+    return reader.all(LATE).stream()
+        .map(text -> ResultJson.parse(text).required("number").asLong())
+        .toList();
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (server;
+        reader) {
+      admin.close(Duration.ZERO);
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package io.cairn.chaos.faults.servers;
+
+import io.cairn.chaos.faults.net.FaultNetwork;
+import io.cairn.chaos.faults.net.LinkState;
+import io.cairn.process.FreePorts;
+import io.cairn.process.HostPort;
+import io.cairn.servers.PostgresServer;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** PostgreSQL with the table of results. That has no unique index, so duplicates would be seen. */
+public final class FaultyPostgres implements FaultyServer {
+  /** Name of the table of results. */
+  public static final String TABLE = "results";
+
+  /** For each connection: about a third of what a sink instance sends. */
+  private static final long THROTTLED_BYTES_PER_SECOND = 400;
+
+  private static final String UNDEFINED_TABLE = "42P01";
+
+  private final PostgresServer server;
+  private final FaultNetwork network;
+  private final HostPort front;
+  private final AtomicLong delivered = new AtomicLong();
+
+  private FaultyPostgres(PostgresServer server, FaultNetwork network, HostPort front) {
+    this.server = server;
+    this.network = network;
+    this.front = front;
+  }
+
+  static FaultyPostgres start(Path directory, FaultNetwork network) throws Exception {
+    HostPort front = new HostPort("127.0.0.1", FreePorts.find(1).get(0));
+    FaultyPostgres postgres = new FaultyPostgres(PostgresServer.start(directory), network, front);
+    try {
+      URI direct = URI.create(postgres.server.url().substring("jdbc:".length()));
+      network.front(postgres.name(), front, new HostPort(direct.getHost(), direct.getPort()));
+      postgres.execute(
+          "create table %s (item text check (item not like '%s%%'), start bigint,"
+                  .formatted(TABLE, postgres.refusedPrefix())
+              + " events bigint, total bigint, padding text)");
+      return postgres;
+    } catch (IOException | SQLException e) {
+      postgres.close();
+      throw e;
+    }
+  }
+
+  /** Returns the JDBC URL for jobs. */
+  public String url() {
+    return server.url().replaceFirst("//[^/]+/", "//" + front + "/");
+  }
+
+  @Override
+  public String name() {
+    return "postgres";
+  }
+
+  @Override
+  public HostPort address() {
+    return front;
+  }
+
+  @Override
+  public void crash() throws IOException {
+    server.close();
+  }
+
+  @Override
+  public void restart() throws IOException, InterruptedException {
+    server.crash();
+  }
+
+  /** Writers get the error 25006, as from a primary that has become a standby. */
+  @Override
+  public void setReadOnly(boolean readOnly) throws SQLException {
+    execute("alter system set default_transaction_read_only = " + readOnly);
+    execute("select pg_reload_conf()");
+  }
+
+  /** PostgreSQL has no quotas, so the proxy limits the bandwidth. */
+  @Override
+  public void setThrottled(boolean throttled) {
+    network.set(
+        Servers.linksOf(this),
+        throttled ? LinkState.narrow(THROTTLED_BYTES_PER_SECOND) : LinkState.WHOLE);
+  }
+
+  @Override
+  public long delivered() {
+    try {
+      long rows = query("select count(*) from " + TABLE, row -> row.getLong(1)).get(0);
+      return delivered.accumulateAndGet(rows, Math::max);
+    } catch (SQLException down) {
+      return delivered.get();
+    }
+  }
+
+  @Override
+  public List<Result> results() throws SQLException {
+    return query(
+        "select item, start, events, total from " + TABLE,
+        row -> new Result(row.getString(1), row.getLong(2), row.getLong(3), row.getLong(4)));
+  }
+
+  @Override
+  public List<Result> deadLetters() throws SQLException {
+    try {
+      return query(
+          "select row_json from cairn_dead_letters", row -> ResultJson.result(row.getString(1)));
+    } catch (SQLException e) {
+      if (UNDEFINED_TABLE.equals(e.getSQLState())) {
+        return List.of(); // The sink makes the table with its first dead letter.
+      }
+      throw e;
+    }
+  }
+
+  private interface RowReader<T> {
+    T read(ResultSet row) throws SQLException;
+  }
+
+  private <T> List<T> query(String sql, RowReader<T> reader) throws SQLException {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      List<T> all = new ArrayList<>();
+      while (rows.next()) {
+        all.add(reader.read(rows));
+      }
+      return all;
+    }
+  }
+
+  private void execute(String sql) throws SQLException {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private Connection connect() throws SQLException {
+    return DriverManager.getConnection(server.url() + "&socketTimeout=60");
+  }
+
+  @Override
+  public void close() throws IOException {
+    server.close();
+  }
+}

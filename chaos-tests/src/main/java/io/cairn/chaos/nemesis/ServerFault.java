@@ -1,0 +1,129 @@
+package io.cairn.chaos.nemesis;
+
+import io.cairn.chaos.Await;
+import io.cairn.chaos.faults.net.LinkState;
+import io.cairn.chaos.faults.servers.EventWriter;
+import io.cairn.chaos.faults.servers.FaultyServer;
+import io.cairn.chaos.faults.servers.Servers;
+import java.time.Duration;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * A fault of Kafka or PostgreSQL. It counts as hit only when the job has met it, as the servers or
+ * the proxy show. It must restart no task, because each of these errors passes.
+ */
+record ServerFault(String name, Function<Servers, FaultyServer> victim, Kind kind)
+    implements Nemesis {
+
+  /** Long enough that a pause in delivery must become an alarm, and must stay one. */
+  private static final Duration LASTING = Duration.ofSeconds(42);
+
+  private static final Duration REACHED_WITHIN = Duration.ofSeconds(90);
+
+  /** A server has fallen behind when it has missed the results of five seconds. */
+  private static final long BEHIND_RESULTS = 5L * EventWriter.KEYS;
+
+  /** What happens to the server. */
+  enum Kind {
+    DOWN,
+    UNREACHABLE,
+    READ_ONLY,
+    THROTTLED,
+    REFUSES_ONE
+  }
+
+  @Override
+  public Blast blast() {
+    return Blast.STORE;
+  }
+
+  @Override
+  public Set<Need> needs() {
+    return Set.of(Need.SERVERS);
+  }
+
+  @Override
+  public Wound strike(Scene scene, Random random) throws Exception {
+    Servers servers = scene.servers().orElseThrow(() -> new NotHit("there are no servers"));
+    FaultyServer server = victim.apply(servers);
+    if (kind == Kind.REFUSES_ONE) {
+      scene.letGo();
+      return refuseOne(servers, server, random);
+    }
+    long harmed = servers.network().harmed(Servers.linksOf(server));
+    servers.faulty().add(server);
+    SeenWound.Healing healing =
+        () -> {
+          set(servers, server, false);
+          servers.faulty().remove(server);
+        };
+    try {
+      set(servers, server, true);
+      scene.letGo(); // A process that is held at a failpoint could not meet the fault.
+      return new SeenWound(awaitReached(servers, server, harmed), false, LASTING, healing);
+    } catch (Exception e) {
+      healing.run();
+      throw e;
+    }
+  }
+
+  private void set(Servers servers, FaultyServer server, boolean on) throws Exception {
+    switch (kind) {
+      case DOWN -> {
+        if (on) {
+          server.crash();
+        } else {
+          server.restart();
+        }
+      }
+      case UNREACHABLE ->
+          servers.network().set(Servers.linksOf(server), on ? LinkState.CUT : LinkState.WHOLE);
+      case READ_ONLY -> server.setReadOnly(on);
+      case THROTTLED -> server.setThrottled(on);
+      case REFUSES_ONE -> throw new IllegalStateException("a refusal does not last");
+    }
+  }
+
+  /** Without Kafka there is no input, so then the other server cannot show a difference. */
+  private String awaitReached(Servers servers, FaultyServer server, long harmedBefore)
+      throws NotHit {
+    String who = server.name() + " at " + server.address();
+    if (kind == Kind.UNREACHABLE) {
+      await(
+          () -> servers.network().harmed(Servers.linksOf(server)) > harmedBefore,
+          "the job sent nothing to " + who);
+      return "the proxy holds the job's traffic with " + who;
+    }
+    if (kind == Kind.DOWN && server.equals(servers.kafka())) {
+      await(
+          () -> servers.network().connections(Servers.toward(server)) == 0, who + " still serves");
+      return who + " was killed, and the job has lost its connections";
+    }
+    FaultyServer other = server.equals(servers.kafka()) ? servers.postgres() : servers.kafka();
+    long lagBefore = Math.max(0, other.delivered() - server.delivered());
+    await(
+        () -> other.delivered() - server.delivered() >= lagBefore + BEHIND_RESULTS,
+        who + " keeps up with " + other.name());
+    return "%s has fallen %d results behind %s".formatted(who, BEHIND_RESULTS, other.name());
+  }
+
+  private static Wound refuseOne(Servers servers, FaultyServer server, Random random)
+      throws NotHit {
+    String key = server.refusedPrefix() + "-" + Long.toHexString(random.nextLong());
+    servers.events().add(key);
+    await(
+        () -> server.deadLetters().stream().anyMatch(letter -> letter.key().equals(key)),
+        server.name() + " has no dead letter for " + key);
+    return new SeenWound(server.name() + " has a dead letter for " + key, false, () -> {});
+  }
+
+  private static void await(Await.Condition reached, String otherwise) throws NotHit {
+    try {
+      Await.until(REACHED_WITHIN, reached, () -> otherwise);
+    } catch (AssertionError e) {
+      throw new NotHit(String.valueOf(e.getMessage()));
+    }
+  }
+}
