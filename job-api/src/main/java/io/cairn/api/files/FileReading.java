@@ -67,7 +67,7 @@ public final class FileReading<T> {
   }
 
   /**
-   * What to do about records that cannot be understood, are null, or have no timestamp; if nothing
+   * What to do about records that cannot be understood or have no timestamp; if nothing
    * is said, the task fails. {@code cairn job bad-records} replaces this choice.
    */
   public FileReading<T> onBrokenRecord(BrokenLines policy) {

@@ -12,7 +12,7 @@ public interface LineParser<T> {
    * Makes the record of one line.
    *
    * @param line without its line end, never empty
-   * @return never null, which makes the line a broken one
+   * @return null leaves the line out, as for a comment
    * @throws Exception if the line is broken: its message says why, {@link BrokenLines} says what
    *     follows
    */

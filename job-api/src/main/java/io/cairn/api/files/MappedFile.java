@@ -1,6 +1,5 @@
 package io.cairn.api.files;
 
-import io.cairn.api.BadRecordException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -48,17 +47,11 @@ record MappedFile<T, R>(RecordFile<T> file, ReadFormat.Mapping<? super T, ? exte
       if (record == null) {
         return null;
       }
-      @Nullable R mapped;
       try {
-        mapped = mapping.apply(record);
+        return mapping.apply(record);
       } catch (Exception e) {
         throw new BrokenRecordException(e).in(String.valueOf(record));
       }
-      if (mapped == null) {
-        throw new BrokenRecordException(new BadRecordException("the mapping returned null"))
-            .in(String.valueOf(record));
-      }
-      return mapped;
     }
 
     @Override

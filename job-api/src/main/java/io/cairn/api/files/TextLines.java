@@ -101,17 +101,11 @@ record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat
       if (line == null || line.isEmpty()) {
         return null;
       }
-      @Nullable T record;
       try {
-        record = parser.parse(line);
+        return parser.parse(line);
       } catch (Exception e) {
         throw new BrokenRecordException(e).in(line);
       }
-      if (record == null) {
-        throw new BrokenRecordException(new BadRecordException("the parser returned null"))
-            .in(line);
-      }
-      return record;
     }
 
     @Override

@@ -50,7 +50,7 @@ class BadLinesAndFilesTest {
   @ParameterizedTest
   @ValueSource(strings = {"once", "watch", "tail"})
   void aBadLineFailsTheTaskUntilAPersonSaysSkip(String mode) throws Exception {
-    for (String bad : List.of("secret", "null", SourceRun.UNTIMED, "x".repeat(17 << 20))) {
+    for (String bad : List.of("secret", SourceRun.UNTIMED, "x".repeat(17 << 20))) {
       Files.writeString(root.resolve("a.log"), "1\n" + bad + "\n2\n");
       try (SourceRun run = of(mode, reading(root))) {
         BrokenLineException failed =
@@ -61,6 +61,14 @@ class BadLinesAndFilesTest {
         run.policy = Optional.of(BadRecordPolicy.skip());
         assertEquals(List.of("1", "2"), run.start(1).run(7).read);
       }
+    }
+  }
+
+  @Test
+  void aParserLeavesALineOutByReturningNull() throws Exception {
+    Files.writeString(root.resolve("a.log"), "1\nnull\n2\n");
+    try (SourceRun run = SourceRun.of(reading(root))) {
+      assertEquals(List.of("1", "2"), run.start(1).run(1).read);
     }
   }
 
