@@ -67,8 +67,8 @@ public final class FileReading<T> {
   }
 
   /**
-   * What to do about records that cannot be understood or have no timestamp; if nothing
-   * is said, the task fails. {@code cairn job bad-records} replaces this choice.
+   * What to do about records that cannot be understood or have no timestamp; if nothing is said,
+   * the task fails. {@code cairn job bad-records} replaces this choice.
    */
   public FileReading<T> onBrokenRecord(BrokenLines policy) {
     return with(new Options(repeat(), ratePerSecond(), policy, options.side, options.watch));

@@ -1,6 +1,5 @@
 package io.cairn.api.files;
 
-import io.cairn.api.BadRecordException;
 import io.cairn.storage.blob.BlobInput;
 import java.io.EOFException;
 import java.io.IOException;
