@@ -27,7 +27,7 @@ final class DocumentedCommandsTest {
   private static final Pattern INLINE = Pattern.compile("`((?:bin/)?cairn (?!proof )[^`]+)`");
 
   /** A command that a message or an alarm names: its group and its own name. */
-  private static final Pattern IN_CODE = Pattern.compile("\\bcairn ([a-z]+) ([a-z]+)\\b");
+  private static final Pattern IN_CODE = Pattern.compile("\\bcairn ([a-z]+) ([a-z][a-z-]*)\\b");
 
   private final CommandLine main = CairnMain.commandLine();
 

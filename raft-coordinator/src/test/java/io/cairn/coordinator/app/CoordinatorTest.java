@@ -28,12 +28,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 class CoordinatorTest {
+  /** The metrics of jobs that are not replicated. */
+  private static final Pattern OF_HEARTBEATS =
+      Pattern.compile("^cairn_job_(alarm\\{|(input|watermark|late|future|bad)_)");
+
   private static final String JOB =
       """
       {"requestId":"r1","name":"flights","entryClass":"x.Job",
@@ -144,12 +149,17 @@ class CoordinatorTest {
   private void assertSameFiguresEverywhere() throws Exception {
     Set<String> leaders = new HashSet<>();
     Set<String> figures = new HashSet<>();
+    int withAlarms = 0;
     for (int member = 0; member < 3; member++) {
       leaders.add(call(member, "GET", "leaders", "").body());
       String page = call(member, "GET", "../../metrics", "").body();
       figures.add(
-          page.lines().filter(line -> line.startsWith("cairn_job")).collect(Collectors.joining()));
+          page.lines()
+              .filter(line -> line.startsWith("cairn_job") && !OF_HEARTBEATS.matcher(line).find())
+              .collect(Collectors.joining()));
+      withAlarms += page.contains("\ncairn_job_alarm{") ? 1 : 0;
     }
+    assertEquals(1, withAlarms, "only the leader hears heartbeats");
     assertEquals(1, leaders.size(), leaders.toString());
     assertTrue(leaders.toString().contains("\"changes\":"), leaders.toString());
     assertEquals(1, figures.size(), figures.toString());

@@ -98,6 +98,7 @@ class AgentMetersTest {
     String page = HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
     Map<String, String> withoutTime = documented();
     withoutTime.keySet().removeAll(OF_TIME); // the job's sources say nothing of it
+    withoutTime.put("cairn_user_bad_records_total", "counter"); // of its file source
     assertEquals(withoutTime, shown(page));
     String ofTask = "cairn_task_accumulateBusyTimeMs{";
     assertEquals(tasks, page.lines().filter(line -> line.startsWith(ofTask)).count(), page);
