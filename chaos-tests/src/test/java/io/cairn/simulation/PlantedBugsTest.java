@@ -386,7 +386,7 @@ class PlantedBugsTest {
             MemberSubstitution.relaxed()
                 .method(named("record"))
                 .replaceWith(Twice.class.getMethod("record", Receiver.class, Object.class))
-                .on(named("accept"))));
+                .on(named("deliver"))));
   }
 
   @Test
