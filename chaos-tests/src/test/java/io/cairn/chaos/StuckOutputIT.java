@@ -142,8 +142,7 @@ class StuckOutputIT {
       String name, String url, long count, long bad, JobSubmission.Restore restore)
       throws Exception {
     Map<String, String> arguments = Map.of("database", url, "count", "" + count, "bad", "" + bad);
-    // Without restarts the job is FAILED at once, as it is when somebody looks the next morning.
-    var policy = new JobSubmission.Policy(500, 120_000, 0, 200);
+    var policy = new JobSubmission.Policy(500, 120_000, 3, 200);
     var unused =
         new JobSubmission(jar, Comments.class.getName(), name, arguments, policy, restore)
             .send(cluster.admin());
