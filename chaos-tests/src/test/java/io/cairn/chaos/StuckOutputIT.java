@@ -107,9 +107,16 @@ class StuckOutputIT {
   void theCommandInTheAlarmGetsAJobPastARefusedRow() throws Exception {
     String url = database("refused");
     submit("refused", url, 1_000, 500, JobSubmission.Restore.FRESH);
+    // The first failures are alarms only while the job restarts; this one lasts between them.
+    String[] seen = {""};
     Await.until(
-        FlightDelaysRun.BOUND, () -> ADVICE.matcher(health()).find(), StuckOutputIT::health);
-    String alarms = health();
+        FlightDelaysRun.BOUND,
+        () -> {
+          seen[0] = health();
+          return seen[0].contains("job-keeps-failing");
+        },
+        () -> seen[0]);
+    String alarms = seen[0];
     assertFalse(alarms.contains("private"), alarms);
     Matcher advice = ADVICE.matcher(alarms);
     assertTrue(advice.find(), alarms);
