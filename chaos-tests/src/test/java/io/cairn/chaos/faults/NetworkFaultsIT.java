@@ -3,6 +3,7 @@ package io.cairn.chaos.faults;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.FaultNetwork.Pair;
 import io.cairn.chaos.faults.net.LinkState;
@@ -45,7 +46,11 @@ class NetworkFaultsIT {
       String next = cluster.leader(majority);
       assertNotEquals(old, next);
       flights.awaitCompleted(next, inFlight);
-      assertTrue(flights.completed(next, inFlight), "checkpoint " + inFlight + " under its id");
+      // The history is a file, which may be written after the API has answered.
+      Await.until(
+          FaultyCluster.BOUND,
+          () -> flights.completed(next, inFlight),
+          () -> "checkpoint " + inFlight + " is completed under its id");
       flights.awaitProgress(majority);
       cluster.network().heal();
       flights.assertUnharmed();
