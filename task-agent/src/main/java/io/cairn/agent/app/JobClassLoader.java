@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.URLConnection;
 import java.security.CodeSigner;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
@@ -29,6 +30,9 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
   static {
     registerAsParallelCapable();
     JobSaslProvider.install();
+    // By default all "jar:" URLs of one file share one open JarFile, in the whole JVM. Closing one
+    // loader would close it while another loader of the same jar reads a class from it.
+    URLConnection.setDefaultUseCaches("jar", false);
   }
 
   private static final String LOGGING = "org.slf4j.";
