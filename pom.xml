@@ -35,6 +35,7 @@
     <module>admin/cli</module>
     <module>admin/dev-cluster</module>
     <module>admin/kafka-demo</module>
+    <module>build/releases</module>
     <module>build/distribution</module>
     <module>chaos-tests</module>
   </modules>
@@ -819,11 +820,6 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>3.7.0</version>
-        </plugin>
-        <plugin>
-          <groupId>com.github.siom79.japicmp</groupId>
-          <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.27.0</version>
         </plugin>
         <plugin>
           <groupId>org.pitest</groupId>

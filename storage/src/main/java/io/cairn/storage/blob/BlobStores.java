@@ -49,6 +49,15 @@ public final class BlobStores {
   private BlobStores() {}
 
   /**
+   * The same as {@link #settings(Map, UnaryOperator, UnaryOperator, Path)}, with the names of files
+   * taken as {@code text} gives them. Code that was compiled against 0.2.0 may call this.
+   */
+  public static Map<String, String> settings(
+      Map<String, String> hadoop, UnaryOperator<String> text, Path dataDir) {
+    return settings(hadoop, text, text, dataDir);
+  }
+
+  /**
    * What a process's configuration says of its stores, for {@link #open}.
    *
    * @param hadoop the properties below {@code hadoop}
