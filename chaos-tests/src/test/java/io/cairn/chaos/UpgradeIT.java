@@ -1,6 +1,7 @@
 package io.cairn.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,40 +9,53 @@ import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.process.history.HistoryEvent;
 import io.cairn.protocol.FormatLevel;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A cluster of an older release becomes one of this release, one process at a time, while a job
- * runs on it; on the way two processes are set back. {@code .ci/upgrade} builds the older release
- * and names its libraries.
+ * runs on it; on the way two processes are set back. {@code .ci/upgrade} builds the older releases
+ * and names their directory.
  */
 @Tag("upgrade")
 class UpgradeIT {
-  private static final String LIBRARIES = "cairn.older.libraries";
+  /** Names a directory with one for each release, which has its jars and its format level. */
+  private static final String RELEASES = "cairn.older.releases";
 
   /** The job has to last until the last process is replaced. */
   private static final long REPEAT = 24;
 
-  private final TwoReleases releases = new TwoReleases(Path.of(System.getProperty(LIBRARIES, "")));
+  static List<Path> olderReleases() throws IOException {
+    String directory = System.getProperty(RELEASES);
+    assertNotNull(directory, "run this test by .ci/upgrade, which builds the older releases");
+    try (Stream<Path> releases = Files.list(Path.of(directory))) {
+      return releases.sorted().toList();
+    }
+  }
 
-  @Test
-  void eachProcessIsUpgradedAndSetBackWhileCheckpointsGoOn() throws Exception {
+  @ParameterizedTest
+  @MethodSource("olderReleases")
+  void eachProcessIsUpgradedAndSetBackWhileCheckpointsGoOn(Path release) throws Exception {
+    TwoReleases releases = new TwoReleases(release);
+    int older = Integer.parseInt(Files.readString(release.resolve("format-level")).strip());
     ClusterPlan plan = ClusterPlan.small("upgrade", ClusterPlan.Store.FILE, false);
     try (FlightDelaysRun run =
         FlightDelaysRun.start(
             plan, releases, releases.examples(), REPEAT, FlightDelaysRun.PERIODIC)) {
       run.warmUp();
-      int older = level(run);
-      assertTrue(older < FormatLevel.NEWEST, "level " + older);
+      assertEquals(older, level(run), "the format level of " + release.getFileName());
       List<String> restarted = new ArrayList<>();
-      upgrade(run, "c1");
-      upgrade(run, "a1", restarted);
-      upgrade(run, "c2");
+      upgrade(releases, run, "c1");
+      upgrade(releases, run, "a1", restarted);
+      upgrade(releases, run, "c2");
       assertEquals(older, level(run), "c3 and a2 are old");
 
       releases.setBack("c1");
@@ -51,10 +65,10 @@ class UpgradeIT {
       restarted.add("a1");
       awaitCheckpoint(run);
 
-      upgrade(run, "c1");
-      upgrade(run, "a1", restarted);
-      upgrade(run, "a2", restarted);
-      upgrade(run, "c3");
+      upgrade(releases, run, "c1");
+      upgrade(releases, run, "a1", restarted);
+      upgrade(releases, run, "a2", restarted);
+      upgrade(releases, run, "c3");
       Await.until(
           FlightDelaysRun.BOUND,
           () -> level(run) == FormatLevel.NEWEST,
@@ -71,12 +85,15 @@ class UpgradeIT {
     }
   }
 
-  private void upgrade(FlightDelaysRun run, String id, List<String> restarted) throws Exception {
-    upgrade(run, id);
+  private static void upgrade(
+      TwoReleases releases, FlightDelaysRun run, String id, List<String> restarted)
+      throws Exception {
+    upgrade(releases, run, id);
     restarted.add(id);
   }
 
-  private void upgrade(FlightDelaysRun run, String id) throws Exception {
+  private static void upgrade(TwoReleases releases, FlightDelaysRun run, String id)
+      throws Exception {
     releases.upgrade(id);
     replace(run, id);
     awaitCheckpoint(run);
