@@ -18,6 +18,11 @@
     <!-- An archive is no artifact that a build depends on. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!--
+      The SBOM takes longer than the rest of this module, because the plugin computes eight hashes
+      of every library. bin/release and the profiles below switch it on.
+    -->
+    <cyclonedx.skip>true</cyclonedx.skip>
   </properties>
 
   <dependencies>
@@ -73,6 +78,54 @@
         <configuration>
           <skipIfEmpty>true</skipIfEmpty>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- What an earlier build has left must not get into the archive. -->
+            <id>outdated</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete file="${project.build.directory}/sbom.cdx.json"/>
+                <delete dir="${project.build.directory}/javadoc"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- One site for the packages that jobs use, which come from six modules. -->
+            <id>javadoc</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="root" location="${maven.multiModuleProjectDirectory}"/>
+                <javadoc destdir="${project.build.directory}/javadoc" classpathref="maven.test.classpath"
+                    overview="src/javadoc-overview.html" encoding="UTF-8" locale="en" nohelp="true"
+                    windowtitle="Cairn ${project.version} job API" doctitle="Cairn ${project.version} job API"
+                    failonerror="true">
+                  <arg line="-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -quiet -notimestamp -Xdoclint:none"/>
+                  <packageset dir="${root}/job-api/src/main/java" excludes="io/cairn/encoding/**"/>
+                  <packageset dir="${root}/connectors/formats/src/main/java"/>
+                  <packageset dir="${root}/connectors/kafka/src/main/java"/>
+                  <packageset dir="${root}/connectors/jdbc/src/main/java"/>
+                  <packageset dir="${root}/connectors/connect/src/main/java"/>
+                  <packageset dir="${root}/task-agent/src/main/java" includes="io/cairn/local,io/cairn/testing,io/cairn/trial"/>
+                  <group title="Write a job" packages="io.cairn.api*,io.cairn.storage.blob"/>
+                  <group title="Connect it" packages="io.cairn.formats,io.cairn.kafka,io.cairn.jdbc,io.cairn.connect"/>
+                  <group title="Test it" packages="io.cairn.local,io.cairn.testing,io.cairn.trial"/>
+                </javadoc>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- The licences and notices that the libraries carry inside. -->
@@ -174,6 +227,7 @@
         <configuration>
           <systemPropertyVariables>
             <cairn.maven>offline=${settings.offline}</cairn.maven>
+            <cairn.sbom>skipped=${cyclonedx.skip}</cairn.sbom>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -201,4 +255,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <properties>
+        <cyclonedx.skip>false</cyclonedx.skip>
+      </properties>
+    </profile>
+    <profile>
+      <id>release</id>
+      <properties>
+        <cyclonedx.skip>false</cyclonedx.skip>
+      </properties>
+    </profile>
+  </profiles>
 </project>

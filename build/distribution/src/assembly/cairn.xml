@@ -60,6 +60,12 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
+      <directory>${project.build.directory}/javadoc</directory>
+      <outputDirectory>docs/api</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
       <directory>${maven.multiModuleProjectDirectory}/examples</directory>
       <outputDirectory>examples</outputDirectory>
       <includes>
@@ -74,9 +80,9 @@
       <outputDirectory>.</outputDirectory>
       <includes>
         <include>LICENSE</include>
-        <include>README.md</include>
         <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
+        <include>SECURITY.md</include>
         <!-- What the documents lead to: the job API and the test kit for reading, and some classes. -->
         <include>job-api/src/main/java/io/cairn/api/**</include>
         <include>connectors/formats/src/main/java/io/cairn/formats/**</include>
@@ -279,6 +285,14 @@
       <source>${maven.multiModuleProjectDirectory}/task-agent/target/cairn-task-agent-${project.version}-sources.jar</source>
       <outputDirectory>repository/io/cairn/cairn-task-agent/${project.version}</outputDirectory>
       <destName>cairn-task-agent-${project.version}-sources.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <!-- The README of the repository is for those who build Cairn. -->
+      <source>src/README.md.template</source>
+      <outputDirectory>.</outputDirectory>
+      <destName>README.md</destName>
+      <filtered>true</filtered>
       <fileMode>0644</fileMode>
     </file>
     <file>

@@ -43,8 +43,16 @@ final class DocumentedCommandsTest {
   }
 
   private static List<Path> documents() throws IOException {
-    return files(
-        ".md", "README.md", "CONTRIBUTING.md", "docs", "deploy", "admin/cli/src/main/resources");
+    List<Path> documents =
+        files(
+            ".md",
+            "README.md",
+            "CONTRIBUTING.md",
+            "docs",
+            "deploy",
+            "admin/cli/src/main/resources");
+    documents.add(ROOT.resolve("build/distribution/src/README.md.template"));
+    return documents;
   }
 
   /** Why it cannot be typed so; empty when it can. */

@@ -49,6 +49,9 @@ class DistributionIT {
             "conf/coordinator.yaml",
             "conf/agent.yaml",
             "docs/architecture.md",
+            "docs/api/io/cairn/api/JobBuilder.html",
+            "docs/api/io/cairn/kafka/Kafka.html",
+            "docs/api/io/cairn/testing/OperatorRun.html",
             "examples/data/flights-2001-20k.csv",
             "LICENSE",
             "NOTICE",
@@ -56,6 +59,15 @@ class DistributionIT {
             "licences/logback/EPL-2.0.md")) {
       assertTrue(Files.isRegularFile(cairn.directory().resolve(name)), name + " is missing");
     }
+  }
+
+  @Test
+  void itsReadmeNeedsNothingButTheArchive() throws IOException {
+    String readme = Files.readString(cairn.directory().resolve("README.md"), UTF_8);
+    assertFalse(readme.contains("mvn "), "Cairn cannot be built in the archive");
+    String jar =
+        Pattern.compile("lib/\\S+\\.jar").matcher(readme).results().toList().get(0).group();
+    assertTrue(Files.isRegularFile(cairn.directory().resolve(jar)), jar + " is missing");
   }
 
   @Test
@@ -130,6 +142,9 @@ class DistributionIT {
 
   @Test
   void everyLibraryIsInTheSbom() throws IOException {
+    assumeFalse(
+        "skipped=true".equals(System.getProperty("cairn.sbom")),
+        "the SBOM is made with -P full, or with -Dcyclonedx.skip=false");
     assumeFalse(
         "offline=true".equals(System.getProperty("cairn.maven")),
         "the plugin makes no SBOM when Maven is offline");
