@@ -3,9 +3,11 @@ package io.cairn.chaos;
 import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.failpoint.FailpointPlan;
+import io.cairn.process.launch.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -30,20 +32,9 @@ final class AgentGates {
 
   /** The plan with these agents. */
   ClusterPlan in(ClusterPlan plan) {
-    return plan.withAgents(
-        AGENTS,
-        SLOTS,
-        List.of(
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-Xmx384m",
-            "-D"
-                + FailpointPlan.PROPERTY
-                + "="
-                + gate.kebab()
-                + ":hold="
-                + directory
-                + "/{agent}"));
+    List<String> jvm = new ArrayList<>(Jvm.quickStart(384));
+    jvm.add("-D" + FailpointPlan.PROPERTY + "=" + gate.kebab() + ":hold=" + directory + "/{agent}");
+    return plan.withAgents(AGENTS, SLOTS, jvm);
   }
 
   /** Whoever comes there from now on waits. */

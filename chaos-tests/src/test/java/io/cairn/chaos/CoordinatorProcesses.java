@@ -3,26 +3,23 @@ package io.cairn.chaos;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.process.FreePorts;
-import io.cairn.process.JavaOptions;
 import io.cairn.process.history.HistoryEvent;
 import io.cairn.process.history.HistoryReader;
-import java.io.BufferedReader;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Jvm;
+import io.cairn.process.launch.Signal;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Writer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Real coordinator processes on loopback, whose failpoints can be armed. Of the test's thread. */
 final class CoordinatorProcesses implements AutoCloseable {
@@ -35,13 +32,14 @@ final class CoordinatorProcesses implements AutoCloseable {
       raft: {electionTimeoutMillis: 1000}
       """;
 
+  private static final Duration START_BOUND = Duration.ofMinutes(5);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path root;
   private final String blobStore;
   private final String settings;
   private final List<Integer> ports = new ArrayList<>();
-  private final List<Process> processes = new ArrayList<>();
+  private final List<ChildProcess> processes = new ArrayList<>();
   private final HttpClient client =
       HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
 
@@ -77,6 +75,9 @@ final class CoordinatorProcesses implements AutoCloseable {
       for (int i = 0; i < size; i++) {
         cluster.processes.add(cluster.launch(i));
       }
+      for (ChildProcess process : cluster.processes) {
+        process.awaitReady(START_BOUND);
+      }
       cluster.awaitServing();
       return cluster;
     } catch (Exception | AssertionError e) {
@@ -101,7 +102,7 @@ final class CoordinatorProcesses implements AutoCloseable {
     return addresses;
   }
 
-  private Process launch(int member) throws IOException {
+  private ChildProcess launch(int member) throws IOException {
     int size = ports.size() / Port.values().length;
     StringBuilder text = new StringBuilder();
     text.append("id: c").append(member + 1).append('\n');
@@ -116,32 +117,10 @@ final class CoordinatorProcesses implements AutoCloseable {
     text.append("blobStore: ").append(blobStore).append('\n').append(settings);
     Path config = root.resolve("c" + (member + 1) + ".yaml");
     Files.writeString(config, text);
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(JavaOptions.ofEveryProcess());
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(ArmedCoordinator.class.getName(), config.toString()));
-    Process process =
-        new ProcessBuilder(command)
-            .redirectError(ProcessBuilder.Redirect.appendTo(log(member).toFile()))
-            .start();
-    awaitLine(process, "ready ");
-    return process;
-  }
-
-  private void awaitLine(Process process, String begin) throws IOException {
-    BufferedReader out = // not closed: the next line is read by another
-        new BufferedReader(
-            new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8), 1);
-    for (String line = out.readLine(); ; line = out.readLine()) {
-      if (line == null) {
-        throw new IOException("a coordinator ended early; see its log");
-      }
-      if (line.startsWith(begin)) {
-        return;
-      }
-    }
+    return Jvm.ofCairn()
+        .quick(192)
+        .launch(ArmedCoordinator.class, config.toString())
+        .start("c" + (member + 1), log(member));
   }
 
   private Path directory(int member) {
@@ -167,46 +146,33 @@ final class CoordinatorProcesses implements AutoCloseable {
 
   /** From now on this plan holds in that process. */
   void arm(int member, String plan) throws IOException {
-    Process process = processes.get(member);
-    Writer in = process.outputWriter(StandardCharsets.UTF_8);
-    in.write(plan + "\n");
-    in.flush();
-    awaitLine(process, "armed");
+    processes.get(member).tell(plan);
+    processes.get(member).awaitLine("armed", BOUND);
   }
 
   /** Waits until the process has ended by itself; its exit code. */
-  int awaitEnd(int member) throws InterruptedException {
-    Process process = processes.get(member);
-    if (!process.waitFor(BOUND.toSeconds(), TimeUnit.SECONDS)) {
-      throw new AssertionError("c" + (member + 1) + " did not reach the failpoint");
-    }
-    return process.exitValue();
+  int awaitEnd(int member) throws IOException {
+    return processes.get(member).awaitExitCode(BOUND);
   }
 
   /** SIGKILL; returns when the process is gone. */
   void kill(int member) throws InterruptedException {
-    processes.get(member).destroyForcibly().waitFor();
+    processes.get(member).kill();
   }
 
   /** SIGSTOP: the process is there and does nothing. */
   void pause(int member) throws Exception {
-    signal(member, "STOP");
+    processes.get(member).signal(Signal.STOP);
   }
 
   /** SIGCONT: the opposite of {@link #pause}. */
   void resume(int member) throws Exception {
-    signal(member, "CONT");
-  }
-
-  private void signal(int member, String name) throws Exception {
-    String pid = Long.toString(processes.get(member).pid());
-    if (new ProcessBuilder("kill", "-" + name, pid).inheritIO().start().waitFor() != 0) {
-      throw new IOException("kill -" + name + " of c" + (member + 1) + " failed");
-    }
+    processes.get(member).signal(Signal.CONT);
   }
 
   void restart(int member) throws IOException {
     processes.set(member, launch(member));
+    processes.get(member).awaitReady(START_BOUND);
   }
 
   /** Waits until every coordinator answers with what a majority has. */
@@ -281,7 +247,6 @@ final class CoordinatorProcesses implements AutoCloseable {
 
   @Override
   public void close() {
-    processes.forEach(Process::destroyForcibly);
-    processes.forEach(process -> process.onExit().join()); // they write no more
+    processes.forEach(ChildProcess::kill);
   }
 }

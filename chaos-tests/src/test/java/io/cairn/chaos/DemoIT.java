@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.cli.CairnMain;
+import io.cairn.process.launch.Jvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class DemoIT {
 
-  private static final long BOUND_MINUTES = 4;
+  private static final Duration BOUND = Duration.ofMinutes(4);
 
   @TempDir Path directory;
 
@@ -26,31 +27,11 @@ class DemoIT {
   @ValueSource(longs = {1, 2, 3})
   void theDemoIsExactAndTheLeaderCostsNothing(long seed) throws Exception {
     Path json = directory.resolve("demo.json");
-    Path log = directory.resolve("demo.log");
-    Process demo =
-        new ProcessBuilder(
-                List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-Dcom.google.protobuf.use_unsafe_pre22_gencode=true",
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    "io.cairn.cli.CairnMain",
-                    "demo",
-                    "--seed",
-                    String.valueOf(seed),
-                    "--json",
-                    json.toString()))
-            .directory(Path.of("..").toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    try {
-      assertTrue(
-          demo.waitFor(BOUND_MINUTES, TimeUnit.MINUTES), () -> "the demo ends: " + read(log));
-      assertEquals(0, demo.exitValue(), () -> read(log));
-    } finally {
-      demo.destroyForcibly();
-    }
+    Jvm.ofCairn()
+        .launch(CairnMain.class, "demo", "--seed", String.valueOf(seed), "--json", json.toString())
+        .in(Path.of(".."))
+        .startUnread("demo", directory.resolve("demo.log"))
+        .awaitSuccess(BOUND);
     JsonNode figures = new ObjectMapper().readTree(Files.readString(json));
     JsonNode leaderKill = figures.path("leaderKill");
     assertTrue(figures.path("exact").asBoolean(), figures.toPrettyString());
@@ -62,13 +43,5 @@ class DemoIT {
     assertTrue(
         figures.path("agentKill").path("runningAgainMillis").asLong() > 0,
         figures.toPrettyString());
-  }
-
-  private static String read(Path log) {
-    try {
-      return Files.readString(log);
-    } catch (java.io.IOException e) {
-      return e.toString();
-    }
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.examples.flights.FlightDelays;
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ class FiveMachinesIT {
   private List<String> restartAll(Machines machines) throws Exception {
     Path asked = Files.createFile(directory.resolve("asked"));
     Path answered = directory.resolve("answered");
-    assertEquals(0, new ProcessBuilder("mkfifo", answered.toString()).start().waitFor());
+    Launch.of("mkfifo", answered.toString()).run(FlightDelaysRun.BOUND).requireSuccess();
     String shell = "echo \"$ID\" >>%s && read -r done <%s".formatted(asked, answered);
     ExecutorService person = Executors.newSingleThreadExecutor();
     try {

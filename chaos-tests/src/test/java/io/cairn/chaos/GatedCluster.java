@@ -6,6 +6,8 @@ import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.process.failpoint.Failpoint;
+import io.cairn.process.launch.Jvm;
+import io.cairn.process.launch.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,12 +45,8 @@ final class GatedCluster implements AutoCloseable {
         GATES.stream()
             .map(gate -> gate.kebab() + ":hold=" + gates.resolve("{agent}-" + gate.kebab()))
             .collect(Collectors.joining(","));
-    List<String> jvm =
-        List.of(
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-Xmx384m",
-            "-Dcairn.failpoints=" + plan);
+    List<String> jvm = new ArrayList<>(Jvm.quickStart(384));
+    jvm.add("-Dcairn.failpoints=" + plan);
     ClusterPlan clusterPlan =
         ClusterPlan.small(name, ClusterPlan.Store.FILE, false)
             .withAgents(AGENTS, SLOTS, jvm)
@@ -92,8 +90,7 @@ final class GatedCluster implements AutoCloseable {
 
   /** How often the agent has come to the gate, open or closed, in all its runs. */
   long arrivals(String agent, Failpoint gate) throws IOException {
-    Path log = cluster.directory().resolve("logs").resolve(agent + ".log");
-    try (Stream<String> lines = Files.lines(log)) {
+    try (Stream<String> lines = Files.lines(cluster.log(agent))) {
       return lines.filter(line -> line.startsWith("failpoint " + gate.kebab() + " hit")).count();
     }
   }
@@ -113,22 +110,14 @@ final class GatedCluster implements AutoCloseable {
       Await.until(FlightDelaysRun.BOUND, () -> cluster.ready(agent), () -> agent + " serves");
     } finally {
       for (String coordinator : cluster.coordinators()) {
-        signal(coordinator, "CONT");
+        cluster.signal(coordinator, Signal.CONT);
       }
     }
   }
 
   /** SIGSTOP: the process is there and does nothing. */
   void pause(String name) throws IOException, InterruptedException {
-    signal(name, "STOP");
-  }
-
-  private void signal(String name, String signal) throws IOException, InterruptedException {
-    long pid = cluster.pids().getOrDefault(name, 0L);
-    Process kill = new ProcessBuilder("kill", "-" + signal, "" + pid).inheritIO().start();
-    if (kill.waitFor() != 0) {
-      throw new IOException("kill -" + signal + " of " + name + ", process " + pid);
-    }
+    cluster.signal(name, Signal.STOP);
   }
 
   String leader() {

@@ -1,33 +1,24 @@
 package io.cairn.chaos;
 
-import io.cairn.process.JavaOptions;
-import io.cairn.process.ParentWatch;
-import java.io.BufferedReader;
+import io.cairn.cli.CairnMain;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Jvm;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** A process of Cairn with a configuration of its own; it ends with the test. Of one thread. */
 final class LoneProcess implements AutoCloseable {
+  private static final Duration START_BOUND = Duration.ofMinutes(5);
   private static final String METRICS = "metrics=";
 
-  /**
-   * Linux shares the processors out by session: as in a local cluster, each process has its own.
-   */
-  private static final Path SESSION = Path.of("/usr/bin/setsid");
+  private final ChildProcess process;
 
-  private final Process process;
-  private final Path log;
-
-  private LoneProcess(Process process, Path log) {
+  private LoneProcess(ChildProcess process) {
     this.process = process;
-    this.log = log;
   }
 
   /**
@@ -48,20 +39,14 @@ final class LoneProcess implements AutoCloseable {
       throws IOException {
     Path config = Files.writeString(directory.resolve(name + ".yaml"), yaml);
     Path log = directory.resolve(name + ".log");
-    List<String> command = new ArrayList<>();
-    if (Files.isExecutable(SESSION)) {
-      command.add(SESSION.toString());
-    }
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(JavaOptions.ofEveryProcess());
-    command.add("-D" + ParentWatch.PROPERTY + "=" + ParentWatch.STDIN);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of("io.cairn.cli.CairnMain", role, "--config", config.toString()));
-    ProcessBuilder process =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.to(log.toFile()));
-    process.environment().putAll(environment);
-    return new LoneProcess(process.start(), log);
+    Files.deleteIfExists(log);
+    return new LoneProcess(
+        Jvm.ofCairn()
+            .quick(192)
+            .launch(CairnMain.class, role, "--config", config.toString())
+            .inOwnSession()
+            .with(environment)
+            .start(name, log));
   }
 
   /** The configuration of another process, for one with this id and a data directory of its own. */
@@ -73,14 +58,7 @@ final class LoneProcess implements AutoCloseable {
 
   /** Waits for the line on standard output that says where it serves. */
   String awaitReady() throws IOException {
-    BufferedReader out = // not closed: that would close the pipe
-        new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
-    for (String line = out.readLine(); line != null; line = out.readLine()) {
-      if (line.startsWith("ready ")) {
-        return line;
-      }
-    }
-    throw new IOException("it ended before it was ready: " + log());
+    return process.awaitReady(START_BOUND);
   }
 
   /** As {@link #awaitReady}, of an agent; where it serves figures, {@code host:port}. */
@@ -89,25 +67,22 @@ final class LoneProcess implements AutoCloseable {
     return ready.substring(ready.indexOf(METRICS) + METRICS.length());
   }
 
-  /** What it has written to standard error. */
+  /** What it has written. */
   List<String> log() throws IOException {
-    return Files.readAllLines(log);
+    return process.log();
   }
 
   /** Waits until it has ended by itself; its exit code. */
-  int awaitEnd() throws InterruptedException {
-    if (!process.waitFor(FlightDelaysRun.BOUND.toSeconds(), TimeUnit.SECONDS)) {
-      throw new AssertionError("it goes on");
-    }
-    return process.exitValue();
+  int awaitEnd() throws IOException {
+    return process.awaitExitCode(FlightDelaysRun.BOUND);
   }
 
   boolean isAlive() {
-    return process.isAlive();
+    return process.alive();
   }
 
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join(); // it writes no more
+    process.kill();
   }
 }

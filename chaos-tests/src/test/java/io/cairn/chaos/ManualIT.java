@@ -5,16 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.process.launch.Finished;
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.jar.JarOutputStream;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -218,33 +217,18 @@ class ManualIT {
     for (Map.Entry<String, String> word : standsFor().entrySet()) {
       typed = typed.replace(word.getKey(), word.getValue());
     }
-    Path said = scratch.resolve("errors");
-    ProcessBuilder shell =
-        new ProcessBuilder("bash", "-c", typed)
-            .directory(scratch.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(said.toFile());
-    Map<String, String> environment = shell.environment();
-    environment.put("HOME", scratch.toString());
-    environment.put("PATH", scratch.resolve("bin") + ":" + environment.get("PATH"));
-    environment.put("CAIRN_COORDINATORS", coordinators);
-    environment.put("TEST_CLASS_PATH", System.getProperty("java.class.path"));
-    Process process = shell.start();
-    try (OutputStream answers = process.getOutputStream()) {
-      answers.write("y\n".getBytes(StandardCharsets.UTF_8));
-    } catch (IOException nobodyAsked) {
-      // It has ended already.
-    }
-    boolean ended = process.waitFor(BOUND.toSeconds(), TimeUnit.SECONDS);
-    if (!ended) {
-      process.descendants().forEach(ProcessHandle::destroyForcibly);
-      process.destroyForcibly();
-    }
-    return ended && process.exitValue() == 0
-        ? ""
-        : typed
-            + (ended ? " ended with " + process.exitValue() : " takes too long")
-            + ": "
-            + Files.readString(said);
+    Map<String, String> environment =
+        Map.of(
+            "HOME",
+            scratch.toString(),
+            "PATH",
+            scratch.resolve("bin") + ":" + System.getenv("PATH"),
+            "CAIRN_COORDINATORS",
+            coordinators,
+            "TEST_CLASS_PATH",
+            System.getProperty("java.class.path"));
+    Finished shell =
+        Launch.of("bash", "-c", typed).in(scratch).with(environment).answering("y\n").run(BOUND);
+    return shell.succeeded() ? "" : shell.toString();
   }
 }

@@ -9,6 +9,7 @@ import io.cairn.chaos.scene.Lacks;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.examples.wordcount.WordCount;
+import io.cairn.process.launch.Signal;
 import io.cairn.process.security.Role;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -172,11 +173,7 @@ final class NightFaults {
   }
 
   private void stop(String name) throws Exception {
-    long pid = run.cluster().pids().getOrDefault(name, 0L);
-    Process kill = new ProcessBuilder("kill", "-STOP", "" + pid).inheritIO().start();
-    if (kill.waitFor() != 0) {
-      throw new AssertionError("kill -STOP of " + name + ", process " + pid);
-    }
+    run.cluster().signal(name, Signal.STOP);
   }
 
   private void killAndRestart(String name) {

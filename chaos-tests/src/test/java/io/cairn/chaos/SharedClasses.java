@@ -1,11 +1,12 @@
 package io.cairn.chaos;
 
+import io.cairn.cli.CairnMain;
 import io.cairn.process.JavaOptions;
+import io.cairn.process.launch.Jvm;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -54,16 +55,13 @@ public final class SharedClasses implements LauncherSessionListener {
 
   /** By {@code cairn prepare}; nobody waits for it. Of several at once one does the work. */
   private static void make(String jars, Path archive) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(JavaOptions.ofEveryProcess());
-    command.add("-D" + JavaOptions.CLASS_ARCHIVE + "=" + archive);
-    command.addAll(List.of("-cp", jars, "io.cairn.cli.CairnMain", "prepare"));
     var unused =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(new File(archive + ".log"))
-            .start();
+        Jvm.plain()
+            .quick(192)
+            .with(JavaOptions.ofEveryProcess())
+            .with("-D" + JavaOptions.CLASS_ARCHIVE + "=" + archive)
+            .classPath(jars)
+            .launch(CairnMain.class, "prepare")
+            .startUnread("prepare", Path.of(archive + ".log"));
   }
 }

@@ -3,13 +3,13 @@ package io.cairn.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.process.launch.Launch;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,19 +36,15 @@ class LauncherTest {
   }
 
   private List<String> options(String process, Map<String, String> environment) throws Exception {
-    ProcessBuilder builder =
-        new ProcessBuilder("bash", "bin/cairn", process, "--config", "x.yaml")
-            .directory(home.toFile())
-            .redirectErrorStream(true);
-    builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
-    builder.environment().put("JAVA_HOME", home.resolve("java").toString());
-    builder.environment().put("CAIRN_JAVA_OPTS", "");
-    builder.environment().putAll(environment);
-    Process started = builder.start();
-    String said = new String(started.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertTrue(started.waitFor(1, TimeUnit.MINUTES));
-    assertEquals(0, started.exitValue(), said);
-    return said.lines().toList();
+    return Launch.of("bash", "bin/cairn", process, "--config", "x.yaml")
+        .in(home)
+        .without("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")
+        .with(Map.of("JAVA_HOME", home.resolve("java").toString(), "CAIRN_JAVA_OPTS", ""))
+        .with(environment)
+        .run(Duration.ofMinutes(1))
+        .requireSuccess()
+        .lines()
+        .toList();
   }
 
   private static boolean hasHeap(List<String> options) {

@@ -4,12 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.admin.AdminClient;
 import io.cairn.process.FreePorts;
 import io.cairn.process.HostPort;
+import io.cairn.process.ParentWatch;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Three coordinators as processes on the loopback address, in their default settings, with their
@@ -17,6 +21,8 @@ import java.util.List;
  */
 final class Coordinators implements AutoCloseable {
   static final int REPLICAS = 3;
+  private static final Duration READY_BOUND = Duration.ofSeconds(60);
+  private static final Duration STOP_BOUND = Duration.ofSeconds(10);
 
   private static final int PORTS_EACH = 3;
 
@@ -27,7 +33,7 @@ final class Coordinators implements AutoCloseable {
   /** What their addresses begin with, before a number; empty: all have the loopback address. */
   private final String network;
 
-  private final List<JavaProcess> processes = new ArrayList<>();
+  private final List<ChildProcess> processes = new ArrayList<>();
 
   private Coordinators(Path directory, List<String> options, List<Integer> ports, String network) {
     this.network = network;
@@ -61,8 +67,8 @@ final class Coordinators implements AutoCloseable {
         Files.writeString(all.config(i), all.yaml(i, raft));
         all.processes.add(all.launch(i));
       }
-      for (JavaProcess process : all.processes) {
-        process.awaitReady();
+      for (ChildProcess process : all.processes) {
+        process.awaitReady(READY_BOUND);
       }
       done = true;
       return all;
@@ -93,11 +99,19 @@ final class Coordinators implements AutoCloseable {
     return yaml.toString();
   }
 
-  private JavaProcess launch(int index) throws IOException {
+  private ChildProcess launch(int index) throws IOException {
     List<String> own = new ArrayList<>();
     options.forEach(option -> own.add(option.replace("%i", "c" + (index + 1))));
-    return JavaProcess.cairn(
-        own, List.of("coordinator", "--config", config(index).toString()), log(index));
+    own.add(0, "-D" + ParentWatch.PROPERTY + "=" + ParentWatch.STDIN);
+    String cairn = Path.of(System.getProperty("cairn.home"), "bin", "cairn").toString();
+    return Launch.of(cairn, "coordinator", "--config", config(index).toString())
+        .with(
+            Map.of(
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "CAIRN_JAVA_OPTS",
+                String.join(" ", own)))
+        .start("c" + (index + 1), log(index));
   }
 
   private Path config(int index) {
@@ -135,13 +149,15 @@ final class Coordinators implements AutoCloseable {
     return AdminClient.of(List.of(admin(0), admin(1), admin(2)));
   }
 
-  JavaProcess process(int index) {
+  ChildProcess process(int index) {
     return processes.get(index);
   }
 
   /** CPU time of all coordinators together. */
   Duration cpu() {
-    return processes.stream().map(JavaProcess::cpu).reduce(Duration.ZERO, Duration::plus);
+    return processes.stream()
+        .map(ChildProcess::processorTime)
+        .reduce(Duration.ZERO, Duration::plus);
   }
 
   /** Who leads in which term, as the cluster says in a linearizable read. */
@@ -164,11 +180,11 @@ final class Coordinators implements AutoCloseable {
   /** Starts a killed one again, with its data; returns when it serves. */
   void restart(int index) throws IOException, InterruptedException {
     processes.set(index, launch(index));
-    processes.get(index).awaitReady();
+    processes.get(index).awaitReady(READY_BOUND);
   }
 
   @Override
   public void close() {
-    processes.forEach(JavaProcess::close);
+    processes.forEach(process -> process.stop(STOP_BOUND));
   }
 }

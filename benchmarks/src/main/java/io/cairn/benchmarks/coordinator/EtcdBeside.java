@@ -2,6 +2,7 @@ package io.cairn.benchmarks.coordinator;
 
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.process.FreePorts;
+import io.cairn.process.launch.ChildProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,7 +27,7 @@ final class EtcdBeside implements AutoCloseable {
 
   private final Path directory;
   private final List<Integer> ports;
-  private final List<Process> members = new ArrayList<>();
+  private final List<ChildProcess> members = new ArrayList<>();
 
   private EtcdBeside(Path directory, List<Integer> ports) {
     this.directory = directory;
@@ -87,7 +88,6 @@ final class EtcdBeside implements AutoCloseable {
 
   @Override
   public void close() {
-    members.forEach(Process::destroyForcibly);
-    members.forEach(member -> member.onExit().join());
+    members.forEach(ChildProcess::kill);
   }
 }

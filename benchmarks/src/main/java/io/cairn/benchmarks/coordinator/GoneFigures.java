@@ -6,7 +6,11 @@ import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.cli.admin.AdminClient;
 import io.cairn.process.HostPort;
+import io.cairn.process.launch.Finished;
+import io.cairn.process.launch.Launch;
+import io.cairn.process.launch.Signal;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -73,7 +77,7 @@ final class GoneFigures {
     AdminClient client = AdminClient.of(others);
     write(client);
     long gone = System.nanoTime();
-    signal("-STOP", cluster.process(leader).pid());
+    cluster.process(leader).signal(Signal.STOP);
     ip("address", "del", NETWORK + (leader + 1) + "/32", "dev", "lo");
     write(client);
     double millis = (System.nanoTime() - gone) / 1e6;
@@ -91,24 +95,10 @@ final class GoneFigures {
     var unused = client.post("jobs/" + job + "/settings", body);
   }
 
-  private static void signal(String signal, long pid) throws IOException, InterruptedException {
-    run(List.of("kill", signal, String.valueOf(pid)));
-  }
-
   private static void ip(String... words) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("ip"));
-    command.addAll(List.of(words));
-    run(command);
-  }
-
-  private static void run(List<String> command) throws IOException, InterruptedException {
-    int code = new ProcessBuilder(command).inheritIO().start().waitFor();
-    if (code != 0) {
-      throw new IOException(
-          String.join(" ", command)
-              + " ended with "
-              + code
-              + "; GONE needs root, iproute2 and unshare, and is measured alone");
+    Finished ip = Launch.of(words).through(List.of("ip")).run(Duration.ofMinutes(1));
+    if (!ip.succeeded()) {
+      throw new IOException(ip + "GONE needs root, iproute2 and unshare, and is measured alone");
     }
   }
 }

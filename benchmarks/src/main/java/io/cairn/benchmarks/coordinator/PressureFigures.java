@@ -8,6 +8,8 @@ import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.cli.admin.AdminClient;
 import io.cairn.cli.admin.AdminException;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +42,7 @@ final class PressureFigures {
   static void measure(BenchPlan plan, BenchReport report)
       throws IOException, InterruptedException, TimeoutException {
     Path directory = Files.createDirectories(plan.directory().resolve("pressure"));
-    List<Process> all = new ArrayList<>();
+    List<ChildProcess> all = new ArrayList<>();
     try (EtcdBeside etcd = EtcdBeside.in(directory)) {
       String bound = String.valueOf(START_BOUND.plus(WATCHED).plusMinutes(1).toSeconds());
       for (int i = 0; i < BUSY; i++) {
@@ -50,22 +52,22 @@ final class PressureFigures {
       measure(directory, all, report);
       etcd.report(report);
     } finally {
-      all.forEach(Process::destroy);
-      for (Process process : all) {
-        process.waitFor(1, TimeUnit.MINUTES);
+      all.forEach(ChildProcess::terminate);
+      for (ChildProcess process : all) {
+        process.stop(Duration.ofMinutes(1));
       }
     }
   }
 
-  private static void measure(Path directory, List<Process> all, BenchReport report)
+  private static void measure(Path directory, List<ChildProcess> all, BenchReport report)
       throws IOException, InterruptedException, TimeoutException {
     Path card = directory.resolve("cluster.json");
     String cairn = Path.of(System.getProperty("cairn.home"), "bin", "cairn").toString();
     long begun = System.nanoTime();
-    Process dev = start(directory, cairn, "dev", "--store", "file", "--file", card.toString());
+    ChildProcess dev = start(directory, cairn, "dev", "--store", "file", "--file", card.toString());
     all.add(0, dev);
-    await(begun, () -> Files.exists(card) || !dev.isAlive(), "a cluster");
-    if (!dev.isAlive()) {
+    await(begun, () -> Files.exists(card) || !dev.alive(), "a cluster");
+    if (!dev.alive()) {
       throw new IOException("cairn dev has ended; see " + directory.resolve("output"));
     }
     String addresses = JSON.readTree(card.toFile()).path("env").path("CAIRN_COORDINATORS").asText();
@@ -121,12 +123,8 @@ final class PressureFigures {
   }
 
   /** In a session of its own. */
-  static Process start(Path directory, String... command) throws IOException {
-    List<String> words = new ArrayList<>(List.of("setsid"));
-    words.addAll(List.of(command));
-    return new ProcessBuilder(words)
-        .redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("output").toFile()))
-        .start();
+  static ChildProcess start(Path directory, String... command) throws IOException {
+    String name = String.valueOf(Path.of(command[0]).getFileName());
+    return Launch.of(command).inOwnSession().startUnread(name, directory.resolve("output"));
   }
 }

@@ -1,6 +1,8 @@
 package io.cairn.benchmarks.coordinator;
 
 import io.cairn.process.FreePorts;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,21 +34,21 @@ final class RawRaft {
     for (int port : FreePorts.find(Coordinators.REPLICAS)) {
       peers.append(peers.length() == 0 ? "" : ",").append("127.0.0.1:").append(port);
     }
-    List<JavaProcess> all = new ArrayList<>();
+    List<ChildProcess> all = new ArrayList<>();
     try {
       for (int i = 0; i < Coordinators.REPLICAS; i++) {
         all.add(
-            JavaProcess.start(
-                plan.options(),
-                List.of(
-                    RawRaftMain.class.getName(),
+            Jvm.ofCairn()
+                .with(plan.options())
+                .launch(
+                    RawRaftMain.class,
                     Integer.toString(i),
                     peers.toString(),
                     directory.resolve("r" + i).toString(),
                     Long.toString(plan.warmup().toMillis()),
                     Long.toString(plan.measure().toMillis()),
-                    answer.toString()),
-                directory.resolve("r" + i + ".log")));
+                    answer.toString())
+                .start("r" + i, directory.resolve("r" + i + ".log")));
       }
       long end = System.nanoTime() + BOUND.plus(plan.warmup()).plus(plan.measure()).toNanos();
       Path begun = RawRaftMain.begun(answer);
@@ -61,12 +63,12 @@ final class RawRaft {
         return new Result(perSecond, Double.parseDouble(words[1]), cpu / items);
       }
     } finally {
-      all.forEach(JavaProcess::close);
+      all.forEach(ChildProcess::kill);
     }
   }
 
-  private static double cpuMicros(List<JavaProcess> all) {
-    return all.stream().mapToDouble(process -> process.cpu().toNanos() / 1e3).sum();
+  private static double cpuMicros(List<ChildProcess> all) {
+    return all.stream().mapToDouble(process -> process.processorTime().toNanos() / 1e3).sum();
   }
 
   private static void await(Path file, long endNanos)

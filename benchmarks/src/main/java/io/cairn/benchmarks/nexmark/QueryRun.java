@@ -1,10 +1,10 @@
 package io.cairn.benchmarks.nexmark;
 
-import java.io.BufferedReader;
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +17,9 @@ import java.util.List;
 record QueryRun(int query, long events, long perSecond, int warmup) {
   /** A run of so many costs what it costs to start and end a job, which is taken off. */
   private static final long FEW_EVENTS = 100;
+
+  /** The slowest query takes minutes. */
+  private static final Duration BOUND = Duration.ofHours(2);
 
   /** Events for each second that a processor works, and how many results they gave. */
   record Rates(double withoutCheckpoints, double withCheckpoints, long results) {}
@@ -32,20 +35,15 @@ record QueryRun(int query, long events, long perSecond, int warmup) {
       command.addAll(List.of("" + events, "true"));
     }
     command.addAll(List.of("" + events, "false", "" + events, "true", "" + FEW_EVENTS, "false"));
-    Path log = work.resolve("nexmark.log");
-    Process process = new ProcessBuilder(command).redirectError(log.toFile()).start();
-    List<String[]> runs;
-    try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
-      runs =
-          out.lines()
-              .filter(line -> line.startsWith("ran "))
-              .skip(warmup)
-              .map(line -> line.split(" ", -1))
-              .toList();
-    }
-    if (process.waitFor() != 0) {
-      throw new IOException("the query has failed: " + Files.readString(log));
-    }
+    List<String[]> runs =
+        Launch.of(command)
+            .runWithErrorsApart(BOUND)
+            .requireSuccess()
+            .lines()
+            .filter(line -> line.startsWith("ran "))
+            .skip(warmup)
+            .map(line -> line.split(" ", -1))
+            .toList();
     double[] seconds = runs.stream().mapToDouble(run -> Long.parseLong(run[3]) / 1e9).toArray();
     return new Rates(
         events / (seconds[0] - seconds[2]),

@@ -1,7 +1,7 @@
 package io.cairn.benchmarks.report;
 
+import io.cairn.process.launch.Jvm;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -36,13 +36,11 @@ public final class Contender {
   }
 
   private static List<String> of(List<String> options, String path, String main, Path work) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch"));
-    command.add("-Djava.io.tmpdir=" + work);
-    command.addAll(options);
-    command.addAll(List.of("-cp", path, main));
-    return command;
+    return Jvm.plain()
+        .with("-Xms2g", "-Xmx2g", "-XX:+AlwaysPreTouch", "-Djava.io.tmpdir=" + work)
+        .with(options)
+        .classPath(path)
+        .command(main, List.of());
   }
 
   /** Of what was measured in turns. */

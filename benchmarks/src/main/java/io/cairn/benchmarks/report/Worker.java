@@ -2,13 +2,14 @@ package io.cairn.benchmarks.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Launch;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A process that measures on request, so that its code stays compiled from one run to the next. It
@@ -17,18 +18,19 @@ import java.util.Optional;
 public final class Worker implements AutoCloseable {
   private static final String ANSWER = "ran ";
 
-  private final Process process;
-  private final Path log;
+  /** The longest measurements take minutes. */
+  private static final Duration BOUND = Duration.ofHours(1);
+
+  private final ChildProcess process;
 
   /** Does what a request asks for, and returns the rate that it has measured. */
   public interface Measurement {
     double of(String request) throws Exception;
   }
 
-  /** Starts the process; its standard error goes to the log. */
+  /** Starts the process; what it prints goes to the log. */
   public Worker(List<String> command, Path log) throws IOException {
-    this.log = log;
-    this.process = new ProcessBuilder(command).redirectError(log.toFile()).start();
+    this.process = Launch.of(command).start("worker", log);
   }
 
   /** The main loop of such a process. */
@@ -41,17 +43,12 @@ public final class Worker implements AutoCloseable {
 
   /** Sends a request, and waits for its rate. */
   public double run(String request) throws IOException {
-    process.outputWriter(UTF_8).append(request).append('\n').flush();
-    Optional<String> answer =
-        process.inputReader(UTF_8).lines().filter(line -> line.startsWith(ANSWER)).findFirst();
-    if (answer.isEmpty()) {
-      throw new IOException("'" + request + "' has failed: " + Files.readString(log));
-    }
-    return Double.parseDouble(answer.get().substring(ANSWER.length()));
+    process.tell(request);
+    return Double.parseDouble(process.awaitLine(ANSWER, BOUND));
   }
 
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join();
+    process.kill();
   }
 }

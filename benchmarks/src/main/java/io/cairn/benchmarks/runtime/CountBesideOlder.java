@@ -5,6 +5,9 @@ import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.report.Target;
 import io.cairn.benchmarks.report.WorkOptions;
 import io.cairn.local.LocalJob;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Launch;
+import io.cairn.process.launch.Signal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -57,25 +60,21 @@ record CountBesideOlder(RuntimeSettings settings, Path older) {
         List.of(ProgressFile.open(progress, 0), ProgressFile.open(progress, 1));
     List<String> command = new ArrayList<>(java);
     command.addAll(List.of("" + settings.keys(), progress.toString()));
+    String name = String.valueOf(progress.getFileName());
     Side side =
-        new Side(
-            new ProcessBuilder(command)
-                .inheritIO()
-                .redirectInput(ProcessBuilder.Redirect.PIPE)
-                .start(),
-            tasks);
+        new Side(Launch.of(command).start(name, progress.resolveSibling(name + ".log")), tasks);
     System.err.printf("  %,.0f records/s at first%n", side.perSecond(settings.warmupSeconds()));
     return side;
   }
 
-  private record Side(Process process, List<ProgressFile> tasks) implements AutoCloseable {
+  private record Side(ChildProcess process, List<ProgressFile> tasks) implements AutoCloseable {
     double perSecond(int seconds) throws IOException, InterruptedException {
-      signal("-CONT");
+      process.signal(Signal.CONT);
       long before = records();
       long begun = System.nanoTime();
       TimeUnit.SECONDS.sleep(seconds);
       double rate = (records() - before) * 1e9 / (System.nanoTime() - begun);
-      signal("-STOP");
+      process.signal(Signal.STOP);
       return rate;
     }
 
@@ -83,16 +82,9 @@ record CountBesideOlder(RuntimeSettings settings, Path older) {
       return tasks.stream().mapToLong(ProgressFile::records).sum();
     }
 
-    private void signal(String name) throws IOException, InterruptedException {
-      if (!process.isAlive()
-          || new ProcessBuilder("kill", name, "" + process.pid()).start().waitFor() != 0) {
-        throw new IOException("the job has ended; see above");
-      }
-    }
-
     @Override
     public void close() {
-      process.destroyForcibly().onExit().join();
+      process.kill();
     }
   }
 }

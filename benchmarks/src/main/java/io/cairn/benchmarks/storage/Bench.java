@@ -1,9 +1,11 @@
 package io.cairn.benchmarks.storage;
 
 import io.cairn.benchmarks.report.BenchReport;
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 
 /**
@@ -71,6 +73,6 @@ record Bench(
 
   /** Lets no measurement pay for what the one before it left dirty. */
   private static void settle() throws IOException, InterruptedException {
-    new ProcessBuilder("sync").start().waitFor();
+    Launch.of("sync").run(Duration.ofMinutes(30)).requireSuccess();
   }
 }

@@ -4,13 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.process.launch.Finished;
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +35,7 @@ final class Installation {
           "ln",
           "id");
 
-  private static final long BOUND_SECONDS = 300;
+  private static final Duration BOUND = Duration.ofMinutes(5);
 
   private final Path directory;
   private final Path home;
@@ -56,11 +57,9 @@ final class Installation {
   }
 
   static Installation unpack(Path scratch) throws IOException, InterruptedException {
-    Process tar =
-        new ProcessBuilder("tar", "xzf", archive().toString(), "-C", scratch.toString())
-            .inheritIO()
-            .start();
-    assertTrue(tar.waitFor(BOUND_SECONDS, TimeUnit.SECONDS) && tar.exitValue() == 0, "tar");
+    Launch.of("tar", "xzf", archive().toString(), "-C", scratch.toString())
+        .run(BOUND)
+        .requireSuccess();
     Path home = Files.createDirectory(scratch.resolve("home"));
     Path path = Files.createDirectory(scratch.resolve("path"));
     for (String command : COMMANDS) {
@@ -83,20 +82,26 @@ final class Installation {
 
   /** Starts bin/cairn in an environment of nothing but these variables. */
   Process start(Path output, Map<String, String> more, String... arguments) throws IOException {
-    List<String> command = new ArrayList<>(List.of(directory.resolve("bin/cairn").toString()));
-    command.addAll(List.of(arguments));
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .directory(home.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
-    builder.environment().clear();
-    builder.environment().put("HOME", home.toString());
-    builder.environment().put("PATH", path.toString());
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    builder.environment().put("TMPDIR", home.toString());
-    builder.environment().putAll(more);
-    return builder.start();
+    Files.deleteIfExists(output);
+    return launch(more, arguments).startUnread(arguments[0], output).process();
+  }
+
+  private Launch launch(Map<String, String> more, String... arguments) {
+    Map<String, String> environment =
+        Map.of(
+            "HOME",
+            home.toString(),
+            "PATH",
+            path.toString(),
+            "JAVA_HOME",
+            System.getProperty("java.home"),
+            "TMPDIR",
+            home.toString());
+    return Launch.of(arguments)
+        .through(List.of(directory.resolve("bin/cairn").toString()))
+        .in(home)
+        .withOnly(environment)
+        .with(more);
   }
 
   /** Runs bin/cairn to its end, which must be a success; what it printed. */
@@ -113,12 +118,7 @@ final class Installation {
   /** Runs bin/cairn to its end. */
   Attempt attempt(Map<String, String> more, String... arguments)
       throws IOException, InterruptedException {
-    Path output = Files.createTempFile(home, "output", ".txt");
-    Process process = start(output, more, arguments);
-    boolean ended = process.waitFor(BOUND_SECONDS, TimeUnit.SECONDS);
-    if (!ended) {
-      process.destroyForcibly().waitFor();
-    }
-    return new Attempt(ended && process.exitValue() == 0, Files.readString(output, UTF_8));
+    Finished finished = launch(more, arguments).run(BOUND);
+    return new Attempt(finished.succeeded(), finished.output());
   }
 }

@@ -1,17 +1,16 @@
 package io.cairn.distribution;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +19,7 @@ import java.util.stream.Stream;
  * wait until then.
  */
 record MavenCache(Path ours, boolean wasThere, FileChannel lock) implements AutoCloseable {
-  private static final long BOUND_MINUTES = 8;
+  private static final Duration BOUND = Duration.ofMinutes(8);
 
   static MavenCache open() throws IOException {
     Path ours = Path.of(System.getProperty("user.home"), ".m2/repository/io/cairn");
@@ -35,22 +34,12 @@ record MavenCache(Path ours, boolean wasThere, FileChannel lock) implements Auto
     if ("offline=true".equals(System.getProperty("cairn.maven"))) {
       command.add("-o");
     }
-    Path said = project.resolve("maven.txt");
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .directory(project.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(said.toFile());
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    builder.environment().remove("MAVEN_OPTS");
-    Process maven = builder.start();
-    boolean ended = maven.waitFor(BOUND_MINUTES, TimeUnit.MINUTES);
-    if (!ended) {
-      maven.destroyForcibly().waitFor();
-    }
-    String output = Files.readString(said);
-    assertTrue(ended, output);
-    assertEquals(0, maven.exitValue(), output);
+    Launch.of(command)
+        .in(project)
+        .with(Map.of("JAVA_HOME", System.getProperty("java.home")))
+        .without("MAVEN_OPTS")
+        .run(BOUND)
+        .requireSuccess();
   }
 
   @Override

@@ -1,13 +1,12 @@
 package io.cairn.chaos.faults;
 
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
 /** Runs commands of the system, within bounds. */
 public final class Shell {
-  private static final int BOUND_SECONDS = 60;
+  private static final Duration BOUND = Duration.ofSeconds(60);
 
   private Shell() {}
 
@@ -17,17 +16,7 @@ public final class Shell {
    * @throws IOException when it cannot be run, fails or does not end
    */
   public static String run(String... command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (!process.waitFor(BOUND_SECONDS, TimeUnit.SECONDS)) {
-      process.destroyForcibly();
-      throw new IOException(List.of(command) + " does not end");
-    }
-    if (process.exitValue() != 0) {
-      throw new IOException(List.of(command) + " ended with " + process.exitValue() + ": " + said);
-    }
-    return said;
+    return Launch.of(command).run(BOUND).requireSuccess();
   }
 
   /** Whether there is such a command on the path of root. */

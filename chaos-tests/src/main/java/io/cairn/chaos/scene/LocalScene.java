@@ -14,6 +14,8 @@ import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.cli.hdfs.HdfsServers;
 import io.cairn.process.HostPort;
+import io.cairn.process.launch.Jvm;
+import io.cairn.process.launch.Signal;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import java.io.IOException;
@@ -45,8 +47,7 @@ public final class LocalScene implements Scene, AutoCloseable {
 
   private static final int SLOTS = 24;
   private static final Duration REPLACED_WITHIN = Duration.ofSeconds(90);
-  private static final List<String> AGENT_JVM =
-      List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx384m");
+  private static final List<String> AGENT_JVM = Jvm.quickStart(384);
 
   private final LocalCluster cluster;
   private final Stage stage;
@@ -271,20 +272,12 @@ public final class LocalScene implements Scene, AutoCloseable {
 
   @Override
   public void pause(String name) throws Exception {
-    signal(name, "STOP");
+    Signal.STOP.send(pid(name));
   }
 
   @Override
   public void resume(String name) throws Exception {
-    signal(name, "CONT");
-  }
-
-  private void signal(String name, String signal) throws Exception {
-    Process kill =
-        new ProcessBuilder("kill", "-" + signal, Long.toString(pid(name))).inheritIO().start();
-    if (kill.waitFor() != 0) {
-      throw new IOException("kill -" + signal + " of " + name + ", process " + pid(name));
-    }
+    Signal.CONT.send(pid(name));
   }
 
   @Override

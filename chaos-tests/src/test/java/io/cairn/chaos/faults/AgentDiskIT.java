@@ -61,7 +61,7 @@ class AgentDiskIT {
     }
   }
 
-  private FaultyCluster started(SmallDisk disk) throws IOException {
+  private FaultyCluster started(SmallDisk disk) throws Exception {
     FaultyCluster cluster = new FaultyCluster(root, 3, 2, 0);
     cluster.place(STRUCK, disk.path().resolve("data"));
     cluster.startAll();

@@ -9,6 +9,7 @@ import io.cairn.chaos.Await;
 import io.cairn.chaos.faults.disk.Damage;
 import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.process.ExitCode;
+import io.cairn.process.launch.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,14 +120,14 @@ class DiskFaultsIT {
       damage.strike(file, random);
       int before = cluster.node(victim).log().size();
       cluster.start(victim);
-      FaultyNode node = cluster.node(victim);
+      ChildProcess node = cluster.node(victim);
       Await.until(
           FaultyCluster.BOUND,
           () -> !node.alive() || node.ready(),
           () -> victim + " ends or serves");
       said = damage + " in " + file + ", seed " + SEED + ": " + cluster.node(victim).log();
       if (!node.alive()) {
-        assertEquals(ExitCode.DATA_DAMAGED, node.awaitEnd(), said);
+        assertEquals(ExitCode.DATA_DAMAGED, node.awaitExitCode(FaultyCluster.BOUND), said);
         List<String> lines = node.log().subList(before, node.log().size());
         String last = lines.get(lines.size() - 1);
         assertTrue(last.startsWith("the coordinator cannot start: "), last);
@@ -194,7 +195,7 @@ class DiskFaultsIT {
 
   private static void assertHaltsForItsDisk(FaultyCluster cluster, String name)
       throws IOException, InterruptedException {
-    assertEquals(ExitCode.DISK_FAILED, cluster.node(name).awaitEnd(), name);
+    assertEquals(ExitCode.DISK_FAILED, cluster.node(name).awaitExitCode(FaultyCluster.BOUND), name);
     assertTrue(
         cluster.node(name).log().stream().anyMatch(line -> line.startsWith("DISK " + name)),
         () -> name + " says so");

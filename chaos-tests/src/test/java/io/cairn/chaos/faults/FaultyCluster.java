@@ -5,18 +5,22 @@ import io.cairn.chaos.Leaders;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.FrontedAddress;
 import io.cairn.cli.admin.AdminClient;
+import io.cairn.cli.cluster.ClusterPlan;
+import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.cli.cluster.Surroundings;
 import io.cairn.process.HostPort;
 import io.cairn.process.history.HistoryEvent;
 import io.cairn.process.history.HistoryReader;
-import io.cairn.process.history.HistoryWriter;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Jvm;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Real coordinators and agents, all connections between which go through a {@link FaultNetwork}.
@@ -26,40 +30,77 @@ import java.util.Map;
 final class FaultyCluster implements AutoCloseable {
   static final Duration BOUND = Duration.ofSeconds(90);
   private static final int FIRST_AGENT = 100;
-
-  /** Where agents upload to, and how fast; 0: unlimited. */
-  record Uploads(String store, long bytesPerSecond) {}
+  private static final int SLOTS = 8;
+  private static final int AGENT_HEAP_MIB = 256;
 
   private final Path root;
-  private final Uploads uploads;
   private final FaultNetwork network;
-  private final Map<String, List<FrontedAddress>> members = new LinkedHashMap<>();
-  private final Map<String, FrontedAddress> agents = new LinkedHashMap<>();
-  private final Map<String, FaultyNode> nodes = new LinkedHashMap<>();
+  private final LocalCluster cluster;
   private final Map<String, Path> directories = new LinkedHashMap<>();
   private final Map<String, Map<String, String>> environments = new LinkedHashMap<>();
 
   /** Chooses addresses; nothing is started yet. */
   FaultyCluster(Path root, int coordinators, int agents, long bytesPerSecond) throws IOException {
     this.root = root;
-    String store = root.resolve("store").toUri().toString();
-    this.uploads = new Uploads(store.substring(0, store.length() - 1), bytesPerSecond);
     this.network = new FaultNetwork(1);
-    Files.createDirectories(root.resolve("store"));
-    Files.createDirectories(root.resolve("tmp"));
-    for (int i = 1; i <= coordinators; i++) {
-      List<FrontedAddress> addresses = new ArrayList<>();
-      for (int port = 0; port < 3; port++) {
-        FrontedAddress address = FrontedAddress.free(i);
-        network.front("c" + i, address.front(), address.bind());
-        addresses.add(address);
-      }
-      members.put("c" + i, addresses);
+    List<String> agentIds = ids("a", agents);
+    ClusterPlan plan =
+        ClusterPlan.small("cairn-faults", ClusterPlan.Store.FILE, false)
+            .withCoordinators(ids("c", coordinators))
+            .withAgents(agentIds, SLOTS, Jvm.quickStart(AGENT_HEAP_MIB))
+            .withUploadLimits(
+                agentIds.stream().collect(Collectors.toMap(id -> id, id -> bytesPerSecond)));
+    this.cluster = LocalCluster.create(plan, new BehindNetwork(), System.out::println);
+  }
+
+  private static List<String> ids(String prefix, int count) {
+    return IntStream.rangeClosed(1, count).mapToObj(number -> prefix + number).toList();
+  }
+
+  /**
+   * Each process is known by an address of the network, and has what the test has chosen for it.
+   */
+  private final class BehindNetwork implements Surroundings {
+    @Override
+    public List<Address> ofCoordinator(String id) throws IOException {
+      return List.of(fronted(id, 0), fronted(id, 0), fronted(id, 0));
     }
-    for (int i = 1; i <= agents; i++) {
-      FrontedAddress address = FrontedAddress.free(FIRST_AGENT + i);
-      network.front("a" + i, address.front(), address.bind());
-      this.agents.put("a" + i, address);
+
+    @Override
+    public Address ofAgent(String id) throws IOException {
+      return fronted(id, FIRST_AGENT);
+    }
+
+    private Address fronted(String id, int first) throws IOException {
+      FrontedAddress address = FrontedAddress.free(first + Integer.parseInt(id.substring(1)));
+      network.front(id, address.front(), address.bind());
+      return new Address(address.bind(), address.front());
+    }
+
+    @Override
+    public Path dataDir(String id, Path usual) {
+      return directory(id);
+    }
+
+    @Override
+    public String patience() {
+      return "raft: {electionTimeoutMillis: 400, maxElectionDelayMillis: 200,"
+          + " snapshotIntervalSeconds: 3}\n";
+    }
+
+    @Override
+    public String agentSettings() {
+      return "metrics: {bind: \"127.0.0.1:0\"}\n";
+    }
+
+    @Override
+    public Map<String, String> environment(String id) {
+      return environments.getOrDefault(id, Map.of());
+    }
+
+    @Override
+    public void started(String id, long pid) {
+      network.attach(id, pid);
     }
   }
 
@@ -68,11 +109,11 @@ final class FaultyCluster implements AutoCloseable {
   }
 
   List<String> coordinators() {
-    return List.copyOf(members.keySet());
+    return cluster.coordinators();
   }
 
   List<String> agents() {
-    return List.copyOf(agents.keySet());
+    return cluster.agents();
   }
 
   Path root() {
@@ -95,60 +136,40 @@ final class FaultyCluster implements AutoCloseable {
   }
 
   /** Starts everything and waits until every process serves. */
-  void startAll() throws IOException {
-    for (String name : coordinators()) {
-      start(name);
-    }
-    for (String name : agents()) {
-      start(name);
-    }
-    awaitServing(coordinators());
-    awaitServing(agents());
+  void startAll() throws IOException, InterruptedException {
+    cluster.start();
   }
 
-  /** Starts a process, with the data that it has; returns without waiting. */
-  void start(String name) throws IOException {
-    Files.createDirectories(directory(name));
-    Path config = root.resolve(name + ".yaml");
-    FrontedAddress data = agents.get(name);
-    String yaml =
-        data == null
-            ? NodeFiles.coordinator(name, members, directory(name), uploads.store())
-            : NodeFiles.agent(name, data, members, directory(name), uploads);
-    Files.writeString(config, yaml + (data == null ? "" : "metrics: {bind: \"127.0.0.1:0\"}\n"));
-    FaultyNode node =
-        FaultyNode.start(
-            name,
-            NodeFiles.command(data == null ? "coordinator" : "agent", config, root.resolve("tmp")),
-            environments.getOrDefault(name, Map.of()),
-            root.resolve(name + ".log"));
-    network.attach(name, node.pid());
-    nodes.put(name, node);
+  /** Starts a process again, with the data that it has; returns without waiting. */
+  void start(String name) {
+    cluster.restart(name);
   }
 
   void awaitServing(List<String> names) {
     for (String name : names) {
-      Await.until(BOUND, () -> node(name).serves(), () -> name + " serves");
+      Await.until(BOUND, () -> serves(name), () -> name + " serves");
     }
   }
 
-  FaultyNode node(String name) {
-    FaultyNode node = nodes.get(name);
-    if (node == null) {
-      throw new IllegalArgumentException("no process " + name);
+  private boolean serves(String name) {
+    if (!node(name).alive()) {
+      throw new AssertionError(node(name).endedTooEarly());
     }
-    return node;
+    return node(name).ready();
+  }
+
+  ChildProcess node(String name) {
+    return cluster.child(name);
   }
 
   /** A client of these coordinators alone, which no fault of the network harms. */
   AdminClient admin(List<String> of) {
-    return AdminClient.of(
-        of.stream().map(name -> members.getOrDefault(name, List.of()).get(2).bind()).toList());
+    return AdminClient.of(of.stream().map(cluster::adminAddress).toList());
   }
 
   /** Where the coordinators answer, which no fault of the network harms. */
   List<HostPort> adminAddresses() {
-    return members.values().stream().map(addresses -> addresses.get(2).bind()).toList();
+    return cluster.adminAddresses();
   }
 
   AdminClient admin() {
@@ -177,18 +198,13 @@ final class FaultyCluster implements AutoCloseable {
   }
 
   List<HistoryEvent> history(String name) throws IOException {
-    return HistoryReader.read(directory(name).resolve(HistoryWriter.FILE_NAME));
+    return HistoryReader.read(cluster.history(name));
   }
 
   @Override
   public void close() throws IOException {
     try {
-      for (FaultyNode node : nodes.values()) {
-        node.kill();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted while processes were ended", e);
+      cluster.close();
     } finally {
       network.close();
     }

@@ -1,8 +1,9 @@
 package io.cairn.chaos.hdfs;
 
 import io.cairn.chaos.Await;
-import io.cairn.cli.hdfs.HdfsProcess;
+import io.cairn.cli.hdfs.HdfsServers;
 import io.cairn.process.FreePorts;
+import io.cairn.process.launch.ChildProcess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -31,7 +32,7 @@ final class HdfsPair implements AutoCloseable {
   private static final Duration BOUND = Duration.ofSeconds(90);
 
   private final Path directory;
-  private final Map<String, HdfsProcess> processes = new HashMap<>();
+  private final Map<String, ChildProcess> processes = new HashMap<>();
   private final Configuration common;
   private String active = "nn1";
 
@@ -53,13 +54,13 @@ final class HdfsPair implements AutoCloseable {
         write(own, pair.file(name));
       }
       write(pair.common, pair.file("datanode"));
-      HdfsProcess.start("format", pair.file("nn1"), directory).awaitEnd(BOUND);
+      HdfsServers.launch("format", pair.file("nn1"), directory).awaitSuccess(BOUND);
       copy(pair.names("nn1"), pair.names("nn2"));
       for (String name : NAME_NODES) {
         pair.startNameNode(name);
       }
       pair.activate(pair.active);
-      HdfsProcess dataNode = HdfsProcess.start("datanode", pair.file("datanode"), directory);
+      ChildProcess dataNode = HdfsServers.launch("datanode", pair.file("datanode"), directory);
       pair.processes.put("datanode", dataNode);
       dataNode.awaitReady(BOUND);
       pair.awaitWritable();
@@ -87,7 +88,7 @@ final class HdfsPair implements AutoCloseable {
   /** SIGKILL of the active one; the other is made active. */
   void failOver() throws Exception {
     String dead = active;
-    HdfsProcess process = processes.remove(dead);
+    ChildProcess process = processes.remove(dead);
     if (process == null) {
       throw new IllegalStateException(dead + " does not run");
     }
@@ -130,7 +131,7 @@ final class HdfsPair implements AutoCloseable {
   }
 
   private void startNameNode(String name) throws Exception {
-    HdfsProcess process = HdfsProcess.start("namenode", file(name), directory);
+    ChildProcess process = HdfsServers.launch("namenode", file(name), directory);
     processes.put(name, process);
     process.awaitReady(BOUND);
   }
@@ -209,6 +210,6 @@ final class HdfsPair implements AutoCloseable {
 
   @Override
   public void close() {
-    processes.values().forEach(HdfsProcess::kill);
+    processes.values().forEach(ChildProcess::kill);
   }
 }

@@ -1,6 +1,10 @@
 package io.cairn.servers;
 
 import io.cairn.process.FreePorts;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Jvm;
+import io.cairn.process.launch.Launch;
+import io.cairn.process.launch.Signal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +29,7 @@ public final class KafkaServer implements Closeable {
   private final int controllerPort;
   private final int securedPort;
   private final Map<String, String> settings;
-  private ServerProcess process;
+  private ChildProcess process;
 
   private KafkaServer(Path directory, List<Integer> ports, Map<String, String> settings)
       throws IOException {
@@ -68,19 +72,29 @@ public final class KafkaServer implements Closeable {
     return new KafkaServer(directory, List.of(free.get(0), controllerPort, free.get(1)), own);
   }
 
-  private ServerProcess run() throws IOException {
+  private ChildProcess run() throws IOException {
     Path data = Files.createDirectories(directory.resolve("kafka-data"));
     List<String> arguments = new ArrayList<>();
     arguments.addAll(
         List.of(
             data.toString(), "" + port, "" + controllerPort, "" + securedPort, keys().toString()));
     settings.forEach((name, value) -> arguments.add(name + "=" + value));
-    return ServerProcess.start(
-        List.of(),
-        List.of("-Xmx" + HEAP_MIB + "m"),
-        "io.cairn.servers.KafkaServerMain",
-        arguments,
-        directory.resolve("kafka.log"));
+    if (!Files.exists(keys())) {
+      makeKeys();
+    }
+    Launch launch = ServerProcess.of(Jvm.plain().quick(HEAP_MIB), "KafkaServerMain", arguments);
+    return ServerProcess.start(launch, "kafka", directory);
+  }
+
+  private void makeKeys() throws IOException {
+    List<String> command = new ArrayList<>(List.of(Jvm.tool("keytool")));
+    Jvm.quickStart(HEAP_MIB).forEach(option -> command.add("-J" + option));
+    command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=kafka"));
+    command.addAll(List.of("-ext", "san=ip:127.0.0.1"));
+    command.addAll(List.of("-keystore", keys().toString(), "-storepass", PASSWORD));
+    Launch.of(command)
+        .startUnread("keytool", directory.resolve("keytool.log"))
+        .awaitSuccess(ServerProcess.START_BOUND);
   }
 
   /** What clients are given as {@code bootstrap.servers}. */
@@ -110,16 +124,16 @@ public final class KafkaServer implements Closeable {
 
   /** Stops all its threads, for a while. */
   public void freeze() throws IOException, InterruptedException {
-    process.signal("STOP");
+    process.signal(Signal.STOP);
   }
 
   /** Lets it go on. */
   public void thaw() throws IOException, InterruptedException {
-    process.signal("CONT");
+    process.signal(Signal.CONT);
   }
 
   @Override
   public void close() throws IOException {
-    process.close();
+    process.stop(ServerProcess.STOP_BOUND);
   }
 }

@@ -1,9 +1,6 @@
 package io.cairn.servers;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import io.cairn.process.ParentWatch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +19,11 @@ final class KafkaServerMain {
   private KafkaServerMain() {}
 
   public static void main(String[] args) throws Exception {
-    ServerProcess.endWithParent();
+    ParentWatch.startIfEnabled();
     String data = args[0];
     String broker = "127.0.0.1:" + args[1];
     String controller = "127.0.0.1:" + args[2];
     String listeners = "PLAINTEXT://" + broker + ",SASL_SSL://127.0.0.1:" + args[3];
-    if (!Files.exists(Path.of(args[4]))) {
-      makeKeys(args[4]);
-    }
     Map<String, String> given = new HashMap<>();
     for (String setting : List.of(args).subList(5, args.length)) {
       String[] parts = setting.split("=", 2);
@@ -79,17 +73,5 @@ final class KafkaServerMain {
     settings.put("transaction.state.log.min.isr", "1");
     settings.put("transaction.state.log.num.partitions", "4");
     settings.put("group.initial.rebalance.delay.ms", "0");
-  }
-
-  private static void makeKeys(String file) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-    command.addAll(List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=kafka"));
-    command.addAll(List.of("-ext", "san=ip:127.0.0.1"));
-    command.addAll(List.of("-keystore", file, "-storepass", KafkaServer.PASSWORD));
-    if (new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start().waitFor()
-        != 0) {
-      throw new IOException(command + " has failed");
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.servers;
 
+import io.cairn.process.ParentWatch;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Properties;
@@ -10,7 +11,7 @@ final class KdcMain {
   private KdcMain() {}
 
   public static void main(String[] args) throws Exception {
-    ServerProcess.endWithParent();
+    ParentWatch.startIfEnabled();
     Path directory = Path.of(args[0]);
     Properties conf = MiniKdc.createConf();
     conf.setProperty(MiniKdc.MAX_TICKET_LIFETIME, args[1]);

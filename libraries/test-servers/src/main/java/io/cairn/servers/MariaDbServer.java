@@ -1,9 +1,9 @@
 package io.cairn.servers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.cairn.process.FreePorts;
-import java.io.BufferedReader;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Launch;
+import io.cairn.process.launch.Signal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,15 +19,13 @@ public final class MariaDbServer implements Closeable {
   private static final Path SERVER = Path.of("/usr/sbin/mariadbd");
   private static final String READY = "ready for connections";
 
-  /** Ends the server when our end of its input is closed, however we end. */
-  private static final String UNTIL_INPUT_ENDS =
-      "\"$@\" & server=$!; cat >/dev/null; kill -KILL $server; wait $server";
-
+  private final Path parent;
   private final Path data;
   private final int port;
-  private Process process;
+  private ChildProcess process;
 
-  private MariaDbServer(Path data, int port) throws IOException {
+  private MariaDbServer(Path parent, Path data, int port) throws IOException {
+    this.parent = parent;
     this.data = data;
     this.port = port;
     this.process = run();
@@ -41,21 +39,17 @@ public final class MariaDbServer implements Closeable {
   /**
    * Makes a database and serves it when this returns.
    *
-   * @param parent of its directory
+   * @param parent of its directory and its log
    */
   public static MariaDbServer start(Path parent) throws IOException, InterruptedException {
     Path data = Files.createDirectory(parent.resolve("mariadb"));
     List<String> command = new ArrayList<>(List.of("mariadb-install-db"));
     command.addAll(options(data));
     command.addAll(List.of("--auth-root-authentication-method=normal", "--skip-test-db"));
-    Process install = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(install.getInputStream().readAllBytes(), UTF_8);
-    if (install.waitFor() != 0) {
-      throw new IOException(command + " failed: " + said);
-    }
+    Launch.of(command).run(ServerProcess.START_BOUND).requireSuccess();
     Files.writeString(
         data.resolve("init.sql"), "create database if not exists cairn character set utf8mb4;\n");
-    return new MariaDbServer(data, FreePorts.find(1).get(0));
+    return new MariaDbServer(parent, data, FreePorts.find(1).get(0));
   }
 
   private static List<String> options(Path data) {
@@ -66,9 +60,8 @@ public final class MariaDbServer implements Closeable {
         "--innodb-log-file-size=16M");
   }
 
-  private Process run() throws IOException {
-    List<String> command = new ArrayList<>(List.of("sh", "-c", UNTIL_INPUT_ENDS, "sh"));
-    command.add(SERVER.toString());
+  private ChildProcess run() throws IOException {
+    List<String> command = new ArrayList<>(List.of(SERVER.toString()));
     command.addAll(options(data));
     command.addAll(
         List.of(
@@ -77,22 +70,12 @@ public final class MariaDbServer implements Closeable {
             "--socket=socket", // It is relative, because the path of a socket must be short.
             "--skip-name-resolve",
             "--init-file=" + data.resolve("init.sql")));
-    Process started = new ProcessBuilder(command).redirectErrorStream(true).start();
-    BufferedReader out = started.inputReader(UTF_8);
-    StringBuilder said = new StringBuilder();
-    for (String line = out.readLine(); line != null; line = out.readLine()) {
-      if (line.contains(READY)) {
-        Thread drain = new Thread(() -> out.lines().forEach(each -> {}), "mariadb-output");
-        drain.setDaemon(true);
-        drain.start();
-        return started;
-      }
-      said.append(line).append('\n');
-      if (line.endsWith("Aborting")) {
-        started.getOutputStream().close(); // The shell keeps the output open until then.
-      }
-    }
-    throw new IOException("MariaDB has ended: " + said);
+    Launch launch =
+        Launch.of(command)
+            .endingWithParent(Signal.KILL)
+            .errorsAsOutput()
+            .readyWhen(line -> line.contains(READY));
+    return ServerProcess.start(launch, "mariadb", parent);
   }
 
   /** Where drivers find its database {@code cairn}; the user is root, without a password. */
@@ -108,12 +91,6 @@ public final class MariaDbServer implements Closeable {
 
   @Override
   public void close() throws IOException {
-    process.getOutputStream().close();
-    try {
-      int unused = process.waitFor();
-    } catch (InterruptedException e) {
-      process.destroyForcibly();
-      Thread.currentThread().interrupt();
-    }
+    ServerProcess.end(process);
   }
 }

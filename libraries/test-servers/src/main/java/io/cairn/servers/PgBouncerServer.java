@@ -1,9 +1,9 @@
 package io.cairn.servers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.cairn.process.FreePorts;
-import java.io.BufferedReader;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Launch;
+import io.cairn.process.launch.Signal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,10 +17,10 @@ public final class PgBouncerServer implements Closeable {
   private static final Path PROGRAM = Path.of("/usr/sbin/pgbouncer");
   private static final String READY = "process up";
 
-  private final Process process;
+  private final ChildProcess process;
   private final int port;
 
-  private PgBouncerServer(Process process, int port) {
+  private PgBouncerServer(ChildProcess process, int port) {
     this.process = process;
     this.port = port;
   }
@@ -54,22 +54,13 @@ public final class PgBouncerServer implements Closeable {
         """
             .formatted(behind.port(), port, users);
     Path file = Files.writeString(directory.resolve("pgbouncer.ini"), settings);
-    Process started = PostgresServer.untilInputEnds("KILL", PROGRAM.toString(), file.toString());
-    BufferedReader out = started.inputReader(UTF_8);
-    StringBuilder said = new StringBuilder();
-    for (String line = out.readLine(); line != null; line = out.readLine()) {
-      if (line.contains(READY)) {
-        Thread drain = new Thread(() -> out.lines().forEach(each -> {}), "pgbouncer-output");
-        drain.setDaemon(true);
-        drain.start();
-        return new PgBouncerServer(started, port);
-      }
-      said.append(line).append('\n');
-      if (line.contains("FATAL")) {
-        started.getOutputStream().close(); // The shell keeps the output open until then.
-      }
-    }
-    throw new IOException("PgBouncer has ended: " + said);
+    Launch launch =
+        Launch.of(PROGRAM.toString(), file.toString())
+            .endingWithParent(Signal.KILL)
+            .errorsAsOutput()
+            .readyWhen(line -> line.contains(READY));
+    return new PgBouncerServer(
+        ServerProcess.start(PostgresServer.asUser(launch), "pgbouncer", directory), port);
   }
 
   /** Where drivers find the server's database through the pool. */
@@ -79,12 +70,6 @@ public final class PgBouncerServer implements Closeable {
 
   @Override
   public void close() throws IOException {
-    process.getOutputStream().close();
-    try {
-      int unused = process.waitFor();
-    } catch (InterruptedException e) {
-      process.destroyForcibly();
-      Thread.currentThread().interrupt();
-    }
+    ServerProcess.end(process);
   }
 }

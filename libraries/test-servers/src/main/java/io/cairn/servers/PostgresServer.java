@@ -1,15 +1,14 @@
 package io.cairn.servers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.cairn.process.FreePorts;
-import java.io.BufferedReader;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Launch;
+import io.cairn.process.launch.Signal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -20,15 +19,13 @@ public final class PostgresServer implements Closeable {
   private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
   private static final String READY = "ready to accept connections";
 
-  /** Ends the server when our end of its input is closed, however we end. */
-  private static final String UNTIL_INPUT_ENDS =
-      "\"$@\" & server=$!; cat >/dev/null; kill -%s $server; wait $server";
-
+  private final Path parent;
   private final Path data;
   private final int port;
-  private Process process;
+  private ChildProcess process;
 
-  private PostgresServer(Path data, int port) throws IOException {
+  private PostgresServer(Path parent, Path data, int port) throws IOException {
+    this.parent = parent;
     this.data = data;
     this.port = port;
     this.process = run();
@@ -42,17 +39,19 @@ public final class PostgresServer implements Closeable {
   /**
    * Makes a database and serves it when this returns.
    *
-   * @param parent of its directory, which everybody can enter
+   * @param parent of its directory and its log, which everybody can enter
    */
   public static PostgresServer start(Path parent) throws IOException, InterruptedException {
     Path data = Files.createDirectory(parent.resolve("postgres"));
     if (isRoot()) {
-      wait(new ProcessBuilder("chown", "postgres", data.toString()));
+      Launch.of("chown", "postgres", data.toString())
+          .run(ServerProcess.START_BOUND)
+          .requireSuccess();
     }
-    wait(
-        new ProcessBuilder(
-            asUser(program("initdb"), "-D", data.toString(), "-U", "cairn", "-A", "trust")));
-    return new PostgresServer(data, FreePorts.find(1).get(0));
+    asUser(Launch.of(program("initdb"), "-D", data.toString(), "-U", "cairn", "-A", "trust"))
+        .run(ServerProcess.START_BOUND)
+        .requireSuccess();
+    return new PostgresServer(parent, data, FreePorts.find(1).get(0));
   }
 
   private static boolean isRoot() {
@@ -68,37 +67,15 @@ public final class PostgresServer implements Closeable {
     throw new IOException("there is no PostgreSQL in " + VERSIONS);
   }
 
-  private static List<String> asUser(String... command) {
-    List<String> all = new ArrayList<>();
-    if (isRoot()) {
-      all.addAll(List.of("runuser", "-u", "postgres", "--"));
-    }
-    all.addAll(List.of(command));
-    return all;
+  /** Runs a program as PostgreSQL's user, in a directory that this user can enter. */
+  static Launch asUser(Launch launch) {
+    launch.in(Path.of("/"));
+    return isRoot() ? launch.through(List.of("runuser", "-u", "postgres", "--")) : launch;
   }
 
-  private static void wait(ProcessBuilder command) throws IOException, InterruptedException {
-    Process process = command.redirectErrorStream(true).directory(Path.of("/").toFile()).start();
-    String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IOException(command.command() + " failed: " + said);
-    }
-  }
-
-  /** Starts a server as PostgreSQL's user. It gets the signal when its input is closed. */
-  static Process untilInputEnds(String signal, String... server) throws IOException {
-    List<String> command = asUser("sh", "-c", UNTIL_INPUT_ENDS.formatted(signal), "sh");
-    command.addAll(List.of(server));
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .directory(Path.of("/").toFile())
-        .start();
-  }
-
-  private Process run() throws IOException {
-    Process started =
-        untilInputEnds(
-            "QUIT",
+  private ChildProcess run() throws IOException {
+    Launch launch =
+        Launch.of(
             program("postgres"),
             "-D",
             data.toString(),
@@ -110,18 +87,8 @@ public final class PostgresServer implements Closeable {
             "listen_addresses=127.0.0.1",
             "-c",
             "wal_level=logical"); // so that connectors can read its changes
-    BufferedReader out = started.inputReader(UTF_8);
-    StringBuilder said = new StringBuilder();
-    for (String line = out.readLine(); line != null; line = out.readLine()) {
-      if (line.contains(READY)) {
-        Thread drain = new Thread(() -> out.lines().forEach(each -> {}), "postgres-output");
-        drain.setDaemon(true);
-        drain.start();
-        return started;
-      }
-      said.append(line).append('\n');
-    }
-    throw new IOException("PostgreSQL has ended: " + said);
+    launch.endingWithParent(Signal.QUIT).errorsAsOutput().readyWhen(line -> line.contains(READY));
+    return ServerProcess.start(asUser(launch), "postgres", parent);
   }
 
   /** Where drivers find its database; the user is {@code cairn}, without a password. */
@@ -142,12 +109,6 @@ public final class PostgresServer implements Closeable {
 
   @Override
   public void close() throws IOException {
-    process.getOutputStream().close();
-    try {
-      int unused = process.waitFor();
-    } catch (InterruptedException e) {
-      process.destroyForcibly();
-      Thread.currentThread().interrupt();
-    }
+    ServerProcess.end(process);
   }
 }

@@ -1,5 +1,8 @@
 package io.cairn.servers;
 
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Jvm;
+import io.cairn.process.launch.Launch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,12 +31,12 @@ public final class S3Server implements Closeable {
   private static final int HEAP_MIB = 384;
 
   private final Path socket;
-  private final ServerProcess process;
+  private final ChildProcess process;
   private final ServerSocketChannel door;
   private final Set<Relay> relays = ConcurrentHashMap.newKeySet();
   private volatile boolean cut;
 
-  private S3Server(Path socket, ServerProcess process, ServerSocketChannel door) {
+  private S3Server(Path socket, ChildProcess process, ServerSocketChannel door) {
     this.socket = socket;
     this.process = process;
     this.door = door;
@@ -41,9 +44,7 @@ public final class S3Server implements Closeable {
 
   /** Whether this machine lets us make a network namespace. */
   public static boolean possible() throws IOException, InterruptedException {
-    Process tried = new ProcessBuilder(inNamespace("true")).redirectErrorStream(true).start();
-    tried.getInputStream().readAllBytes();
-    return tried.waitFor() == 0;
+    return Launch.of(inNamespace("true")).run(ServerProcess.START_BOUND).succeeded();
   }
 
   /**
@@ -53,16 +54,16 @@ public final class S3Server implements Closeable {
    */
   public static S3Server start(Path directory) throws IOException {
     Path socket = directory.resolve("s3.socket");
-    ServerProcess process =
-        ServerProcess.start(
-            inNamespace("exec \"$@\""),
-            List.of(
-                "-Xmx" + HEAP_MIB + "m",
+    Jvm jvm =
+        Jvm.plain()
+            .quick(HEAP_MIB)
+            .with(
                 "-Dcom.adobe.testing.s3mock.store.initialBuckets=" + BUCKET,
-                "-Dspring.main.sources=io.cairn.servers.AtomicWrites"),
-            "io.cairn.servers.S3ServerMain",
-            List.of(socket.toString()),
-            directory.resolve("s3.log"));
+                "-Dspring.main.sources=io.cairn.servers.AtomicWrites");
+    Launch launch =
+        ServerProcess.of(jvm, "S3ServerMain", List.of(socket.toString()))
+            .through(inNamespace("exec \"$@\""));
+    ChildProcess process = ServerProcess.start(launch, "s3", directory);
     try {
       ServerSocketChannel door = ServerSocketChannel.open();
       door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
@@ -131,7 +132,7 @@ public final class S3Server implements Closeable {
   public void close() throws IOException {
     cut();
     door.close();
-    process.close();
+    process.stop(ServerProcess.STOP_BOUND);
     Files.deleteIfExists(socket);
   }
 }

@@ -1,6 +1,7 @@
 package io.cairn.servers;
 
 import com.adobe.testing.s3mock.S3MockApplication;
+import io.cairn.process.ParentWatch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,7 +22,7 @@ final class S3ServerMain {
   private S3ServerMain() {}
 
   public static void main(String[] args) throws IOException {
-    ServerProcess.endWithParent();
+    ParentWatch.startIfEnabled();
     S3MockApplication.main(new String[0]);
     ServerSocketChannel door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     door.bind(UnixDomainSocketAddress.of(Path.of(args[0])));

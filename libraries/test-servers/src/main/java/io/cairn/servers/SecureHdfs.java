@@ -1,5 +1,9 @@
 package io.cairn.servers;
 
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Jvm;
+import io.cairn.process.launch.Launch;
+import io.cairn.process.launch.Signal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
@@ -24,11 +28,10 @@ public final class SecureHdfs implements Closeable {
   private final Path directory;
   private final String realm;
   private final Path krb5;
-  private final ServerProcess kdc;
-  private final ServerProcess hdfs;
+  private final ChildProcess kdc;
+  private final ChildProcess hdfs;
 
-  private SecureHdfs(
-      Path directory, String realm, Path krb5, ServerProcess kdc, ServerProcess hdfs) {
+  private SecureHdfs(Path directory, String realm, Path krb5, ChildProcess kdc, ChildProcess hdfs) {
     this.directory = directory;
     this.realm = realm;
     this.krb5 = krb5;
@@ -43,32 +46,31 @@ public final class SecureHdfs implements Closeable {
    * @param ticketSeconds for how long a ticket counts
    */
   public static SecureHdfs start(Path directory, int ticketSeconds) throws IOException {
-    ServerProcess kdc =
+    List<String> arguments =
+        List.of(
+            directory.toString(),
+            Integer.toString(ticketSeconds),
+            CLIENT,
+            SERVER,
+            "HTTP/localhost");
+    ChildProcess kdc =
         ServerProcess.start(
-            List.of(),
-            List.of("-Xmx" + KDC_HEAP_MIB + "m"),
-            "io.cairn.servers.KdcMain",
-            List.of(
-                directory.toString(),
-                Integer.toString(ticketSeconds),
-                CLIENT,
-                SERVER,
-                "HTTP/localhost"),
-            directory.resolve("kdc.log"));
+            ServerProcess.of(Jvm.plain().quick(KDC_HEAP_MIB), "KdcMain", arguments),
+            "kdc",
+            directory);
     try {
-      String[] said = kdc.said().split(" ", 2);
+      String[] said = ServerProcess.said(kdc).split(" ", 2);
       Path krb5 = Path.of(said[1]);
       Path servers = directory.resolve("servers.xml");
       Map<String, String> client = client(said[0], directory);
       Files.writeString(servers, xml(servers(client, said[0], directory)));
       Files.writeString(directory.resolve("core-site.xml"), xml(client));
-      ServerProcess hdfs =
-          ServerProcess.start(
-              List.of(),
-              List.of("-Xmx" + HDFS_HEAP_MIB + "m", "-Djava.security.krb5.conf=" + krb5),
-              "io.cairn.servers.SecureHdfsMain",
-              List.of(directory.resolve("hdfs").toString(), servers.toString()),
-              directory.resolve("hdfs.log"));
+      Launch launch =
+          ServerProcess.of(
+              Jvm.plain().quick(HDFS_HEAP_MIB).with("-Djava.security.krb5.conf=" + krb5),
+              "SecureHdfsMain",
+              List.of(directory.resolve("hdfs").toString(), servers.toString()));
+      ChildProcess hdfs = ServerProcess.start(launch, "hdfs", directory);
       return new SecureHdfs(directory, said[0], krb5, kdc, hdfs);
     } catch (IOException e) {
       kdc.close();
@@ -116,7 +118,7 @@ public final class SecureHdfs implements Closeable {
 
   /** The root of the file system. */
   public URI uri() {
-    return URI.create(hdfs.said());
+    return URI.create(ServerProcess.said(hdfs));
   }
 
   /** For {@code java.security.krb5.conf}. */
@@ -141,13 +143,12 @@ public final class SecureHdfs implements Closeable {
 
   /** Makes the KDC hang, or go on. */
   public void hangKdc(boolean hang) throws IOException, InterruptedException {
-    kdc.signal(hang ? "STOP" : "CONT");
+    kdc.signal(hang ? Signal.STOP : Signal.CONT);
   }
 
   @Override
   public void close() throws IOException {
-    try (kdc) {
-      hdfs.close();
-    }
+    hdfs.stop(ServerProcess.STOP_BOUND);
+    kdc.kill();
   }
 }

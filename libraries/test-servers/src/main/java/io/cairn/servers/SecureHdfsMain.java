@@ -1,5 +1,6 @@
 package io.cairn.servers;
 
+import io.cairn.process.ParentWatch;
 import java.io.File;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.Path;
@@ -12,7 +13,7 @@ final class SecureHdfsMain {
   private SecureHdfsMain() {}
 
   public static void main(String[] args) throws Exception {
-    ServerProcess.endWithParent();
+    ParentWatch.startIfEnabled();
     Configuration conf = new Configuration();
     conf.addResource(new Path(new File(args[1]).toURI()));
     UserGroupInformation.setConfiguration(conf);

@@ -6,17 +6,16 @@ import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.process.ExitCode;
 import io.cairn.process.HaltingFaultHandler;
-import io.cairn.process.JavaOptions;
-import java.io.BufferedReader;
+import io.cairn.process.ParentWatch;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Jvm;
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * A replica in a process of its own, which writes without a pause: to be killed, or to run into a
@@ -29,41 +28,32 @@ final class ReplicaProcess implements AutoCloseable {
   /** Each write is a new incarnation of one of them: the number of incarnations counts writes. */
   private static final int AGENTS = 100;
 
-  private final Process process;
-  private final BufferedReader out;
+  private static final Duration BOUND = Duration.ofMinutes(2);
 
-  private ReplicaProcess(Process process) {
+  private final ChildProcess process;
+
+  private ReplicaProcess(ChildProcess process) {
     this.process = process;
-    this.out =
-        new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
   }
 
   /** Starts one on a directory. */
   static ReplicaProcess start(Path directory, int port) throws IOException {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    List<String> command =
-        new ArrayList<>(List.of(java, "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(JavaOptions.ofEveryProcess());
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(ReplicaProcess.class.getName(), directory.toString(), "" + port));
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    return new ReplicaProcess(builder.start());
+    Launch launch =
+        Jvm.ofCairn().quick(128).launch(ReplicaProcess.class, directory.toString(), "" + port);
+    return new ReplicaProcess(
+        launch.errorsAsOutput().start("c1", directory.resolveSibling("c1.log")));
   }
 
   /** From now on it can write no file beyond so many bytes: the kernel answers EFBIG. */
   void limitFiles(long bytes) throws IOException, InterruptedException {
-    Process limiting =
-        new ProcessBuilder("prlimit", "--pid", "" + process.pid(), "--fsize=" + bytes)
-            .inheritIO()
-            .start();
-    if (limiting.waitFor() != 0) {
-      throw new IOException("prlimit failed");
-    }
+    Launch.of("prlimit", "--pid", "" + process.pid(), "--fsize=" + bytes)
+        .run(BOUND)
+        .requireSuccess();
   }
 
   /** The next number after the word, or -1 when the process ended before it came. */
   long await(String word, List<String> seen) throws IOException {
-    for (String line = out.readLine(); line != null; line = out.readLine()) {
+    for (String line = nextLine(); line != null; line = nextLine()) {
       seen.add(line);
       if (line.startsWith(word + " ")) {
         return Long.parseLong(line.substring(word.length() + 1));
@@ -74,9 +64,9 @@ final class ReplicaProcess implements AutoCloseable {
 
   /** Kills it as the kernel does, and gives the last number that it printed after the word. */
   long kill(String word) throws IOException {
-    process.toHandle().destroyForcibly(); // unlike the process's own, it leaves the output open
+    process.kill();
     long last = -1;
-    for (String line = out.readLine(); line != null; line = out.readLine()) {
+    for (String line = nextLine(); line != null; line = nextLine()) {
       // The last line may be cut; a shorter number would only ask for less.
       if (line.matches(word + " [0-9]+")) {
         last = Long.parseLong(line.substring(word.length() + 1));
@@ -85,17 +75,22 @@ final class ReplicaProcess implements AutoCloseable {
     return last;
   }
 
-  int exitCode() throws InterruptedException {
-    return process.waitFor(30, TimeUnit.SECONDS) ? process.exitValue() : -1;
+  private String nextLine() throws IOException {
+    return process.nextLine(BOUND).orElse(null);
+  }
+
+  int exitCode() throws IOException {
+    return process.awaitExitCode(BOUND);
   }
 
   @Override
   public void close() {
-    process.destroyForcibly().onExit().join(); // it writes no more
+    process.kill();
   }
 
   /** The child: directory and Raft port. */
   public static void main(String[] args) throws Exception {
+    ParentWatch.startIfEnabled();
     ClusterMember self =
         new ClusterMember(
             "c1",

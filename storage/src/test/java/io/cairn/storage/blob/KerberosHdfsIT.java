@@ -1,14 +1,14 @@
 package io.cairn.storage.blob;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Jvm;
 import io.cairn.servers.SecureHdfs;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,53 +20,34 @@ class KerberosHdfsIT {
   private static final int RUN_SECONDS = 20;
 
   /** Over the time at which the first ticket is to be renewed. */
-  private static final long HANGS_FROM_SECONDS = 5;
+  private static final Duration HANGS_FROM = Duration.ofSeconds(5);
 
-  private static final long HANGS_FOR_SECONDS = 5;
-  private static final long BOUND_SECONDS = 120;
+  private static final Duration HANGS_FOR = Duration.ofSeconds(5);
+  private static final Duration BOUND = Duration.ofMinutes(2);
 
   @TempDir Path directory;
 
   @Test
   void aLoginOutlivesItsTicketsAndAKdcThatHangs() throws Exception {
     try (SecureHdfs hdfs = SecureHdfs.start(directory, TICKET_SECONDS)) {
-      Path output = directory.resolve("output");
-      Process writer = start(hdfs, hdfs.confDir(), output);
-      try {
-        assertFalse(writer.waitFor(HANGS_FROM_SECONDS, TimeUnit.SECONDS), () -> read(output));
+      try (ChildProcess writer = start(hdfs)) {
+        assertFalse(writer.awaitEnd(HANGS_FROM), writer::described);
         hdfs.hangKdc(true);
-        boolean ended = writer.waitFor(HANGS_FOR_SECONDS, TimeUnit.SECONDS);
+        boolean ended = writer.awaitEnd(HANGS_FOR);
         hdfs.hangKdc(false);
-        assertFalse(ended, () -> read(output));
-        assertTrue(writer.waitFor(BOUND_SECONDS, TimeUnit.SECONDS), "it ends");
-      } finally {
-        writer.destroyForcibly();
+        assertFalse(ended, writer::described);
+        writer.awaitSuccess(BOUND);
+        writer.log().forEach(System.out::println);
       }
-      System.out.println(read(output));
-      assertEquals(0, writer.exitValue(), () -> read(output));
     }
   }
 
-  private static Process start(SecureHdfs hdfs, Path conf, Path output) throws IOException {
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx128m",
-            "-Djava.security.krb5.conf=" + hdfs.krb5(),
-            "-cp",
-            System.getProperty("java.class.path"),
-            WriterAcrossTickets.class.getName(),
-            hdfs.uri() + "/tickets",
-            Integer.toString(RUN_SECONDS));
-    builder.environment().put("HADOOP_CONF_DIR", conf.toString());
-    return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
-  }
-
-  private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      return e.toString();
-    }
+  private ChildProcess start(SecureHdfs hdfs) throws IOException {
+    return Jvm.plain()
+        .quick(128)
+        .with("-Djava.security.krb5.conf=" + hdfs.krb5())
+        .launch(WriterAcrossTickets.class, hdfs.uri() + "/tickets", Integer.toString(RUN_SECONDS))
+        .with(Map.of("HADOOP_CONF_DIR", hdfs.confDir().toString()))
+        .startUnread("writer", directory.resolve("output"));
   }
 }

@@ -1,14 +1,13 @@
 package io.cairn.storage.blob;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.process.launch.Jvm;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ShutdownHdfsIT {
 
-  private static final long BOUND_SECONDS = 60;
+  private static final Duration BOUND = Duration.ofSeconds(60);
 
   @TempDir private Path directory;
   private final MiniHdfs hdfs;
@@ -31,36 +30,14 @@ class ShutdownHdfsIT {
   @Test
   void aFileIsFinishedAfterTheHooksOfHadoop() throws IOException, InterruptedException {
     URI root = hdfs.uri("/at-shutdown");
-    Path output = directory.resolve("output");
-    Process writer =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx128m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                WriterAtShutdown.class.getName(),
-                root.toString(),
-                "file")
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
-      assertTrue(writer.waitFor(BOUND_SECONDS, TimeUnit.SECONDS), "it ends");
-    } finally {
-      writer.destroyForcibly();
-    }
-    assertEquals(0, writer.exitValue(), () -> read(output));
+    Jvm.plain()
+        .quick(128)
+        .launch(WriterAtShutdown.class, root.toString(), "file")
+        .startUnread("writer", directory.resolve("output"))
+        .awaitSuccess(BOUND);
     try (BlobStore store = BlobStores.open(root, Map.of());
         BlobInput in = store.open("file")) {
       assertEquals(2_000, in.length());
-    }
-  }
-
-  private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      return e.toString();
     }
   }
 }

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.process.launch.Jvm;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -46,22 +46,13 @@ class RocksLibraryTest {
   }
 
   private List<String> load() throws Exception {
-    Process process =
-        new ProcessBuilder(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-D" + RocksLibrary.INSTALLATION + "=" + installation,
-                "-cp",
-                System.getProperty("java.class.path"),
-                Loader.class.getName())
-            .redirectErrorStream(true)
-            .start();
-    try {
-      String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertTrue(process.waitFor(1, TimeUnit.MINUTES));
-      return said.lines().toList();
-    } finally {
-      process.destroyForcibly();
-    }
+    return Jvm.plain()
+        .with("-D" + RocksLibrary.INSTALLATION + "=" + installation)
+        .launch(Loader.class)
+        .run(Duration.ofMinutes(1))
+        .requireSuccess()
+        .lines()
+        .toList();
   }
 
   /** Loads and uses it, and says whether it is that of the installation. */

@@ -1,6 +1,7 @@
 package io.cairn.cli.chaos;
 
 import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.process.launch.Signal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ record Blow(String victim, boolean kill, long millis) {
     if (kill) {
       cluster.kill(victim);
     } else {
-      signal(cluster, "-STOP");
+      cluster.signal(victim, Signal.STOP);
     }
   }
 
@@ -40,16 +41,7 @@ record Blow(String victim, boolean kill, long millis) {
     if (kill) {
       cluster.restart(victim);
     } else {
-      signal(cluster, "-CONT");
-    }
-  }
-
-  private void signal(LocalCluster cluster, String signal)
-      throws IOException, InterruptedException {
-    String pid = String.valueOf(cluster.pids().get(victim));
-    int code = new ProcessBuilder("kill", signal, pid).start().waitFor();
-    if (code != 0) {
-      throw new IOException("'kill " + signal + " " + pid + "' ended with " + code);
+      cluster.signal(victim, Signal.CONT);
     }
   }
 

@@ -5,6 +5,10 @@ import io.cairn.cli.hdfs.EmbeddedHdfsMain;
 import io.cairn.process.HostPort;
 import io.cairn.process.VisibleText;
 import io.cairn.process.history.HistoryWriter;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Jvm;
+import io.cairn.process.launch.Launch;
+import io.cairn.process.launch.Signal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -160,9 +164,9 @@ public final class LocalCluster implements Closeable {
     progress.accept("starting HDFS (a NameNode and a DataNode)");
     List<String> args = List.of(directory.path().resolve("store").toString());
     ChildProcess hdfs =
-        launch(STORE, ChildJvm.quickStart(HDFS_HEAP_MIB), EmbeddedHdfsMain.class.getName(), args);
+        launch(STORE, Jvm.quickStart(HDFS_HEAP_MIB), EmbeddedHdfsMain.class.getName(), args);
     watch.await(() -> hdfs.ready() ? List.of() : List.of(STORE), "serve");
-    store = String.valueOf(hdfs.readyLine()).substring("ready ".length()) + "/cairn";
+    store = hdfs.readyLine().orElseThrow().substring("ready ".length()) + "/cairn";
   }
 
   /**
@@ -186,21 +190,17 @@ public final class LocalCluster implements Closeable {
             ? NodeConfigs.coordinator(self, all, dataDir(id), store)
             : NodeConfigs.addedCoordinator(self, all, dataDir(id), store);
     startNode(
-        "coordinator",
-        id,
-        ChildJvm.quickStart(COORDINATOR_HEAP_MIB),
-        yaml + surroundings.patience());
+        "coordinator", id, Jvm.quickStart(COORDINATOR_HEAP_MIB), yaml + surroundings.patience());
   }
 
   private void startAgent(String id) {
     NodeConfigs.Worker self = Objects.requireNonNull(workers.get(id), () -> "no agent " + id);
     String yaml = NodeConfigs.agent(self, List.copyOf(members.values()), dataDir(id), store);
-    List<String> jvm =
-        plan.agentJvm().isEmpty() ? ChildJvm.quickStart(AGENT_HEAP_MIB) : plan.agentJvm();
+    List<String> jvm = plan.agentJvm().isEmpty() ? Jvm.quickStart(AGENT_HEAP_MIB) : plan.agentJvm();
     List<String> own = new ArrayList<>(jvm);
     own.replaceAll(option -> option.replace("{agent}", id));
     own.add("-XX:-ExitOnOutOfMemoryError"); // as bin/cairn does
-    startNode("agent", id, own, yaml);
+    startNode("agent", id, own, yaml + surroundings.agentSettings());
   }
 
   private void startNode(String role, String id, List<String> jvm, String yaml) {
@@ -232,12 +232,12 @@ public final class LocalCluster implements Closeable {
       throw new IOException("the cluster is being closed");
     }
     Path scratch = directory.path().resolve("tmp");
-    List<String> command =
-        surroundings.command(name, directory.path(), ChildJvm.command(jvm, scratch, main, args));
-    Path log = directory.path().resolve("logs").resolve(name + ".log");
+    List<String> command = Jvm.ofCluster(scratch).with(jvm).command(main, args);
     ChildProcess child =
-        ChildProcess.start(
-            name, ChildJvm.inOwnSession(command), surroundings.environment(name), log);
+        Launch.of(surroundings.command(name, directory.path(), command))
+            .inOwnSession()
+            .with(surroundings.environment(name))
+            .start(name, log(name));
     children.put(name, child);
     return child;
   }
@@ -245,6 +245,11 @@ public final class LocalCluster implements Closeable {
   /** SIGKILL for a coordinator, an agent or {@code hdfs}; returns when it is gone. */
   public void kill(String name) {
     child(name).kill();
+  }
+
+  /** Sends a signal to a coordinator, an agent or {@code hdfs}. */
+  public void signal(String name, Signal signal) throws IOException, InterruptedException {
+    child(name).signal(signal);
   }
 
   /** Starts a killed coordinator or agent again, with its data; returns without waiting. */
@@ -264,7 +269,7 @@ public final class LocalCluster implements Closeable {
   public boolean ready(String name) {
     ChildProcess child = child(name);
     if (!child.alive()) {
-      throw child.endedTooEarly();
+      throw new ChildFailedException(child.endedTooEarly(), List.of());
     }
     return child.ready();
   }
@@ -327,6 +332,11 @@ public final class LocalCluster implements Closeable {
   /** The configuration of a coordinator or agent. */
   public Path config(String id) {
     return directory.path().resolve("config").resolve(id + ".yaml");
+  }
+
+  /** The log of a process, over all its starts. */
+  public Path log(String name) {
+    return directory.path().resolve("logs").resolve(name + ".log");
   }
 
   /** The event history of a coordinator or agent. */

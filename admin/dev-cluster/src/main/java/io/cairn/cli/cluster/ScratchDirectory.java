@@ -1,5 +1,7 @@
 package io.cairn.cli.cluster;
 
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Launch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,9 +24,9 @@ final class ScratchDirectory implements Closeable {
 
   private final Path path;
   private final boolean keep;
-  private final @Nullable Process reaper;
+  private final @Nullable ChildProcess reaper;
 
-  private ScratchDirectory(Path path, boolean keep, @Nullable Process reaper) {
+  private ScratchDirectory(Path path, boolean keep, @Nullable ChildProcess reaper) {
     this.path = path;
     this.keep = keep;
     this.reaper = reaper;
@@ -40,11 +42,9 @@ final class ScratchDirectory implements Closeable {
     if (keep) {
       return new ScratchDirectory(path, true, null);
     }
-    Process reaper =
-        new ProcessBuilder("/bin/sh", "-c", REAPER, "cairn-scratch-reaper", path.toString())
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
+    ChildProcess reaper =
+        Launch.of("/bin/sh", "-c", REAPER, "cairn-scratch-reaper", path.toString())
+            .startSilent("reaper");
     return new ScratchDirectory(path, false, reaper);
   }
 
@@ -64,7 +64,7 @@ final class ScratchDirectory implements Closeable {
     }
     delete(path);
     if (reaper != null) {
-      reaper.destroyForcibly();
+      reaper.kill();
     }
   }
 

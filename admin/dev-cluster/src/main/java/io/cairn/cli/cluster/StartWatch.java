@@ -1,5 +1,6 @@
 package io.cairn.cli.cluster;
 
+import io.cairn.process.launch.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -97,7 +98,7 @@ final class StartWatch {
   private void requireAlive(List<String> names) {
     for (ChildProcess child : children.get()) {
       if (names.contains(child.name()) && !child.alive()) {
-        throw child.endedTooEarly();
+        throw new ChildFailedException(child.endedTooEarly(), List.of());
       }
     }
   }

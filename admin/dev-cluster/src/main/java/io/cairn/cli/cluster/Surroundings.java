@@ -56,6 +56,11 @@ public interface Surroundings {
     return "";
   }
 
+  /** Lines added to the configuration of each agent. */
+  default String agentSettings() {
+    return "";
+  }
+
   /**
    * Lines of each coordinator's configuration that say how long leaders and agents may be silent.
    */

@@ -1,6 +1,9 @@
 package io.cairn.cli.hdfs;
 
 import io.cairn.process.FreePorts;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Jvm;
+import io.cairn.process.launch.Signal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -40,7 +43,7 @@ public final class HdfsServers implements Closeable {
   private final Path directory;
   private final Path conf;
   private final URI uri;
-  private final Map<Role, HdfsProcess> processes = new EnumMap<>(Role.class);
+  private final Map<Role, ChildProcess> processes = new EnumMap<>(Role.class);
 
   private HdfsServers(Path directory, Path conf, URI uri) {
     this.directory = directory;
@@ -68,7 +71,7 @@ public final class HdfsServers implements Closeable {
     HdfsServers servers =
         new HdfsServers(directory, conf, URI.create("hdfs://127.0.0.1:" + ports.get(0)));
     try {
-      HdfsProcess.start("format", conf, directory).awaitEnd(START_BOUND);
+      launch("format", conf, directory).awaitSuccess(START_BOUND);
       servers.start(Role.NAMENODE);
       servers.start(Role.DATANODE);
       servers.awaitWritable();
@@ -79,6 +82,20 @@ public final class HdfsServers implements Closeable {
     }
   }
 
+  /**
+   * Starts one process of {@link HdfsServerMain}, and returns at once.
+   *
+   * @param what {@code format}, {@code namenode} or {@code datanode}
+   * @param conf Hadoop configuration file
+   * @param directory of the log
+   */
+  public static ChildProcess launch(String what, Path conf, Path directory) throws IOException {
+    return Jvm.ofCairn()
+        .with("-Xmx512m", "-XX:+UseSerialGC", "-Dcairn.log.others=WARN")
+        .launch(HdfsServerMain.class, what, conf.toString())
+        .start(what, directory.resolve(what + ".log"));
+  }
+
   /** The root of the file system: {@code hdfs://127.0.0.1:PORT}. */
   public URI uri() {
     return uri;
@@ -86,14 +103,14 @@ public final class HdfsServers implements Closeable {
 
   /** Starts a server that does not run; returns when it says that it serves. */
   public void start(Role role) throws IOException, InterruptedException {
-    HdfsProcess process = HdfsProcess.start(role.word(), conf, directory);
+    ChildProcess process = launch(role.word(), conf, directory);
     processes.put(role, process);
     process.awaitReady(START_BOUND);
   }
 
   /** SIGKILL; returns when the process is gone. */
   public void kill(Role role) throws InterruptedException {
-    HdfsProcess process = processes.remove(role);
+    ChildProcess process = processes.remove(role);
     if (process != null) {
       process.kill();
     }
@@ -101,12 +118,12 @@ public final class HdfsServers implements Closeable {
 
   /** SIGSTOP: the server is there and answers nothing. */
   public void pause(Role role) throws IOException, InterruptedException {
-    signal(role, "STOP");
+    signal(role, Signal.STOP);
   }
 
   /** SIGCONT: the opposite of {@link #pause}. */
   public void resume(Role role) throws IOException, InterruptedException {
-    signal(role, "CONT");
+    signal(role, Signal.CONT);
   }
 
   /**
@@ -139,21 +156,21 @@ public final class HdfsServers implements Closeable {
 
   /** The process id of a server that runs; 0 of one that does not. */
   public long pid(Role role) {
-    HdfsProcess process = processes.get(role);
+    ChildProcess process = processes.get(role);
     return process == null ? 0 : process.pid();
   }
 
-  private void signal(Role role, String name) throws IOException, InterruptedException {
-    HdfsProcess process = processes.get(role);
+  private void signal(Role role, Signal signal) throws IOException, InterruptedException {
+    ChildProcess process = processes.get(role);
     if (process == null) {
       throw new IllegalStateException("the " + role.word() + " does not run");
     }
-    process.signal(name);
+    process.signal(signal);
   }
 
   @Override
   public void close() {
-    processes.values().forEach(HdfsProcess::kill);
+    processes.values().forEach(ChildProcess::kill);
     processes.clear();
   }
 }

@@ -6,14 +6,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cairn.cli.CairnMain;
 import io.cairn.process.ExitCode;
+import io.cairn.process.launch.Finished;
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,18 +67,8 @@ final class CompletionCommandTest {
   }
 
   private String run(String... command) throws IOException, InterruptedException {
-    Path out = dir.resolve("out");
-    Process process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(out.toFile())
-            .directory(dir.toFile())
-            .start();
-    try {
-      assertTrue(process.waitFor(BOUND_SECONDS, TimeUnit.SECONDS), "the shell does not end");
-    } finally {
-      process.destroyForcibly();
-    }
-    return Files.readString(out, StandardCharsets.UTF_8);
+    Finished shell = Launch.of(command).in(dir).run(Duration.ofSeconds(BOUND_SECONDS));
+    assertTrue(shell.exitCode().isPresent(), shell::toString);
+    return shell.output();
   }
 }

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cairn.chaos.Await;
-import java.io.BufferedReader;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Jvm;
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
-import java.io.Writer;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -22,12 +23,10 @@ class FakeClockTest {
   private record Reading(long wallMillis, long nanos) {}
 
   /** By the test's thread and the strobe's, one after the other. */
-  private static Reading read(Process process, BufferedReader out) throws IOException {
+  private static Reading read(ChildProcess process) throws IOException {
     synchronized (process) {
-      Writer in = process.outputWriter();
-      in.write("\n");
-      in.flush();
-      String[] words = String.valueOf(out.readLine()).split(" ", -1);
+      process.tell("");
+      String[] words = process.nextLine(BOUND).orElseThrow().split(" ", -1);
       return new Reading(Long.parseLong(words[0]), Long.parseLong(words[1]));
     }
   }
@@ -41,32 +40,23 @@ class FakeClockTest {
   void the_wall_clock_jumps_and_the_monotonic_one_does_not() throws Exception {
     assumeTrue(FakeClock.missing().isEmpty(), "skipped: " + FakeClock.missing().orElse(""));
     FakeClock clock = new FakeClock(root.resolve("clock"));
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-cp",
-            System.getProperty("java.class.path"),
-            ClockReader.class.getName());
-    builder.environment().putAll(clock.environment());
-    Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    try (BufferedReader out = process.inputReader()) {
-      Reading first = read(process, out);
+    Launch launch = Jvm.plain().launch(ClockReader.class).with(clock.environment());
+    try (ChildProcess process = launch.start("reader", root.resolve("reader.log"))) {
+      Reading first = read(process);
       long began = System.nanoTime();
       assertTrue(isFast(first, Duration.ZERO), first.toString());
       for (Duration fast : new Duration[] {Duration.ofHours(3), Duration.ofDays(-40)}) {
         clock.set(fast);
-        Await.until(BOUND, () -> isFast(read(process, out), fast), () -> "fast by " + fast);
+        Await.until(BOUND, () -> isFast(read(process), fast), () -> "fast by " + fast);
       }
       try (Strobe strobe =
-          Strobe.start(clock, Duration.ofHours(1), by -> isFast(read(process, out), by))) {
+          Strobe.start(clock, Duration.ofHours(1), by -> isFast(read(process), by))) {
         Await.until(BOUND, () -> strobe.jumps() >= 4, () -> "forth and back, twice");
       }
-      Await.until(BOUND, () -> isFast(read(process, out), Duration.ZERO), () -> "true again");
-      Reading last = read(process, out);
+      Await.until(BOUND, () -> isFast(read(process), Duration.ZERO), () -> "true again");
+      Reading last = read(process);
       long passed = last.nanos() - first.nanos();
       assertTrue(passed > 0 && passed < System.nanoTime() - began + TOLERANCE.toNanos());
-    } finally {
-      process.destroyForcibly().waitFor();
     }
   }
 }

@@ -11,14 +11,16 @@ import io.cairn.process.LastLine;
 import io.cairn.process.config.ConfigException;
 import io.cairn.process.config.ConfigFile;
 import io.cairn.process.config.ConfigSection;
+import io.cairn.process.launch.Finished;
+import io.cairn.process.launch.Jvm;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -49,38 +51,28 @@ class LogFormatTest {
   /** What is said in JSON, by a process of its own: it changes the loggers for good. */
   @Test
   void says_in_fields_what_a_line_is_about() throws Exception {
-    Process process =
-        new ProcessBuilder(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Speaker.class.getName())
-            .start();
-    try {
-      String said = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertTrue(process.waitFor(1, TimeUnit.MINUTES));
-      List<String> lines = said.lines().toList();
-      assertEquals(4, lines.size(), said);
-      JsonNode first = new ObjectMapper().readTree(lines.get(0));
-      assertEquals("checkpoint 5 is late", first.path("message").asText());
-      assertEquals(7, first.path("job").asInt());
-      assertEquals(5, first.path("checkpoint").asInt());
-      assertEquals("map/0", first.path("task").asText());
-      assertEquals("a1", first.path("node").asText());
-      assertEquals("INFO", first.path("level").asText());
-      JsonNode second = new ObjectMapper().readTree(lines.get(1));
-      assertTrue(second.path("stack_trace").asText().contains("IllegalStateException: no\n\tat"));
-      JsonNode last = new ObjectMapper().readTree(lines.get(2));
-      assertEquals("c1.yaml:3: \"slots\" is wrong", last.path("message").asText());
-      assertEquals("at level logger message node stack_trace task thread", fields(second));
-      assertEquals("at level logger message node thread", fields(last));
-      JsonNode halt = new ObjectMapper().readTree(lines.get(3));
-      assertEquals("DISK a1: full; halting with code 74", halt.path("message").asText());
-      assertTrue(halt.path("stack_trace").asText().contains("IllegalStateException: io\n\tat"));
-      assertEquals("a1", halt.path("node").asText());
-    } finally {
-      process.destroyForcibly();
-    }
+    Finished speaker = Jvm.plain().launch(Speaker.class).runWithErrorsApart(Duration.ofMinutes(1));
+    assertTrue(speaker.exitCode().isPresent(), speaker::toString);
+    String said = speaker.errors();
+    List<String> lines = said.lines().toList();
+    assertEquals(4, lines.size(), said);
+    JsonNode first = new ObjectMapper().readTree(lines.get(0));
+    assertEquals("checkpoint 5 is late", first.path("message").asText());
+    assertEquals(7, first.path("job").asInt());
+    assertEquals(5, first.path("checkpoint").asInt());
+    assertEquals("map/0", first.path("task").asText());
+    assertEquals("a1", first.path("node").asText());
+    assertEquals("INFO", first.path("level").asText());
+    JsonNode second = new ObjectMapper().readTree(lines.get(1));
+    assertTrue(second.path("stack_trace").asText().contains("IllegalStateException: no\n\tat"));
+    JsonNode last = new ObjectMapper().readTree(lines.get(2));
+    assertEquals("c1.yaml:3: \"slots\" is wrong", last.path("message").asText());
+    assertEquals("at level logger message node stack_trace task thread", fields(second));
+    assertEquals("at level logger message node thread", fields(last));
+    JsonNode halt = new ObjectMapper().readTree(lines.get(3));
+    assertEquals("DISK a1: full; halting with code 74", halt.path("message").asText());
+    assertTrue(halt.path("stack_trace").asText().contains("IllegalStateException: io\n\tat"));
+    assertEquals("a1", halt.path("node").asText());
   }
 
   private static String fields(JsonNode line) {
