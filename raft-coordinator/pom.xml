@@ -107,6 +107,12 @@
       <artifactId>jazzer-junit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- It keeps the logs of the processes of failed tests. -->
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-test-servers</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -31,6 +31,12 @@
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-client-minicluster</artifactId>
     </dependency>
+    <dependency>
+      <!-- It keeps the logs of the processes of failed tests. -->
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-test-servers</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -12,7 +12,7 @@
   </parent>
   <artifactId>cairn-test-servers</artifactId>
   <name>Cairn: test-servers</name>
-  <description>Servers of others that tests run against, each in processes of its own.</description>
+  <description>Servers of others that tests run against, each in processes of its own, and the logs of failed tests.</description>
 
   <properties>
     <maven.install.skip>true</maven.install.skip>
@@ -23,6 +23,12 @@
     <dependency>
       <groupId>io.cairn</groupId>
       <artifactId>cairn-process</artifactId>
+    </dependency>
+    <dependency>
+      <!-- For the extension that keeps the logs of failed tests; every module with tests has it. -->
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <!-- Provided: the tests start it with what is written to classpath.txt, and never see it. -->

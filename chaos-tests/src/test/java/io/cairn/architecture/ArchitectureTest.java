@@ -151,6 +151,19 @@ class ArchitectureTest {
   }
 
   @Test
+  void processesAreStartedByTheLauncher() {
+    check(
+        noClasses()
+            .that()
+            .resideOutsideOfPackages(
+                "io.cairn.process.launch..", "io.cairn.cli.classes..", "io.cairn.cli.operations..")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(ProcessBuilder.class),
+        "use io.cairn.process.launch.Launch, which keeps the logs of failed tests");
+  }
+
+  @Test
   void onlyTheStateStoreAndTheLogKnowRocksDb() {
     check(
         noClasses()

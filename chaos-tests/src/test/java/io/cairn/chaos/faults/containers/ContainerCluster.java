@@ -5,7 +5,9 @@ import com.github.dockerjava.api.model.Network.Ipam;
 import io.cairn.chaos.Await;
 import io.cairn.cli.admin.AdminClient;
 import io.cairn.process.HostPort;
+import io.cairn.process.launch.LogLinks;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -245,7 +247,17 @@ final class ContainerCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    containers.values().forEach(GenericContainer::stop);
-    network.close();
+    try {
+      for (Map.Entry<String, GenericContainer<?>> each : containers.entrySet()) {
+        if (each.getValue().getContainerId() != null) {
+          LogLinks.addText(each.getKey(), each.getValue().getLogs());
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      containers.values().forEach(GenericContainer::stop);
+      network.close();
+    }
   }
 }

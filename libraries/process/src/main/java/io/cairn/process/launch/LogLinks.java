@@ -3,6 +3,7 @@ package io.cairn.process.launch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class LogLinks {
   private static final String VARIABLE = "CAIRN_TEST_LOG_LINKS";
 
+  private static final long NO_PROCESS = 0;
+
   private static volatile @Nullable String directory = System.getenv(VARIABLE);
 
   private LogLinks() {}
@@ -24,18 +27,31 @@ public final class LogLinks {
     directory = links.toAbsolutePath().toString();
   }
 
-  /** The process that writes the log behind a link. */
-  public static long pid(Path link) {
-    return Long.parseLong(parts(link)[0]);
+  /** Whether the process that writes the log behind a link still runs. */
+  public static boolean writerAlive(Path link) {
+    long pid = Long.parseLong(parts(link)[0]);
+    return pid != NO_PROCESS && ProcessHandle.of(pid).isPresent();
   }
 
-  /** The name of that process. */
+  /** The name of the process that writes the log behind a link. */
   public static String name(Path link) {
     return parts(link)[1];
   }
 
   private static String[] parts(Path link) {
     return String.valueOf(link.getFileName()).split("-", 2);
+  }
+
+  /** Adds the log of something that was not started by {@link Launch}, such as a container. */
+  public static void addText(String name, String log) throws IOException {
+    String links = directory;
+    if (links != null) {
+      Files.writeString(
+          Path.of(links, NO_PROCESS + "-" + name),
+          log,
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
+    }
   }
 
   static void handDown(Map<String, String> environment) {

@@ -1,0 +1,133 @@
+package io.cairn.servers.junit;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.TestWatcher;
+import org.opentest4j.TestAbortedException;
+
+/**
+ * Copies the logs of a failed test's processes to {@code target/failed-tests/CLASS.METHOD}, and
+ * prints that path. These are the processes that the test or the set-up of its class has started,
+ * those that they have started in turn, and those that still run from earlier tests. It does not
+ * matter whether their directories have been removed by then.
+ *
+ * <p>A failure in the set-up or tear-down of a class goes to {@code CLASS}. Parameterized and
+ * dynamic tests are numbered. Tests must not run in parallel within one JVM.
+ */
+public final class FailedTestLogs
+    implements BeforeAllCallback,
+        BeforeEachCallback,
+        TestWatcher,
+        InvocationInterceptor,
+        AfterAllCallback {
+  /** JUnit's configuration parameter for another directory than {@code target/failed-tests}. */
+  public static final String DIRECTORY = "cairn.test.failed";
+
+  private static final LinkedLogs LOGS = LinkedLogs.collect();
+  private static final Pattern INVOCATION = Pattern.compile("#(\\d+)]");
+
+  /** By the id of a test, the logs that were there before it and so belong to its class. */
+  private final Map<String, List<Path>> before = new HashMap<>();
+
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    if (context.getEnclosingTestClasses().isEmpty()) {
+      LOGS.forgetEnded(List.of());
+    }
+  }
+
+  @Override
+  public void beforeEach(ExtensionContext context) {
+    before.put(context.getUniqueId(), LOGS.links());
+  }
+
+  @Override
+  public void testSuccessful(ExtensionContext context) {
+    forget(context);
+  }
+
+  @Override
+  public void testAborted(ExtensionContext context, @Nullable Throwable cause) {
+    forget(context);
+  }
+
+  @Override
+  public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
+    keep(context);
+    forget(context);
+  }
+
+  /** JUnit tells a watcher nothing of dynamic tests. */
+  @Override
+  public void interceptDynamicTest(
+      Invocation<@Nullable Void> invocation,
+      DynamicTestInvocationContext test,
+      ExtensionContext context)
+      throws Throwable {
+    beforeEach(context);
+    try {
+      invocation.proceed();
+    } catch (Throwable thrown) {
+      keepUnlessAborted(context, thrown);
+      throw thrown;
+    } finally {
+      forget(context);
+    }
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) {
+    context.getExecutionException().ifPresent(thrown -> keepUnlessAborted(context, thrown));
+  }
+
+  private static void keepUnlessAborted(ExtensionContext context, Throwable thrown) {
+    if (!(thrown instanceof TestAbortedException)) {
+      keep(context);
+    }
+  }
+
+  private void forget(ExtensionContext context) {
+    LOGS.forgetEnded(
+        Objects.requireNonNullElseGet(before.remove(context.getUniqueId()), LOGS::links));
+  }
+
+  private static void keep(ExtensionContext context) {
+    String root = context.getConfigurationParameter(DIRECTORY).orElse("target/failed-tests");
+    String name = name(context);
+    Path target = Path.of(root, name).toAbsolutePath();
+    try {
+      if (LOGS.copyTo(target) > 0) {
+        System.out.println(name + " has failed. The logs of its processes are in " + target);
+      }
+    } catch (IOException e) {
+      System.out.println(name + " has failed. Its logs cannot be copied to " + target + ": " + e);
+    }
+  }
+
+  private static String name(ExtensionContext context) {
+    ExtensionContext declared = context;
+    while (declared.getTestClass().isEmpty()) { // A dynamic test has neither class nor method.
+      declared = declared.getParent().orElseThrow();
+    }
+    return declared.getRequiredTestClass().getSimpleName()
+        + declared.getTestMethod().map(method -> "." + method.getName()).orElse("")
+        + INVOCATION
+            .matcher(context.getUniqueId())
+            .results()
+            .map(number -> "-" + number.group(1))
+            .collect(Collectors.joining());
+  }
+}

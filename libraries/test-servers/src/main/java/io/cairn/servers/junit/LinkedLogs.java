@@ -1,0 +1,104 @@
+package io.cairn.servers.junit;
+
+import io.cairn.process.launch.LogLinks;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The directory in which the {@link LogLinks} of this JVM collect. The tests' thread uses it. */
+final class LinkedLogs {
+  private final Path directory;
+
+  private LinkedLogs(Path directory) {
+    this.directory = directory;
+  }
+
+  /** Begins to collect. The directory is beside those of the tests, as hard links require. */
+  static LinkedLogs collect() {
+    try {
+      LinkedLogs logs = new LinkedLogs(Files.createTempDirectory("cairn-test-logs-"));
+      LogLinks.collectIn(logs.directory);
+      Runtime.getRuntime().addShutdownHook(new Thread(logs::remove, "test-logs-end"));
+      return logs;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The links that there are now. */
+  List<Path> links() {
+    return files(directory);
+  }
+
+  /** Forgets the logs of processes that have ended, except for these links. */
+  void forgetEnded(List<Path> except) {
+    for (Path link : links()) {
+      if (!except.contains(link) && !LogLinks.writerAlive(link)) {
+        delete(link);
+      }
+    }
+  }
+
+  /**
+   * Replaces the files of a directory with copies of all logs. A log that several processes have
+   * appended to is copied once; different logs of the same name are numbered.
+   *
+   * @return how many logs there are; with none, no directory is made
+   */
+  int copyTo(Path target) throws IOException {
+    if (Files.isDirectory(target)) {
+      files(target).forEach(LinkedLogs::delete);
+    }
+    Set<Object> copied = new HashSet<>();
+    Map<String, Integer> counts = new HashMap<>();
+    for (Path link : links()) {
+      try {
+        if (copied.add(Files.readAttributes(link, BasicFileAttributes.class).fileKey())) {
+          String name = LogLinks.name(link);
+          int count = counts.merge(name, 1, Integer::sum);
+          Files.createDirectories(target);
+          Files.copy(link, target.resolve(name + (count == 1 ? "" : "-" + count) + ".log"));
+        }
+      } catch (NoSuchFileException removed) {
+        System.out.println("The log of " + LogLinks.name(link) + " was on another file system.");
+      }
+    }
+    return copied.size();
+  }
+
+  private void remove() {
+    links().forEach(LinkedLogs::delete);
+    delete(directory);
+  }
+
+  /** Shorter names first, so that process ids are in the order of their numbers. */
+  private static List<Path> files(Path directory) {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .sorted(
+              Comparator.comparingInt((Path file) -> file.toString().length())
+                  .thenComparing(Comparator.naturalOrder()))
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void delete(Path file) {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
