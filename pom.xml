@@ -116,6 +116,11 @@
     <!-- Short tests are over before the optimising compiler, or G1, pays for the time it takes. -->
     <cairn.test.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</cairn.test.compiler>
     <cairn.test.args/>
+    <!--
+      Options of every JVM that a test starts through io.cairn.process.launch. Verifying bytecode takes
+      an eighth of a coordinator's start. The profile "full" and the tests of the archive do verify.
+    -->
+    <cairn.test.jvm>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</cairn.test.jvm>
     <!-- Where processes of tests find an archive of classes; empty: they start without. -->
     <cairn.test.classes/>
     <!--
@@ -919,6 +924,9 @@
             </properties>
             <systemPropertyVariables>
               <cairn.full>${cairn.full}</cairn.full>
+              <cairn.test.jvm>${cairn.test.jvm}</cairn.test.jvm>
+              <!-- RocksDB's native code is unpacked there once, for the tests and their processes. -->
+              <cairn.installation>${project.build.directory}</cairn.installation>
               <jazzer.hooks>${cairn.fuzz.hooks}</jazzer.hooks>
             </systemPropertyVariables>
           </configuration>
@@ -942,6 +950,9 @@
             </properties>
             <systemPropertyVariables>
               <cairn.full>${cairn.full}</cairn.full>
+              <cairn.test.jvm>${cairn.test.jvm}</cairn.test.jvm>
+              <!-- RocksDB's native code is unpacked there once, for the tests and their processes. -->
+              <cairn.installation>${project.build.directory}</cairn.installation>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -1189,6 +1200,7 @@
       </modules>
       <properties>
         <cairn.full>true</cairn.full>
+        <cairn.test.jvm/>
         <cairn.test.compiler/>
         <cairn.excluded.tags>containers | containers-full | upgrade</cairn.excluded.tags>
         <cairn.test.timeout>40 m</cairn.test.timeout>

@@ -104,7 +104,6 @@
           <!-- That of the file system may leave the longest to the end, with nothing beside it. -->
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
-            <cairn.installation>${project.build.directory}</cairn.installation>
             <cairn.classes>${cairn.test.classes}</cairn.classes>
           </systemPropertyVariables>
         </configuration>

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.process.launch.Finished;
+import io.cairn.process.launch.Jvm;
 import io.cairn.process.launch.Launch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -167,14 +168,19 @@ class ManualIT {
     Files.createSymbolicLink(scratch.resolve("examples"), ROOT.resolve("examples"));
     Path bin = Files.createDirectories(scratch.resolve("bin"));
     Path cairn = bin.resolve("cairn");
+    List<String> java =
+        Jvm.plain()
+            .quick(256)
+            .classPath("$TEST_CLASS_PATH")
+            .command("io.cairn.cli.CairnMain", List.of());
     Files.writeString(
         cairn,
         """
         #!/bin/sh
         [ "$1" != dev ] || exit 0
-        exec java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xshare:auto -Xmx256m \\
-          -cp "$TEST_CLASS_PATH" io.cairn.cli.CairnMain "$@"
-        """);
+        exec "%s" "$@"
+        """
+            .formatted(String.join("\" \"", java)));
     assertTrue(cairn.toFile().setExecutable(true));
     Files.writeString(scratch.resolve("agent.secret"), "0123456789abcdef0123456789abcdef\n");
     Path source = scratch.resolve("WordCount.java");

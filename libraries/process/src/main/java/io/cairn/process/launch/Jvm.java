@@ -12,6 +12,12 @@ import java.util.List;
  * contradict each other, the later one counts. One thread uses it.
  */
 public final class Jvm {
+  /**
+   * System property: options, separated by blanks, that every JVM gets before its own. The build
+   * sets it for tests, to save processor time; no shipped command does.
+   */
+  public static final String TEST_OPTIONS = "cairn.test.jvm";
+
   /** The optimising compiler and G1 cost a short-lived process more than they save. */
   private static final List<String> QUICK_START =
       List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
@@ -25,9 +31,10 @@ public final class Jvm {
 
   private Jvm() {}
 
-  /** A JVM without any options. */
+  /** A JVM without any options, except for {@link #TEST_OPTIONS}. */
   public static Jvm plain() {
-    return new Jvm();
+    String ofTests = System.getProperty(TEST_OPTIONS, "").strip();
+    return new Jvm().with(ofTests.isEmpty() ? List.of() : List.of(ofTests.split("\\s+", -1)));
   }
 
   /**

@@ -85,6 +85,22 @@ final class LaunchTest {
   }
 
   @Test
+  void theOptionsOfTestsComeBeforeThoseOfTheCaller() {
+    String before = System.getProperty(Jvm.TEST_OPTIONS, "");
+    try {
+      System.setProperty(Jvm.TEST_OPTIONS, " -Da=1  -Db=1");
+      Jvm jvm = Jvm.plain().with("-Da=2").classPath("x.jar");
+      assertEquals(
+          List.of(Jvm.tool("java"), "-Da=1", "-Db=1", "-Da=2", "-cp", "x.jar", "Main", "go"),
+          jvm.command("Main", List.of("go")));
+      System.clearProperty(Jvm.TEST_OPTIONS);
+      assertEquals("-cp", Jvm.plain().command("Main", List.of()).get(1));
+    } finally {
+      System.setProperty(Jvm.TEST_OPTIONS, before);
+    }
+  }
+
+  @Test
   void anyOtherProgramCanEndWithItsParentToo() throws Exception {
     try (ChildProcess child =
         start(shell("echo ready; exec sleep 600").endingWithParent(Signal.KILL))) {
