@@ -144,6 +144,29 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
+      <!-- Compiles the published schema to a descriptor, with which SchemaDecodingTest decodes. -->
+      <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>generate-test</goal>
+            </goals>
+            <configuration>
+              <sourceDirectories>
+                <sourceDirectory>${project.basedir}/../docs</sourceDirectory>
+              </sourceDirectories>
+              <outputDescriptorFile>${project.build.directory}/coordinator.binpb</outputDescriptorFile>
+              <javaEnabled>false</javaEnabled>
+              <failOnMissingTargets>false</failOnMissingTargets>
+              <fatalWarnings>true</fatalWarnings>
+              <ignoreProjectDependencies>true</ignoreProjectDependencies>
+              <registerAsCompilationRoot>false</registerAsCompilationRoot>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -16,19 +16,20 @@ public final class LogCodec {
 
   /** The batch as bytes. */
   public static byte[] encode(Batch batch) {
-    List<Envelope> events = batch.events().stream().map(Envelope::new).toList();
+    List<LogEvent> events = batch.events().stream().map(LogEvent::new).toList();
     return RecordCodec.encode(
-        new Entry(VERSION, batch.elapsedMillis(), batch.wallMillis(), events));
+        new LogEntry(VERSION, batch.elapsedMillis(), batch.wallMillis(), events));
   }
 
-  private record Entry(
+  /** One entry of the Raft log. */
+  record LogEntry(
       @Field(1) int version,
-      @Field(2) long elapsed,
-      @Field(3) long wall,
-      @Field(4) List<Envelope> events) {}
+      @Field(2) long elapsedMillis,
+      @Field(3) long wallMillis,
+      @Field(4) List<LogEvent> events) {}
 
   /** A message in which the field of its kind holds the event. */
-  private record Envelope(@Field Event event) {}
+  record LogEvent(@Field Event event) {}
 
   /**
    * The batch in the bytes.
@@ -43,10 +44,10 @@ public final class LogCodec {
             "it "
                 + NewerFormat.of(VERSION, version).orElse("is of the unknown version " + version));
       }
-      Entry entry = RecordCodec.decode(Entry.class, bytes);
+      LogEntry entry = RecordCodec.decode(LogEntry.class, bytes);
       return new Batch(
-          entry.elapsed(),
-          entry.wall(),
+          entry.elapsedMillis(),
+          entry.wallMillis(),
           entry.events().stream().map(each -> known(each.event())).toList());
     } catch (IllegalArgumentException e) {
       throw new CorruptEntry("not a log batch: " + e.getMessage(), e);

@@ -6,7 +6,9 @@ import io.cairn.coordinator.checkpoint.value.Field;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,18 @@ final class OneOfFormat implements ValueFormat {
   /** Their numbers, ascending. */
   Set<Integer> fields() {
     return formats.keySet();
+  }
+
+  /** The records, by their numbers. */
+  SortedMap<Integer, Class<?>> kinds() {
+    SortedMap<Integer, Class<?>> kinds = new TreeMap<>();
+    fields.forEach((kind, field) -> kinds.put(field, kind));
+    return kinds;
+  }
+
+  /** How records of one of the {@link #kinds} are written. */
+  ValueFormat format(Class<?> kind) {
+    return Objects.requireNonNull(formats.get(fields.get(kind)));
   }
 
   /** Writes the value in the field of its kind. */

@@ -3,6 +3,7 @@ package io.cairn.coordinator.codec;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.checkpoint.value.NotStored;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.AnnotatedElement;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +29,41 @@ final class RecordFormat {
         }
       };
 
-  /** A component that is a field, or several kinds of one. */
-  private record Leaf(int field, int slot, Getter getter, ValueFormat format) {}
+  /**
+   * A component that is a field, or several kinds of one.
+   *
+   * @param components from the message's record to this one, through the records that have no
+   *     message of their own
+   */
+  record Leaf(
+      int field, int slot, Getter getter, ValueFormat format, List<RecordComponent> components) {
+    /** Whether the field may be written below its format level. */
+    boolean isIgnorable() {
+      return components.stream()
+          .map(component -> component.getAnnotation(Field.class))
+          .anyMatch(annotation -> annotation != null && annotation.ignorable());
+    }
+  }
+
+  /** The way from a message's record to a component: the components passed, and their getters. */
+  private record Path(List<RecordComponent> components, List<Function<Object, Object>> steps) {
+    static final Path START = new Path(List.of(), List.of());
+
+    Path into(RecordComponent component) {
+      return new Path(plus(components, component), plus(steps, Reflected.getter(component)));
+    }
+
+    Path through(StandIn other) {
+      return new Path(components, plus(steps, other.to()));
+    }
+
+    private static <T> List<T> plus(List<T> list, T last) {
+      return Stream.concat(list.stream(), Stream.of(last)).toList();
+    }
+  }
 
   /** Takes a component from the record of the message; null: it is not there. */
-  private interface Getter {
+  interface Getter {
     @Nullable Object of(Object message);
 
     /** One step after the other, through records that have no message of their own. */
@@ -62,7 +94,7 @@ final class RecordFormat {
   private RecordFormat(Class<?> type) {
     TreeMap<Integer, Leaf> fields = new TreeMap<>();
     List<Leaf> found = new ArrayList<>();
-    this.whole = new Parts(found, fields).group(type, List.of(), new int[0], false);
+    this.whole = new Parts(found, fields).group(type, Path.START, new int[0], false);
     this.leaves = fields.values().stream().distinct().toArray(Leaf[]::new);
     this.byField = new @Nullable Leaf[fields.isEmpty() ? 0 : fields.lastKey() + 1];
     fields.forEach((field, leaf) -> byField[field] = leaf);
@@ -70,6 +102,11 @@ final class RecordFormat {
 
   static RecordFormat of(Class<?> type) {
     return ALL.get(type);
+  }
+
+  /** The fields, in the order in which they are written. */
+  List<Leaf> leaves() {
+    return List.of(leaves);
   }
 
   void write(Octets out, Object message) {
@@ -116,8 +153,7 @@ final class RecordFormat {
      *
      * @param numbers of its components, where they are not its own
      */
-    Part group(
-        Class<?> type, List<Function<Object, Object>> path, int[] numbers, boolean nullable) {
+    Part group(Class<?> type, Path path, int[] numbers, boolean nullable) {
       RecordComponent[] components = type.getRecordComponents();
       Part[] parts = new Part[components.length];
       int first = found.size();
@@ -149,17 +185,21 @@ final class RecordFormat {
       return component <= last ? numbers[component] : numbers[last] + component - last;
     }
 
-    private Part part(
-        RecordComponent component, List<Function<Object, Object>> outer, int[] number) {
+    private Part part(RecordComponent component, Path outer, int[] number) {
       Field field = component.getAnnotation(Field.class);
-      Object nothing = Reflected.nothing(component.getType());
-      if (field == null && number.length == 0) {
+      boolean numbered = field != null || number.length > 0;
+      if (numbered == component.isAnnotationPresent(NotStored.class)) {
+        throw new IllegalStateException(
+            "%s.%s must have either a number (@Field) or a reason to have none (@NotStored)"
+                .formatted(component.getDeclaringRecord().getSimpleName(), component.getName()));
+      }
+      if (!numbered) {
+        Object nothing = Reflected.nothing(component.getType());
         return read -> nothing;
       }
       int[] numbers = number.length > 0 || field == null ? number : field.value();
       boolean nullable = isNullable(component.getAnnotatedType());
-      List<Function<Object, Object>> path = new ArrayList<>(outer);
-      path.add(Reflected.getter(component));
+      Path path = outer.into(component);
       StandIn other = StandIn.of(component.getType());
       Class<?> type = other == null ? component.getType() : other.type();
       if (!type.isRecord() || numbers.length == 1) {
@@ -168,20 +208,20 @@ final class RecordFormat {
       if (other == null) {
         return group(type, path, numbers, nullable);
       }
-      path.add(other.to());
-      Part stood = group(type, path, numbers, nullable);
+      Part stood = group(type, path.through(other), numbers, nullable);
       return read -> {
         Object value = stood.of(read);
         return value == null ? null : other.from().apply(value);
       };
     }
 
-    private Part leaf(
-        int[] numbers, List<Function<Object, Object>> path, ValueFormat format, boolean nullable) {
+    private Part leaf(int[] numbers, Path path, ValueFormat format, boolean nullable) {
       int slot = found.size();
       Iterable<Integer> all =
           format instanceof OneOfFormat oneOf ? oneOf.fields() : List.of(numbers[0]);
-      Leaf leaf = new Leaf(all.iterator().next(), slot, Getter.along(path), format);
+      Leaf leaf =
+          new Leaf(
+              all.iterator().next(), slot, Getter.along(path.steps()), format, path.components());
       found.add(leaf);
       for (int field : all) {
         if (fields.put(field, leaf) != null) {

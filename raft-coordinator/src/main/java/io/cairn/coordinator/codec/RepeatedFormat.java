@@ -77,7 +77,7 @@ record RepeatedFormat(
   }
 
   /** Entries of a map as messages of two fields. */
-  private record Entries(ValueFormat key, ValueFormat value) implements ValueFormat {
+  record Entries(ValueFormat key, ValueFormat value) implements ValueFormat {
     @Override
     public void write(Octets out, int field, Object of, boolean always) {
       Map.Entry<?, ?> entry = (Map.Entry<?, ?>) of;

@@ -15,6 +15,7 @@ import io.cairn.coordinator.checkpoint.state.RequestLog;
 import io.cairn.coordinator.checkpoint.state.SettingsChange;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.checkpoint.value.Reserved;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -25,6 +26,7 @@ import java.util.List;
  * field of its kind holds it. The first is a header, the last an end. A job is followed by its
  * attempt, the tasks of that, its checkpoints, each with its tasks' rows, and its segments.
  */
+@Reserved("12 to 16, 20 to 29")
 final class SnapshotRecords {
   /**
    * Longest record: an attempt of 10,000 tasks with placements of up to 60 bytes, many times over.
@@ -32,7 +34,9 @@ final class SnapshotRecords {
   static final int MAX_BYTES = 16 << 20;
 
   private static final int EXPECTED_BYTES = 256;
-  private static final OneOfFormat KINDS =
+
+  /** Every kind of record that a snapshot may hold. */
+  static final OneOfFormat KINDS =
       new OneOfFormat(
           Header.class,
           AgentState.class,
@@ -63,11 +67,13 @@ final class SnapshotRecords {
       @Field(6) long lastIncarnation,
       @Field(7) long nextRequest,
       @Field(8) long lastSettingsChange,
-      @Field(9) int formatLevel) {}
+      @Field(value = 9, level = 2) int formatLevel) {}
 
   /** Segments of a job that are condemned, and those that the blob store has lost. */
   @Field(9)
-  record Segments(@Field(1) List<SegmentPath> condemned, @Field(2) List<SegmentPath> missing) {}
+  record Segments(
+      @Field(1) List<SegmentPath> condemned,
+      @Field(value = 2, level = 5) List<SegmentPath> missing) {}
 
   /** How many records are before this one, and the hash of the state that they describe. */
   @Field(10)

@@ -2,6 +2,7 @@ package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.coordinator.replication.Term;
 import io.cairn.process.Daemons;
@@ -41,7 +42,7 @@ public final class OrphanSweep implements AutoCloseable {
   private static final long READ_SECONDS = 10;
 
   /** The format level that has the event of missing files. */
-  private static final int MISSING_LEVEL = 5;
+  private static final int MISSING_LEVEL = RequiredLevel.ofKind(Event.FilesMissing.class).level();
 
   private static final Logger LOG = LoggerFactory.getLogger(OrphanSweep.class);
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * metadata-v1.txt} has the metadata of some of its checkpoints.
  */
 class GoldenFilesTest {
-  private static List<String> lines(String name) throws IOException {
+  static List<String> lines(String name) throws IOException {
     try (InputStream in = GoldenFilesTest.class.getResourceAsStream("/golden/" + name)) {
       return new String(in.readAllBytes(), StandardCharsets.US_ASCII).lines().toList();
     }

@@ -25,6 +25,7 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.Reserved;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.Collections;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * What the Raft log holds; {@code Dispatch} names its rule, which allocates new ids. Constructors
  * check bounds and cut reasons. What makes no sense in a state is rejected there. Immutable.
  */
+@Reserved("19, 21, 24 to 27, 29")
 public sealed interface Event {
   /** One that is about a job that there is already. */
   sealed interface OfJob extends Event {
@@ -145,7 +147,7 @@ public sealed interface Event {
       @Field(5) CheckpointId checkpoint,
       @Field(6) String reason,
       @Field({7, 8}) SalvageWait salvage,
-      @Field(9) boolean incurable)
+      @Field(value = 9, level = 5, ignorable = true) boolean incurable)
       implements OfJob {
     public TaskStatusUpdate {
       reason = Text.reason(reason);
@@ -270,7 +272,7 @@ public sealed interface Event {
       implements OfJob {}
 
   /** These segments, which checkpoints hold, are lost or damaged; none: all is there again. */
-  @Field(32)
+  @Field(value = 32, level = 5)
   record FilesMissing(@Field(1) JobId job, @Field(2) List<SegmentPath> segments) implements OfJob {
     /** More are told when these are healed. */
     public static final int MAX_SEGMENTS = 256;
@@ -373,7 +375,7 @@ public sealed interface Event {
   }
 
   /** Someone overrides what an operator does with bad records, from the next attempt on. */
-  @Field(34)
+  @Field(value = 34, level = 7, feature = "a policy for bad records")
   record BadRecordsOverridden(
       @Field(1) String requestId, @Field(2) JobId job, @Field(3) BadRecordOverride override)
       implements OfJob, Asked {
@@ -426,12 +428,9 @@ public sealed interface Event {
   }
 
   /** Someone does not expect a lost agent to come back. */
-  @Field(33)
+  @Field(value = 33, level = 6, feature = "removing an agent")
   record AgentRemoved(@Field(1) String requestId, @Field(2) AgentId agent, @Field(3) String who)
       implements Event, Asked {
-    /** From this format level on it may be written. */
-    public static final int LEVEL = 6;
-
     public AgentRemoved {
       Text.asked(requestId, who);
     }
@@ -487,7 +486,7 @@ public sealed interface Event {
    *
    * @param level only grows
    */
-  @Field(31)
+  @Field(value = 31, level = 2)
   record FormatRaised(@Field(1) int level) implements Event {
     /** Checks the range. */
     public FormatRaised {

@@ -1,7 +1,6 @@
 package io.cairn.coordinator.checkpoint.graph;
 
 import io.cairn.coordinator.checkpoint.value.Attempt;
-import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 import org.pcollections.TreePMap;
 
@@ -12,14 +11,14 @@ import org.pcollections.TreePMap;
  * @param whole with which all parts began that are not in {@code apart}
  * @param apart those that began anew since, or do not run while others do, by their numbers
  */
-public record AttemptParts(@Field(11) Attempt whole, @Field(12) TreePMap<Integer, Part> apart) {
+public record AttemptParts(Attempt whole, TreePMap<Integer, Part> apart) {
   /**
    * One part.
    *
    * @param attempt with which it began last
    * @param down whether its tasks do not run, while those of others do
    */
-  public record Part(@Field(2) Attempt attempt, @Field(3) boolean down) {}
+  public record Part(Attempt attempt, boolean down) {}
 
   /** All began together. */
   public static AttemptParts of(Attempt number) {

@@ -12,15 +12,15 @@ import java.util.regex.Pattern;
  * @param id stable over submissions: {@code [a-z0-9][a-z0-9_-]{0,63}}
  * @param kind what it does
  * @param parallelism number of its tasks, at least 1
- * @param fixed whether a rescale leaves it at that; from format level 5 on
+ * @param fixed whether a rescale leaves it at that
  */
 @Editable
 public record OperatorNode(
-    @Field(1) String id, @Field(2) Kind kind, @Field(3) int parallelism, @Field(4) boolean fixed)
+    @Field(1) String id,
+    @Field(2) Kind kind,
+    @Field(3) int parallelism,
+    @Field(value = 4, level = 5, feature = "an operator that keeps its parallelism") boolean fixed)
     implements OperatorNodeEdit.With {
-  /** From this format level on one can be {@link #fixed}. */
-  public static final int FIXED_LEVEL = 5;
-
   public static final Pattern SYNTAX = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
 
   /** What an operator does. */

@@ -19,8 +19,8 @@ public record SnapshotStats(
     @Field(2) long localMillis,
     @Field(3) long uploadMillis,
     @Field(4) long uploadedBytes,
-    @Field(5) long overtakenBytes,
-    @Field(6) long costMicros) {
+    @Field(value = 5, level = 4) long overtakenBytes,
+    @Field(value = 6, level = 5, ignorable = true) long costMicros) {
   /** How many figures there are. */
   public static final int COUNT = SnapshotStats.class.getRecordComponents().length;
 

@@ -3,6 +3,7 @@ package io.cairn.coordinator.checkpoint.snapshot;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Hashed;
+import io.cairn.coordinator.checkpoint.value.Reserved;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     with ACKED
  */
 @Field(8)
+@Reserved("6 to 39")
 public record TaskProgress(
     @Field(1) int task,
     @Field(2) SnapshotPhase phase,

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
+import io.cairn.coordinator.checkpoint.value.Field;
 
 /** Why a checkpoint was aborted. */
 public enum AbortReason implements Coded {
@@ -21,6 +22,7 @@ public enum AbortReason implements Coded {
   /** A person asked for it. */
   PERSON,
   /** Files that it refers to are gone from the blob store. */
+  @Field(level = 5)
   FILES_GONE;
 
   /** Whether the checkpoint failed of itself: it counts against what the policy tolerates. */

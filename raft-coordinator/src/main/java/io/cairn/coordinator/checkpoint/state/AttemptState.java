@@ -13,6 +13,7 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
+import io.cairn.coordinator.checkpoint.value.NotStored;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import java.util.List;
 import java.util.Set;
@@ -41,15 +42,15 @@ public record AttemptState(
     @Field(2) AttemptStatus status,
     @Field(3) CheckpointId restoreFrom,
     @Field(4) List<Placement> placement,
-    long placementHash,
-    HashedMap<Integer, AttemptTask> tasks,
+    @NotStored("computed from the placement") long placementHash,
+    @NotStored("records of their own follow") HashedMap<Integer, AttemptTask> tasks,
     @Field(5) int running,
     @Field(6) int sourcesAtEnd,
     @Field(7) CheckpointId finalCompleted,
     @Field(8) int sinksDone,
     @Field(9) int checkpointFailures,
     @Field(10) boolean relocating,
-    @Field AttemptParts parts)
+    @Field(level = 5) AttemptParts parts)
     implements Hashed, AttemptStateEdit.With {
 
   /** A new attempt in DEPLOYING. */

@@ -18,9 +18,6 @@ public record BadRecordOverride(
     @Field(3) long limit,
     @Field(4) String who) {
 
-  /** The format level from which it may be written. */
-  public static final int LEVEL = 7;
-
   /** The limit if the person names none; the job API has the same default. */
   public static final long DEFAULT_LIMIT = 100;
 

@@ -11,6 +11,8 @@ import io.cairn.coordinator.checkpoint.value.Editable;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Hashed;
+import io.cairn.coordinator.checkpoint.value.NotStored;
+import io.cairn.coordinator.checkpoint.value.Reserved;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Editable
 @Field(7)
+@Reserved("28 to 39")
 public record CheckpointState(
     @Field(1) CheckpointId id,
     @Field(2) CheckpointKind kind,
@@ -50,7 +53,7 @@ public record CheckpointState(
     @Field(11) long endedElapsedMillis,
     @Field @Nullable AbortCause cause,
     @Field CheckpointTally tally,
-    TaskRows tasks,
+    @NotStored("records of their own follow") TaskRows tasks,
     @Field(19) SegmentSet segments,
     @Field({20, 21}) MetadataStamp metadata,
     @Field({24, 25, 26}) @Nullable SavepointInfo savepoint,

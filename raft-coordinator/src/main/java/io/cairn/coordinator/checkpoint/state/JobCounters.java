@@ -27,7 +27,11 @@ public record JobCounters(
     @Field(11) long aborted,
     @Field(12) long restarts,
     @Field({40, 41}) Restores restores,
-    @Field({43, 44}) FailureGap failures,
+    @Field(
+            value = {43, 44},
+            level = 5,
+            ignorable = true)
+        FailureGap failures,
     @Field(42) long statusSinceWallMillis)
     implements JobCountersEdit.With {
   /** Of a new job. */

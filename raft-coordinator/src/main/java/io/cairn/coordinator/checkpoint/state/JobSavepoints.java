@@ -36,7 +36,9 @@ public record JobSavepoints(
    * @param notBeforeElapsedMillis after a savepoint that was aborted the job goes on until then
    */
   public record Stop(
-      @Field(1) String name, @Field(2) String who, @Field(3) long notBeforeElapsedMillis) {
+      @Field(1) String name,
+      @Field(2) String who,
+      @Field(value = 3, level = 5) long notBeforeElapsedMillis) {
     /** At once. */
     public Stop(String name, String who) {
       this(name, who, 0);

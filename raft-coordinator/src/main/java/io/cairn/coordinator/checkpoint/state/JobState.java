@@ -8,6 +8,8 @@ import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.NotStored;
+import io.cairn.coordinator.checkpoint.value.Reserved;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,22 +37,23 @@ import org.jspecify.annotations.Nullable;
  */
 @Editable
 @Field(4)
+@Reserved("19 to 21, 23 to 27, 29 to 39, 45 to 49")
 public record JobState(
     @Field(1) JobId id,
     @Field(2) JobSpec spec,
-    long specHash,
+    @NotStored("computed from the spec") long specHash,
     @Field(3) JobStatus status,
     @Field(4) String reason,
     @Field(5) boolean draining,
-    @Nullable AttemptState attempt,
+    @NotStored("a record of its own follows") @Nullable AttemptState attempt,
     @Field({6, 7}) RestartBudget budget,
     @Field JobCounters counters,
     @Field(13) CheckpointId newestCompleted,
-    Checkpoints checkpoints,
-    JobFiles files,
+    @NotStored("records of their own follow") Checkpoints checkpoints,
+    @NotStored("computed from the checkpoints and the records of segments") JobFiles files,
     @Field CheckpointSchedule schedule,
     @Field JobSavepoints savepoints,
-    @Field(50) List<BadRecordOverride> badRecords)
+    @Field(value = 50, level = 7) List<BadRecordOverride> badRecords)
     implements Hashed, JobStateEdit.With {
 
   public static JobState submitted(JobId id, JobSpec spec) {

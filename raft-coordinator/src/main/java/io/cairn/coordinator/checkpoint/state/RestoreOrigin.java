@@ -27,7 +27,7 @@ public record RestoreOrigin(
     @Field(2) CheckpointId savepoint,
     @Field(3) SortedSet<String> dropped,
     @Field(4) boolean leavesTransactions,
-    @Field(5) boolean unproven) {
+    @Field(value = 5, level = RestoreOrigin.PROOF_LEVEL) boolean unproven) {
   /** From this format level on single states can be dropped, and must be declared otherwise. */
   public static final int PROOF_LEVEL = 6;
 

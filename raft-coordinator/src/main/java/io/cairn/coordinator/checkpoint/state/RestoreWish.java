@@ -4,6 +4,7 @@ import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.Reserved;
 import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.List;
 import java.util.TreeSet;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *     operator/state}, from format level {@value RestoreOrigin#PROOF_LEVEL} on
  * @param rescales whether operators may have another parallelism than in the cut
  */
+@Reserved("4 to 21")
 public record RestoreWish(
     @Field(1) @Nullable JobId job,
     @Field(2) String savepoint,

@@ -1,6 +1,7 @@
 package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
+import io.cairn.coordinator.checkpoint.value.Field;
 
 /** How a job is to stop. */
 public enum StopMode implements Coded {
@@ -11,5 +12,6 @@ public enum StopMode implements Coded {
   /** Sources stop where they are, a savepoint to go on from, confirmed commits. */
   SAVEPOINT,
   /** Not at all: a stop with a savepoint is taken back. */
+  @Field(level = 5, feature = "taking a stop back")
   CONTINUE
 }

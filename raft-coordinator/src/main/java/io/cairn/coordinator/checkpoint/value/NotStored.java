@@ -1,0 +1,18 @@
+package io.cairn.coordinator.checkpoint.value;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a component that is deliberately left out of its record's message. The decoder gives it
+ * null, 0 or false, and the caller of the decoder must fill it in. The codec refuses a component
+ * that has neither this annotation nor {@link Field}, so that nothing is lost by oversight.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.RECORD_COMPONENT)
+public @interface NotStored {
+  /** Where the value comes from after reading. The generated schema shows this text. */
+  String value();
+}

@@ -1,0 +1,18 @@
+package io.cairn.coordinator.checkpoint.value;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Field numbers that a message must never use, because they were skipped or their fields were
+ * removed. It stands on the record, or on the type that lists the kinds of a {@code oneof}. The
+ * build fails if a {@link Field} has such a number, or if a gap in the numbers is not listed.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface Reserved {
+  /** Numbers and inclusive ranges in protobuf's syntax: {@code "19, 24 to 27"}. */
+  String value();
+}

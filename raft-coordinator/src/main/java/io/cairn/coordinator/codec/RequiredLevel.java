@@ -1,0 +1,116 @@
+package io.cairn.coordinator.codec;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.snapshot.Ack;
+import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
+import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
+import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.protocol.FormatLevel;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.RecordComponent;
+import java.util.Map;
+
+/**
+ * The format level that a cluster must have before an event may be written: the highest {@link
+ * Field#level} of its kind, and of the fields, enum constants and settings that its bytes would
+ * hold. A field that is absent or {@link Field#ignorable} requires nothing.
+ *
+ * <p>It is found by reflection for each event, which suits commands but not acks. Pure, for any
+ * thread.
+ *
+ * @param feature what requires the level, in words for a user; empty at the first level
+ */
+public record RequiredLevel(int level, String feature) {
+  private static final RequiredLevel FIRST = new RequiredLevel(FormatLevel.FIRST, "");
+  private static final int EXPECTED_BYTES = 64;
+
+  /** The level that this event requires. */
+  public static RequiredLevel of(Event event) {
+    return ofKind(event.getClass()).max(ofValue(TypeFormats.of(event.getClass(), null), event));
+  }
+
+  /** The level that every record of this kind requires, whatever its fields hold. */
+  public static RequiredLevel ofKind(Class<?> kind) {
+    return declared(kind, kind.getSimpleName());
+  }
+
+  /** The level from which a constant of an enum is written. */
+  static RequiredLevel ofConstant(Enum<?> constant) {
+    if (constant instanceof Setting setting) {
+      return FIRST.max(new RequiredLevel(setting.level(), setting.shown()));
+    }
+    try {
+      return declared(constant.getDeclaringClass().getField(constant.name()), constant.name());
+    } catch (NoSuchFieldException e) {
+      throw new IllegalStateException(constant + " is not a field of its enum", e);
+    }
+  }
+
+  /** The higher of the two; this one if their levels are equal. */
+  public RequiredLevel max(RequiredLevel other) {
+    return other.level > level ? other : this;
+  }
+
+  private static RequiredLevel ofValue(ValueFormat format, Object value) {
+    if (format instanceof ValueFormat.Messages messages) {
+      return ofRecord(messages.content(), messages.to().apply(value));
+    }
+    if (format instanceof OneOfFormat oneOf) {
+      return ofKind(value.getClass()).max(ofValue(oneOf.format(value.getClass()), value));
+    }
+    if (format instanceof RepeatedFormat.Entries entries) {
+      Map.Entry<?, ?> entry = (Map.Entry<?, ?>) value;
+      return ofValue(entries.key(), entry.getKey()).max(ofValue(entries.value(), entry.getValue()));
+    }
+    RequiredLevel highest = FIRST;
+    if (format instanceof RepeatedFormat repeated) {
+      for (Object element : repeated.elements().apply(value)) {
+        highest = highest.max(ofValue(repeated.element(), element));
+      }
+    } else if (value instanceof Event.AckRun run) {
+      for (Ack ack : run.acks()) { // its columns are the fields of these two records
+        highest = highest.max(ofRecord(RecordFormat.of(SnapshotHandle.class), ack.handle()));
+        highest = highest.max(ofRecord(RecordFormat.of(SnapshotStats.class), ack.stats()));
+      }
+    } else if (value instanceof CheckpointPolicy policy) {
+      for (Setting setting : CheckpointSchedule.unusual(policy)) {
+        highest = highest.max(ofConstant(setting));
+      }
+    } else if (value instanceof Enum<?> constant) {
+      highest = ofConstant(constant);
+    }
+    return highest;
+  }
+
+  private static RequiredLevel ofRecord(RecordFormat format, Object record) {
+    RequiredLevel highest = FIRST;
+    for (RecordFormat.Leaf leaf : format.leaves()) {
+      Object value = leaf.getter().of(record);
+      if (value != null && !leaf.isIgnorable() && isWritten(leaf, value)) {
+        for (RecordComponent component : leaf.components()) {
+          highest = highest.max(declared(component, component.getName()));
+        }
+        highest = highest.max(ofValue(leaf.format(), value));
+      }
+    }
+    return highest;
+  }
+
+  /** Asks the writer itself, so that this cannot disagree with it on what is left out. */
+  private static boolean isWritten(RecordFormat.Leaf leaf, Object value) {
+    Octets bytes = new Octets(EXPECTED_BYTES);
+    leaf.format().write(bytes, leaf.field(), value, false);
+    return bytes.size() > 0;
+  }
+
+  private static RequiredLevel declared(AnnotatedElement element, String name) {
+    Field field = element.getAnnotation(Field.class);
+    if (field == null || field.level() == FormatLevel.FIRST) {
+      return FIRST;
+    }
+    return new RequiredLevel(field.level(), field.feature().isEmpty() ? name : field.feature());
+  }
+}

@@ -1,0 +1,38 @@
+package io.cairn.coordinator.checkpoint;
+
+import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import java.util.List;
+
+/**
+ * A random walk of a cluster that begins at a given format level. Unlike in {@link Walk}, the
+ * caller decides which of the proposed events are applied. One thread.
+ */
+public final class GatedWalk {
+  private final RandomEvents source;
+  private final int level;
+  private ClusterState state = ClusterState.empty();
+
+  public GatedWalk(long seed, int level) {
+    this.source = new RandomEvents(seed);
+    this.level = level;
+    apply(new Event.Bootstrap("cluster-1"));
+    apply(new Event.FormatRaised(level));
+  }
+
+  /** A random event for the present state. It never raises the level. */
+  public Event propose() {
+    Event event = source.next(state);
+    return event instanceof Event.FormatRaised ? new Event.FormatRaised(level) : event;
+  }
+
+  public void apply(Event event) {
+    Batch batch = new Batch(source.elapsed(), state.wallMillis() + 2, List.of(event));
+    state = StateMachine.apply(state, batch).next();
+  }
+
+  public ClusterState state() {
+    return state;
+  }
+}

@@ -1,0 +1,194 @@
+package io.cairn.coordinator.codec;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.TextFormat;
+import io.cairn.coordinator.checkpoint.GatedWalk;
+import io.cairn.coordinator.checkpoint.Samples;
+import io.cairn.coordinator.checkpoint.Scenario;
+import io.cairn.coordinator.checkpoint.event.Batch;
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.snapshot.Ack;
+import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
+import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
+import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobSavepoints;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Outcome;
+import io.cairn.coordinator.checkpoint.state.RequestLog;
+import io.cairn.coordinator.checkpoint.state.SalvageWait;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.Attempt;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.checkpoint.value.Incarnation;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.protocol.FormatLevel;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * docs/coordinator.proto is true. The build compiles it with protoc, and here protobuf's own
+ * decoder reads what our codecs wrote: the golden files, and random walks at every format level.
+ * The same bytes show that nothing is written below the level that its field declares.
+ */
+class SchemaDecodingTest {
+  private static final int SEEDS_PER_LEVEL = Boolean.getBoolean("cairn.full") ? 5 : 1;
+  private static final int EVENTS = 1_000;
+  private static final int SNAPSHOT_EVERY = 100;
+
+  private final ProtocDecoder decoder = new ProtocDecoder();
+
+  @Test
+  void protobufReadsAllThatIsStoredAndMeetsEveryField() throws IOException {
+    readGoldenFiles();
+    for (int level = FormatLevel.FIRST; level <= FormatLevel.NEWEST; level++) {
+      for (int seed = 0; seed < SEEDS_PER_LEVEL; seed++) {
+        walk(level, 100L * level + seed);
+      }
+    }
+    GatedWalk scripted = new GatedWalk(0, FormatLevel.NEWEST);
+    for (Event event : rareEvents()) {
+      read(event);
+      scripted.apply(event);
+      decoder.snapshot(snapshot(scripted.state()));
+    }
+    for (Object record : rareRecords(scripted.state().existing(new JobId(1)))) {
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      SnapshotRecords.write(record, out);
+      decoder.snapshotRecords(out.toByteArray());
+    }
+    assertEquals(Set.of(), decoder.fieldsNeverMet(), "add them to rareEvents or rareRecords");
+  }
+
+  private void readGoldenFiles() throws IOException {
+    List<String> log = GoldenFilesTest.lines("log-v1.txt");
+    for (String entry : log.subList(0, log.size() - 1)) {
+      assertWithin(1, decoder.logEntry(HexFormat.of().parseHex(entry)));
+    }
+    for (String file : GoldenFilesTest.lines("metadata-v1.txt")) {
+      assertWithin(1, decoder.metadata(HexFormat.of().parseHex(file)));
+    }
+    decoder.snapshot(golden("snapshot-v1.txt")).forEach(record -> assertWithin(1, record));
+    for (int level = FormatLevel.FIRST; level <= FormatLevel.NEWEST; level++) {
+      for (DynamicMessage record : decoder.snapshot(golden("snapshot-level-" + level + ".txt"))) {
+        assertWithin(level, record);
+      }
+    }
+  }
+
+  private static byte[] golden(String name) throws IOException {
+    return HexFormat.of().parseHex(String.join("", GoldenFilesTest.lines(name)));
+  }
+
+  /** A cluster that stays at one level, and logs only the events that this level allows. */
+  private void walk(int level, long seed) throws IOException {
+    GatedWalk walk = new GatedWalk(seed, level);
+    for (int i = 1; i <= EVENTS; i++) {
+      try {
+        Event event = walk.propose();
+        if (read(event) <= level) {
+          walk.apply(event);
+        }
+        if (i % SNAPSHOT_EVERY == 0) {
+          decoder.snapshot(snapshot(walk.state())).forEach(record -> assertWithin(level, record));
+        }
+      } catch (AssertionError e) {
+        throw new AssertionError("level %d, seed %d, event %d".formatted(level, seed, i), e);
+      }
+    }
+    assertEquals(level, walk.state().members().format());
+  }
+
+  /** Decodes an event, and returns its level, on which the bytes and RequiredLevel must agree. */
+  private int read(Event event) throws IOException {
+    int level = decoder.levelOf(decoder.logEntry(entry(event)));
+    assertEquals(level, RequiredLevel.of(event).level(), event::toString);
+    return level;
+  }
+
+  private void assertWithin(int level, DynamicMessage message) {
+    assertTrue(decoder.levelOf(message) <= level, () -> "above level " + level + ": " + message);
+  }
+
+  private static byte[] entry(Event event) {
+    return LogCodec.encode(new Batch(5, 6, List.of(event)));
+  }
+
+  private static byte[] snapshot(ClusterState state) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    SnapshotCodec.write(state, out);
+    return out.toByteArray();
+  }
+
+  /** Records of a snapshot with fields that a short walk cannot be relied on to reach. */
+  private static List<Object> rareRecords(JobState job) {
+    JobSavepoints.Stop postponed = new JobSavepoints.Stop("nightly", "ada", 10_000);
+    return List.of(
+        new RequestLog.Answer(1, "key", new Outcome.Ignored("late")),
+        new SnapshotRecords.Segments(List.of(), List.of(Samples.segment(1, 1, "lost"))),
+        job.withSavepoints(job.savepoints().withStop(postponed)));
+  }
+
+  /** The life of one job, with fields that a short walk cannot be relied on to reach. */
+  private static List<Event> rareEvents() {
+    JobId job = new JobId(1);
+    Attempt attempt = new Attempt(1);
+    CheckpointId checkpoint = new CheckpointId(1);
+    OperatorNode fixed = new OperatorNode("read", OperatorNode.Kind.SOURCE, 1, true);
+    JobGraph graph = new JobGraph(List.of(fixed), List.of(), 8);
+    SnapshotHandle handle = SnapshotHandle.inline(new byte[] {1}, 1);
+    SnapshotStats stats =
+        SnapshotStats.of(LongStream.rangeClosed(1, SnapshotStats.COUNT).toArray());
+    var skip = new BadRecordOverride("read", BadRecordOverride.Action.SKIP, 5, "ada");
+    return List.of(
+        Samples.register("a1", "n1", 4),
+        new Event.SubmitJob("submit", Samples.spec("job", graph, Samples.POLICY)),
+        Samples.start(1, 0, 0, 1, Scenario.PLACE),
+        Samples.status(1, 1, 0, TaskPhase.RUNNING, 0),
+        Samples.request(1, CheckpointKind.PERIODIC, ""),
+        new Event.AckRun(job, attempt, checkpoint, List.of(new Ack(0, handle, stats))),
+        new Event.CheckpointComplete(job, attempt, 0, checkpoint, handle, stats),
+        new Event.BadRecordsOverridden("bad", job, skip),
+        new Event.FilesMissing(job, List.of(Samples.segment(1, 1, "lost"))),
+        new Event.AgentRemoved("remove", new AgentId("a2"), "ada"),
+        new Event.TaskStatusUpdate(
+            job, attempt, 0, TaskPhase.FAILED, checkpoint, "why", SalvageWait.NONE, true));
+  }
+
+  @Test
+  void valuesAppearUnderTheNamesOfTheirComponents() throws IOException {
+    Event lost =
+        new Event.AgentLost(new AgentId("a1"), new Incarnation(7), new SalvageWait(900, 80), true);
+    assertEquals(
+        "version: 1 elapsed_millis: 5 wall_millis: 6 events { agent_lost { agent: \"a1\""
+            + " incarnation: 7 salvage_at_most_millis: 900 stopped: true"
+            + " salvage_at_least_millis: 80 } }",
+        TextFormat.shortDebugString(decoder.logEntry(entry(lost))));
+  }
+
+  @Test
+  void bytesThatTheSchemaDoesNotDescribeAreNoticed() {
+    assertNoticed("2203" + "980101", "LogEvent has the unknown fields [19]");
+    assertNoticed("2204" + "6a021863", "StopMode has no constant 99");
+    assertNoticed("1000", "protobuf writes other bytes");
+  }
+
+  private void assertNoticed(String hex, String complaint) {
+    AssertionError e =
+        assertThrows(AssertionError.class, () -> decoder.logEntry(HexFormat.of().parseHex(hex)));
+    assertTrue(e.getMessage().startsWith(complaint), e.getMessage());
+  }
+}
