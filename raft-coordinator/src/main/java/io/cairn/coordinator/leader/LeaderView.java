@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param nowMillis a monotonic clock of this leader, for its own retries
  * @param agents every REGISTERED agent, as this leader hears it
  * @param leaseMillis how long an agent may be silent
+ * @param graceMillis for how much longer this leader, being new, declares no agent lost
  * @param mayHandOver whether giving leadership away makes sense; not when this was tried lately
  * @param troubles of the uploads under way
  */
@@ -29,6 +30,7 @@ record LeaderView(
     long nowMillis,
     Map<AgentId, Seen> agents,
     long leaseMillis,
+    long graceMillis,
     boolean mayHandOver,
     AgentTroubles troubles) {
 

@@ -8,6 +8,7 @@ import io.cairn.coordinator.leader.LeaderView.Seen;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -36,6 +37,9 @@ final class LeaderViewBuilder {
   private boolean hasHandedOver;
   private long lastLookNanos;
   private long attentiveNanos;
+
+  /** When this leader first heard any agent. */
+  private OptionalLong firstContactNanos = OptionalLong.empty();
 
   private record Registered(Incarnation incarnation, long sinceNanos) {}
 
@@ -83,8 +87,30 @@ final class LeaderViewBuilder {
     registered.keySet().retainAll(agents.keySet());
     hasLooked = true;
     long sinceBatch = millisSince(later(latest.nanos(), readyNanos));
+    long lease = leaseMillis();
     return new LeaderView(
-        latest.state(), sinceBatch, nowMillis(), agents, leaseMillis(), mayHandOver, troubles);
+        latest.state(),
+        sinceBatch,
+        nowMillis(),
+        agents,
+        lease,
+        graceMillis(lease),
+        mayHandOver,
+        troubles);
+  }
+
+  /**
+   * Until a new leader has heard one agent, silence says nothing about the agents: a process that
+   * has just started on a busy machine may need longer than a lease to open its first session.
+   * Waiting costs nothing, because without any agent no task could be started elsewhere. The other
+   * agents get one lease from the first contact on.
+   */
+  private long graceMillis(long leaseMillis) {
+    long left = settings.longestLeaseMillis() - nowMillis();
+    if (firstContactNanos.isPresent()) {
+      left = Math.min(left, leaseMillis - millisSince(firstContactNanos.getAsLong()));
+    }
+    return Math.max(0, left);
   }
 
   /** Longer where the processors are so busy that agents are heard late. */
@@ -97,6 +123,9 @@ final class LeaderViewBuilder {
     Optional<AgentLiveness.Heard> heard = liveness.of(agent.id(), agent.incarnation());
     long since = later(heard.map(row -> row.nanos()).orElse(attentiveNanos), attentiveNanos);
     since = later(since, registeredNanos(agent));
+    if (firstContactNanos.isEmpty() && heard.isPresent() && heard.get().nanos() - readyNanos >= 0) {
+      firstContactNanos = OptionalLong.of(heard.get().nanos());
+    }
     return new Seen(
         heard.isPresent() && heard.get().connected(),
         millisSince(since),

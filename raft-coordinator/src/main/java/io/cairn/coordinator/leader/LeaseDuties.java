@@ -9,7 +9,8 @@ import java.util.List;
 
 /**
  * Agents whose lease has run out. A leader that hears fewer than half of the agents suspects
- * itself: it hands leadership over before it declares any of them lost.
+ * itself: it hands leadership over before it declares any of them lost. A new leader that has heard
+ * no agent yet declares none lost either, for the longest lease at most.
  */
 final class LeaseDuties {
   /** With one or two agents, a silent one says nothing about the leader. */
@@ -34,6 +35,10 @@ final class LeaseDuties {
     boolean minority = registered > FEW_AGENTS && 2 * (registered - silent.size()) < registered;
     if (minority && view.mayHandOver()) {
       plan.offer(new Action.HandOver(ActionKey.of(ActionKey.Kind.HAND_OVER)));
+      return;
+    }
+    if (!silent.isEmpty() && view.graceMillis() > 0) {
+      plan.wakeIn(view.graceMillis());
       return;
     }
     for (AgentState agent : silent) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /** A leader hears none of three agents, and still leads after it has asked another to. */
 final class LeaderTermTest {
   private static final long LEASE_MILLIS = 3_000;
+  private static final long LONGEST_LEASE_MILLIS = 30_000;
   private static final long STEP_MILLIS = 100;
 
   private final ClusterState state = withThreeAgents();
@@ -27,18 +28,18 @@ final class LeaderTermTest {
   private final ReplicatedState log = new Noting(state);
   private long millis;
   private int handovers;
-  private final LeaderTerm term =
-      new LeaderTerm(
-          new Term(1),
-          log,
-          null, // there is no job, and so nothing to do in the store
-          new LeaderViewBuilder(
-              new AgentLiveness(this::nanos),
-              AgentTroubles.NONE,
-              this::nanos,
-              new LeaderSettings(LEASE_MILLIS)),
-          new LeadershipTransfers(log, LEASE_MILLIS, this::nanos),
-          new Mailbox());
+  private final AgentLiveness liveness = new AgentLiveness(this::nanos);
+  private LeaderTerm term = termWith(new LeaderSettings(LEASE_MILLIS));
+
+  private LeaderTerm termWith(LeaderSettings settings) {
+    return new LeaderTerm(
+        new Term(1),
+        log,
+        null, // there is no job, and so nothing to do in the store
+        new LeaderViewBuilder(liveness, AgentTroubles.NONE, this::nanos, settings),
+        new LeadershipTransfers(log, LEASE_MILLIS, this::nanos),
+        new Mailbox());
+  }
 
   /** Notes what it is asked for, and does none of it. */
   private final class Noting extends FixedState {
@@ -85,5 +86,25 @@ final class LeaderTermTest {
     assertEquals(1, handovers);
     assertEquals(3, lostUntil(2 * LEASE_MILLIS + 2 * STEP_MILLIS));
     assertEquals(1, handovers);
+  }
+
+  @Test
+  void aNewLeaderThatHasHeardNoAgentWaitsForTheLongestLease() {
+    term = termWith(new LeaderSettings(LEASE_MILLIS, LONGEST_LEASE_MILLIS));
+    assertEquals(0, lostUntil(LEASE_MILLIS + STEP_MILLIS));
+    assertEquals(1, handovers, "another coordinator may hear them");
+    assertEquals(0, lostUntil(LONGEST_LEASE_MILLIS - STEP_MILLIS));
+    assertEquals(3, lostUntil(LONGEST_LEASE_MILLIS + STEP_MILLIS));
+  }
+
+  @Test
+  void afterTheFirstAgentIsHeardTheOthersHaveOneLease() {
+    term = termWith(new LeaderSettings(LEASE_MILLIS, LONGEST_LEASE_MILLIS));
+    assertEquals(0, lostUntil(10_000));
+    AgentId first = new AgentId("a1");
+    liveness.heard(first, state.agents().get(first).incarnation());
+    assertEquals(0, lostUntil(10_000 + LEASE_MILLIS - STEP_MILLIS));
+    liveness.heard(first, state.agents().get(first).incarnation());
+    assertEquals(2, lostUntil(10_000 + LEASE_MILLIS + 2 * STEP_MILLIS));
   }
 }

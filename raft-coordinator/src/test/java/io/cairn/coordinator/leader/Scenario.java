@@ -227,7 +227,7 @@ public final class Scenario {
 
   Plan plan() {
     return Reconciler.plan(
-        new LeaderView(state, sinceBatch, 0, agents, LEASE, mayHandOver, troubles), memory);
+        new LeaderView(state, sinceBatch, 0, agents, LEASE, 0, mayHandOver, troubles), memory);
   }
 
   /** The events that are to be proposed. */
