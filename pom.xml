@@ -106,10 +106,10 @@
     <!-- Longer suites; the profile "full" sets it. Tests read it as the system property. -->
     <cairn.full>false</cairn.full>
     <!--
-      JUnit tags left out; tests tagged "full" belong to the longer suites, those tagged "containers"
-      need Docker and an image, see .ci/containers; "slow" is for .ci/slow.
+      JUnit tags that "mvn verify" leaves out. Each has a profile below; docs/testing.md says which
+      command runs it.
     -->
-    <cairn.excluded.tags>slow | full | containers | containers-full | upgrade</cairn.excluded.tags>
+    <cairn.excluded.tags>slow | simulator | full | containers | containers-full | upgrade</cairn.excluded.tags>
     <!-- Side by side, as most tests wait most of the time. -->
     <cairn.test.forks>2</cairn.test.forks>
     <cairn.test.heap>512m</cairn.test.heap>
@@ -1187,9 +1187,20 @@
       <id>slow</id>
       <properties>
         <groups>slow</groups>
-        <cairn.test.compiler/>
         <cairn.excluded.tags>full</cairn.excluded.tags>
         <cairn.test.classes>${project.build.directory}/classes.jsa</cairn.test.classes>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The simulator's 2,000 seeds and its planted bugs, alone: mvn -P simulator verify -->
+      <id>simulator</id>
+      <properties>
+        <groups>simulator</groups>
+        <cairn.excluded.tags>full</cairn.excluded.tags>
+        <!-- These run long enough for the optimising compiler to pay. -->
+        <cairn.test.compiler>-XX:+UseParallelGC</cairn.test.compiler>
+        <!-- CI gives them only the processor time that the slow tests leave. -->
+        <cairn.test.timeout>40 m</cairn.test.timeout>
       </properties>
     </profile>
     <profile>
@@ -1212,7 +1223,8 @@
       <id>containers</id>
       <properties>
         <groups>containers</groups>
-        <cairn.excluded.tags>none</cairn.excluded.tags>
+        <cairn.test.forks>1</cairn.test.forks>
+        <cairn.excluded.tags>containers-full</cairn.excluded.tags>
       </properties>
     </profile>
     <profile>

@@ -67,11 +67,6 @@ public final class JoinWalk {
     }
   }
 
-  /** The same from the first seed on, for callers with another class loader. */
-  public static String firstFailure(long count) {
-    return firstFailure(1, count);
-  }
-
   /** For a bug to plant: whatever a record came over, it counts as one of the first stream. */
   public static int always(Object entry) {
     return 0;

@@ -74,11 +74,6 @@ public final class OutageWalk {
         .orElse(null);
   }
 
-  /** The same from the first seed on, for callers with another class loader. */
-  public static String firstFailure(long count) {
-    return firstFailure(1, count);
-  }
-
   private static String failure(long seed) {
     try {
       new OutageWalk(seed).run();

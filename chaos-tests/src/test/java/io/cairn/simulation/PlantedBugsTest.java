@@ -4,8 +4,6 @@ import static net.bytebuddy.matcher.ElementMatchers.any;
 import static net.bytebuddy.matcher.ElementMatchers.isDeclaredBy;
 import static net.bytebuddy.matcher.ElementMatchers.named;
 import static net.bytebuddy.matcher.ElementMatchers.takesArguments;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.channel.WishForgotten;
 import io.cairn.agent.task.Barrier;
@@ -41,14 +39,13 @@ import java.util.function.Supplier;
 import net.bytebuddy.asm.Advice;
 import net.bytebuddy.asm.AsmVisitorWrapper;
 import net.bytebuddy.asm.MemberSubstitution;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Proves the simulator: bugs planted in the byte code of shipped classes, which it must find. */
-@Tag("slow")
+@Tag("simulator")
 class PlantedBugsTest {
-  private static final long SEEDS = 2_000;
 
   private static final String COORDINATOR = "io.cairn.coordinator.";
 
@@ -82,14 +79,13 @@ class PlantedBugsTest {
     }
   }
 
-  @BeforeAll
-  static void silence() {
-    Simulate.silence();
-  }
+  @RegisterExtension final PlantedBugs planted = new PlantedBugs();
 
   @Test
   void an_ack_that_is_not_deduplicated() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "is COMMITTING without task",
         Map.of(
             COORDINATOR + "checkpoint.rules.AckRules",
             MemberSubstitution.relaxed().method(named("isAcked")).stub().on(named("isKnown"))));
@@ -97,8 +93,9 @@ class PlantedBugsTest {
 
   @Test
   void a_stale_term_that_is_not_fenced() throws Exception {
-    mustBeFound(
-        Often.TRANSFERS,
+    planted.mustBeFound(
+        Walk.CLUSTER_WITH_TRANSFERS,
+        "was put into the log of term",
         Map.of(
             COORDINATOR + "replication.Proposer",
             MemberSubstitution.relaxed()
@@ -109,7 +106,9 @@ class PlantedBugsTest {
 
   @Test
   void a_trigger_that_a_new_leader_does_not_send_again() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "(TIMEOUT) though only coordinators failed",
         Map.of(
             COORDINATOR + "session.Sessions",
             MemberSubstitution.relaxed().method(named("sync")).stub().on(named("admit")),
@@ -119,7 +118,9 @@ class PlantedBugsTest {
 
   @Test
   void a_file_that_is_deleted_one_checkpoint_early() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "is condemned and needed",
         Map.of(
             COORDINATOR + "checkpoint.state.JobFiles",
             MemberSubstitution.relaxed()
@@ -130,7 +131,9 @@ class PlantedBugsTest {
 
   @Test
   void a_confirmation_before_the_commit() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "is confirmed and not in the log",
         Map.of(
             COORDINATOR + "session.AgentSession",
             Advice.to(ConfirmTooEarly.class).on(named("report"))));
@@ -138,7 +141,9 @@ class PlantedBugsTest {
 
   @Test
   void metadata_that_is_published_though_the_checkpoint_may_be_aborted() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "is published, and the checkpoint is COMMITTING",
         Map.of(
             COORDINATOR + "leader.MetadataFiles",
             Advice.to(PublishTooEarly.class).on(named("writePending"))));
@@ -146,7 +151,9 @@ class PlantedBugsTest {
 
   @Test
   void metadata_of_an_aborted_checkpoint_that_is_published() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "is published, and the checkpoint is ABORTED",
         Map.of(
             COORDINATOR + "leader.FileDuties",
             MemberSubstitution.relaxed()
@@ -168,7 +175,9 @@ class PlantedBugsTest {
 
   @Test
   void an_abort_that_is_decided_after_the_completion() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "COMPLETED to ABORTED",
         Map.of(
             COORDINATOR + "checkpoint.rules.AbortRules",
             MemberSubstitution.relaxed()
@@ -179,7 +188,9 @@ class PlantedBugsTest {
 
   @Test
   void a_timeout_racing_the_last_ack_that_is_decided_twice() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "DISCARDED to COMMITTING",
         Map.of(
             COORDINATOR + "checkpoint.rules.AckRules",
             MemberSubstitution.relaxed()
@@ -192,7 +203,9 @@ class PlantedBugsTest {
 
   @Test
   void history_that_is_lost_at_a_snapshot() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "has another history at index",
         Map.of(
             COORDINATOR + "checkpoint.state.History",
             Advice.to(HistoryLost.class).on(named("plusJob"))));
@@ -200,8 +213,9 @@ class PlantedBugsTest {
 
   @Test
   void a_new_attempt_that_ignores_a_completion_it_raced_with() throws Exception {
-    mustBeFound(
-        Often.MOMENTS,
+    planted.mustBeFound(
+        Walk.CLUSTER_WITH_FAILURES_IN_CHECKPOINTS,
+        "is the newest",
         Map.of(
             COORDINATOR + "leader.AttemptDuties",
             MemberSubstitution.relaxed().method(named("isCommitting")).stub().on(named("plan")),
@@ -216,7 +230,9 @@ class PlantedBugsTest {
 
   @Test
   void a_read_that_does_not_wait_for_the_leader() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "was applied before it began",
         Map.of(
             COORDINATOR + "replication.LinearizableReads",
             Advice.to(ReadAtOnce.class).on(named("read"))));
@@ -224,7 +240,9 @@ class PlantedBugsTest {
 
   @Test
   void a_cut_with_a_hole_that_is_salvaged() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "is to be salvaged, and task",
         Map.of(
             COORDINATOR + "checkpoint.rules.SalvageRules",
             MemberSubstitution.relaxed()
@@ -236,7 +254,9 @@ class PlantedBugsTest {
   @Test
   void a_failure_that_ends_a_cut_which_is_on_disks() throws Exception {
     Method older = SalvageNothing.class.getMethod("salvage", Object.class);
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "with every snapshot on a disk",
         Map.of(
             COORDINATOR + "checkpoint.rules.TaskRules",
             MemberSubstitution.relaxed()
@@ -250,7 +270,9 @@ class PlantedBugsTest {
     Method settle = SalvageForEver.class.getMethod("settle", ClusterState.class, JobId.class);
     AsmVisitorWrapper bug =
         MemberSubstitution.relaxed().method(named("settle")).replaceWith(settle).on(any());
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "it is SALVAGING",
         Map.of(
             COORDINATOR + "checkpoint.rules.AbortRules", bug,
             COORDINATOR + "checkpoint.rules.CheckpointRules", bug,
@@ -259,7 +281,9 @@ class PlantedBugsTest {
 
   @Test
   void a_savepoint_that_retention_takes() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "is lost by",
         Map.of(
             COORDINATOR + "checkpoint.rules.Retention",
             MemberSubstitution.relaxed()
@@ -270,7 +294,9 @@ class PlantedBugsTest {
 
   @Test
   void a_savepoint_up_to_which_sinks_commit() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "which is not completed",
         Map.of(
             COORDINATOR + "checkpoint.rules.CompletionRules",
             MemberSubstitution.relaxed()
@@ -281,8 +307,9 @@ class PlantedBugsTest {
 
   @Test
   void a_savepoint_that_is_deleted_while_a_job_restores_from_it() throws Exception {
-    mustBeFound(
-        Often.SAVEPOINTS,
+    planted.mustBeFound(
+        Walk.CLUSTER_WITH_SAVEPOINTS,
+        "restores from it",
         Map.of(
             COORDINATOR + "checkpoint.rules.SavepointRules",
             MemberSubstitution.relaxed().method(named("user")).stub().on(named("inUse"))));
@@ -290,7 +317,9 @@ class PlantedBugsTest {
 
   @Test
   void a_leader_that_pushes_back_and_never_reads_again() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "without faults, and not yet",
         Map.of(
             COORDINATOR + "session.Backpressure$Share",
             MemberSubstitution.relaxed().method(named("resume")).stub().on(named("settled"))));
@@ -298,7 +327,9 @@ class PlantedBugsTest {
 
   @Test
   void a_rescaled_operator_that_gets_only_what_one_task_left() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "where the job got other lanes",
         Map.of(
             COORDINATOR + "session.TaskRestores",
             MemberSubstitution.relaxed()
@@ -309,7 +340,9 @@ class PlantedBugsTest {
 
   @Test
   void a_drained_agent_that_gets_tasks() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "is placed on AgentState",
         Map.of(
             COORDINATOR + "checkpoint.state.AgentState",
             Advice.to(DrainedInVain.class).on(named("mayHostMore"))));
@@ -317,21 +350,27 @@ class PlantedBugsTest {
 
   @Test
   void a_source_that_reads_on_after_the_cut_of_a_move() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "with which the attempt ends",
         Map.of(
             "io.cairn.agent.task.Barrier", Advice.to(ReadOnAfterTheCut.class).on(named("halts"))));
   }
 
   @Test
   void a_sender_that_pauses_and_is_never_woken() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        " reads on",
         Map.of(
             "io.cairn.agent.channel.Credits", Advice.to(WishForgotten.class).on(named("isReady"))));
   }
 
   @Test
   void a_cut_that_misses_a_channel() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "a second time",
         Map.of(
             "io.cairn.agent.task.BarrierAligner",
             Advice.to(CutTooEarly.class).on(named("barrier"))));
@@ -339,7 +378,9 @@ class PlantedBugsTest {
 
   @Test
   void a_barrier_that_is_passed_on_twice() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        ": the barrier of",
         Map.of(
             "io.cairn.agent.task.Task",
             MemberSubstitution.relaxed()
@@ -350,7 +391,9 @@ class PlantedBugsTest {
 
   @Test
   void a_snapshot_without_what_its_barriers_have_overtaken() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "after record",
         Map.of(
             "io.cairn.agent.task.Task",
             MemberSubstitution.relaxed().method(named("keep")).stub().on(named("cut"))));
@@ -358,7 +401,9 @@ class PlantedBugsTest {
 
   @Test
   void a_time_that_does_not_wait_for_the_slowest_input() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "reads a record of",
         Map.of(
             "io.cairn.agent.task.WatermarkCombiner",
             MemberSubstitution.relaxed()
@@ -369,7 +414,9 @@ class PlantedBugsTest {
 
   @Test
   void a_time_that_has_not_ended_at_the_last_barrier() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "before time does",
         Map.of(
             "io.cairn.agent.task.ChainTime",
             MemberSubstitution.relaxed()
@@ -380,7 +427,9 @@ class PlantedBugsTest {
 
   @Test
   void a_neighbour_in_the_same_thread_that_sees_a_record_again() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "after record",
         Map.of(
             "io.cairn.agent.task.NeighbourEdge",
             MemberSubstitution.relaxed()
@@ -398,8 +447,9 @@ class PlantedBugsTest {
                 PartForgotten.class.getMethod(
                     "failMore", ClusterState.class, JobState.class, IntPredicate.class))
             .on(any());
-    mustBeFound(
-        Often.MOMENTS,
+    planted.mustBeFound(
+        Walk.CLUSTER_WITH_FAILURES_IN_CHECKPOINTS,
+        "RUNNING, it is DEPLOYING",
         Map.of(
             COORDINATOR + "checkpoint.rules.TaskRules",
             bug,
@@ -409,7 +459,9 @@ class PlantedBugsTest {
 
   @Test
   void an_interval_that_does_not_meet_the_goal() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "ms again, its goal is",
         Map.of(
             COORDINATOR + "checkpoint.state.Pace",
             Advice.to(PaceTooSlow.class).on(named("chosen"))));
@@ -417,7 +469,9 @@ class PlantedBugsTest {
 
   @Test
   void an_id_of_another_cluster_that_is_given_again() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "may be taken for a job of the other cluster",
         Map.of(
             COORDINATOR + "checkpoint.state.ClusterState",
             Advice.to(FloorsForgotten.class).on(named("withFloors"))));
@@ -425,7 +479,9 @@ class PlantedBugsTest {
 
   @Test
   void a_leader_that_is_taken_for_dead_because_a_connection_broke() throws Exception {
-    mustBeFound(
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "for dead, which leads in term",
         Map.of(
             COORDINATOR + "replication.LeaderWatch",
             MemberSubstitution.relaxed()
@@ -436,22 +492,5 @@ class PlantedBugsTest {
 
   private static Method wrong(String name, Class<?>... parameters) throws NoSuchMethodException {
     return Wrong.class.getMethod(name, parameters);
-  }
-
-  private static void mustBeFound(Map<String, AsmVisitorWrapper> bugs) throws Exception {
-    mustBeFound(Often.NOTHING, bugs);
-  }
-
-  /** The same for a bug that few seeds find where nothing happens more often than all else. */
-  private static void mustBeFound(Often often, Map<String, AsmVisitorWrapper> bugs)
-      throws Exception {
-    Object found =
-        new PlantedClassLoader(bugs)
-            .loadClass(Simulate.class.getName())
-            .getMethod("firstFailure", long.class, String.class)
-            .invoke(null, SEEDS, often.name());
-    assertTrue(found != null, "not found within " + SEEDS + " seeds");
-    assertFalse(found.toString().contains("LinkageError"), "no bug, but no class either: " + found);
-    System.out.println("planted bug found: seed " + found);
   }
 }

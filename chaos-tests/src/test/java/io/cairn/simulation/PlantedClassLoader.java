@@ -19,12 +19,8 @@ final class PlantedClassLoader extends ClassLoader {
 
   private final boolean all;
 
-  PlantedClassLoader(Map<String, AsmVisitorWrapper> bugs) {
-    this(bugs, false);
-  }
-
   /**
-   * Loads more.
+   * Makes a loader.
    *
    * @param all whether the API of jobs and the stores are loaded anew, too
    */
@@ -41,7 +37,7 @@ final class PlantedClassLoader extends ClassLoader {
 
   /** Messages and stores have no bugs planted and know nothing of the rest: they are shared. */
   private boolean isAnew(String name) {
-    return (all && name.startsWith("io.cairn.") && !name.contains("PlantedWindowBugs"))
+    return (all && name.startsWith("io.cairn."))
         || name.startsWith("io.cairn.coordinator.")
         || name.startsWith("io.cairn.agent.")
         || (name.startsWith("io.cairn.simulation.") && !name.contains("PlantedBugsTest"));

@@ -30,10 +30,6 @@ public final class Simulate {
 
   /** Seeds from {@code from} on, until one fails; two at a time. */
   public static Summary seeds(long from, long count) throws InterruptedException {
-    return seeds(from, count, Often.NOTHING);
-  }
-
-  private static Summary seeds(long from, long count, Often often) throws InterruptedException {
     ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     Map<String, Integer> counts = new TreeMap<>();
     long events = 0;
@@ -43,13 +39,13 @@ public final class Simulate {
       for (long begun = 0; done < count; done++) {
         for (; begun < count && runs.size() < AHEAD; begun++) {
           long seed = from + begun;
-          runs.add(threads.submit(() -> Simulation.run(seed, false, often)));
+          runs.add(threads.submit(() -> Simulation.run(seed, false)));
         }
         Simulation.Result result = runs.remove().get();
         events += result.events();
         result.counts().forEach((what, times) -> counts.merge(what, times, Integer::sum));
         if (result.violation() != null) {
-          return new Summary(done + 1, Simulation.run(result.seed(), true, often), counts, events);
+          return new Summary(done + 1, Simulation.run(result.seed(), true), counts, events);
         }
       }
       return new Summary(done, null, counts, events);
@@ -70,16 +66,6 @@ public final class Simulate {
         + failed.seed()
         + "\n"
         + String.join("\n", failed.trace());
-  }
-
-  /**
-   * What went wrong first; null when nothing did. For callers with another class loader.
-   *
-   * @param often the name of an {@link Often}
-   */
-  public static String firstFailure(long count, String often) throws InterruptedException {
-    Simulation.Result failed = seeds(1, count, Often.valueOf(often)).failed();
-    return failed == null ? null : failed.seed() + ": " + failed.violation();
   }
 
   /** The product logs each fault; here there are too many. */

@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Whole clusters in one thread and virtual time; see docs/testing.md. */
 class SimulationTest {
@@ -33,8 +31,7 @@ class SimulationTest {
   }
 
   @Test
-  @Tag("slow")
-  @Timeout(value = 60, unit = TimeUnit.MINUTES) // it shares the processors with other slow tests
+  @Tag("simulator")
   void every_invariant_holds_whatever_coordinators_and_agents_and_the_store_do()
       throws InterruptedException {
     long seeds = Boolean.getBoolean("cairn.full") ? 20_000 : 2_000;

@@ -63,11 +63,6 @@ public final class WindowWalk {
     }
   }
 
-  /** The same from the first seed on, for callers with another class loader. */
-  public static String firstFailure(long count) {
-    return firstFailure(1, count);
-  }
-
   /** For a bug to plant: no window is ever over. */
   public static long never(Object operator, long start, long end) {
     return Long.MAX_VALUE;

@@ -1,0 +1,44 @@
+package io.cairn.simulation;
+
+import java.util.function.LongFunction;
+
+/** The kinds of random runs in which {@link PlantedBugs} looks for a bug. */
+public enum Walk {
+  CLUSTER(2_000, seed -> cluster(seed, Often.NOTHING)),
+  CLUSTER_WITH_TRANSFERS(2_000, seed -> cluster(seed, Often.TRANSFERS)),
+  CLUSTER_WITH_SAVEPOINTS(2_000, seed -> cluster(seed, Often.SAVEPOINTS)),
+  CLUSTER_WITH_FAILURES_IN_CHECKPOINTS(2_000, seed -> cluster(seed, Often.MOMENTS)),
+  WINDOWS(100, seed -> WindowWalk.firstFailure(seed, 1)),
+  OUTAGES(100, seed -> OutageWalk.firstFailure(seed, 1)),
+  JOINS(100, seed -> JoinWalk.firstFailure(seed, 1));
+
+  /** A planted bug must be found by one of this many seeds. */
+  final int seeds;
+
+  @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
+  private final LongFunction<String> run;
+
+  Walk(int seeds, LongFunction<String> run) {
+    this.seeds = seeds;
+    this.run = run;
+  }
+
+  /**
+   * Runs one seed, for a caller with another class loader.
+   *
+   * @param walk the name of a constant
+   * @return what the first check that failed says; null if all held
+   */
+  public static String failure(String walk, long seed) {
+    return valueOf(walk).run.apply(seed);
+  }
+
+  /** Whether it runs jobs that are written with the job API, on their real state. */
+  boolean runsRealJobs() {
+    return this == WINDOWS || this == OUTAGES || this == JOINS;
+  }
+
+  private static String cluster(long seed, Often often) {
+    return Simulation.run(seed, false, often).violation();
+  }
+}
