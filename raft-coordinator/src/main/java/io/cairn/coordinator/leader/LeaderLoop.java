@@ -165,7 +165,8 @@ public final class LeaderLoop implements AutoCloseable {
   }
 
   private void begin(Term term) {
-    LeaderViewBuilder views = new LeaderViewBuilder(liveness, troubles, nanoClock, settings);
+    LeaderViewBuilder views =
+        new LeaderViewBuilder(liveness, replicated::lateness, troubles, nanoClock, settings);
     leading = new LeaderTerm(term, replicated, work, views, transfers, mailbox);
   }
 

@@ -5,12 +5,14 @@ import io.cairn.coordinator.checkpoint.state.AgentStatus;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.leader.LeaderView.Seen;
+import io.cairn.coordinator.replication.Lateness;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Turns clocks and the agents' last words into a {@link LeaderView}. Made at readiness: what came
@@ -24,7 +26,11 @@ final class LeaderViewBuilder {
    */
   private static final long STOOD_STILL_MILLIS = 2 * Plan.MAX_WAKE_MILLIS;
 
+  /** An agent that looks for a new leader waits for a connection, a hello and a welcome. */
+  private static final int WAITS_PER_SESSION = 3;
+
   private final AgentLiveness liveness;
+  private final Supplier<Lateness> lateness;
   private final AgentTroubles troubles;
   private final LongSupplier nanoClock;
   private final LeaderSettings settings;
@@ -45,11 +51,13 @@ final class LeaderViewBuilder {
 
   LeaderViewBuilder(
       AgentLiveness liveness,
+      Supplier<Lateness> lateness,
       AgentTroubles troubles,
       LongSupplier nanoClock,
       LeaderSettings settings) {
     this.troubles = troubles;
     this.liveness = liveness;
+    this.lateness = lateness;
     this.nanoClock = nanoClock;
     this.settings = settings;
     this.readyNanos = nanoClock.getAsLong();
@@ -113,10 +121,14 @@ final class LeaderViewBuilder {
     return Math.max(0, left);
   }
 
-  /** Longer where the processors are so busy that agents are heard late. */
+  /**
+   * Longer where the processors are so busy that agents are heard late. A new leader has not
+   * measured the agents yet, but it knows how late the other coordinators are heard.
+   */
   private long leaseMillis() {
-    return Math.max(
-        settings.leaseMillis(), Math.min(settings.longestLeaseMillis(), liveness.silenceMillis()));
+    long extraMillis = WAITS_PER_SESSION * lateness.get().extra().toMillis();
+    long measured = Math.max(settings.leaseMillis() + extraMillis, liveness.silenceMillis());
+    return Math.max(settings.leaseMillis(), Math.min(settings.longestLeaseMillis(), measured));
   }
 
   private Seen seen(AgentState agent) {

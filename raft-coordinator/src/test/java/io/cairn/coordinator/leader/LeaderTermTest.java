@@ -36,7 +36,7 @@ final class LeaderTermTest {
         new Term(1),
         log,
         null, // there is no job, and so nothing to do in the store
-        new LeaderViewBuilder(liveness, AgentTroubles.NONE, this::nanos, settings),
+        new LeaderViewBuilder(liveness, log::lateness, AgentTroubles.NONE, this::nanos, settings),
         new LeadershipTransfers(log, LEASE_MILLIS, this::nanos),
         new Mailbox());
   }

@@ -12,6 +12,8 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.SalvageWait;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
+import io.cairn.coordinator.replication.Lateness;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -31,11 +33,16 @@ final class LeaderViewBuilderTest {
                       new Event.Bootstrap("cluster"),
                       new Event.RegisterAgent(AGENT, "nonce", "host", 1, 4, SalvageWait.NONE))))
           .next();
+  private Lateness lateness = Lateness.NONE;
   private long millis = 1;
   private final AgentLiveness liveness = new AgentLiveness(this::nanos);
   private final LeaderViewBuilder views =
       new LeaderViewBuilder(
-          liveness, AgentTroubles.NONE, this::nanos, new LeaderSettings(LEASE_MILLIS));
+          liveness,
+          () -> lateness,
+          AgentTroubles.NONE,
+          this::nanos,
+          new LeaderSettings(LEASE_MILLIS));
 
   private long nanos() {
     return TimeUnit.MILLISECONDS.toNanos(millis);
@@ -89,9 +96,23 @@ final class LeaderViewBuilderTest {
   @Test
   void whereTheLeaderItselfStartedSlowlyAnAgentHasMoreTime() {
     liveness.startedSlower(8); // a second, doubled three times
+    assertEquals(8_000, measuredLeaseMillis());
+  }
+
+  @Test
+  void whereOtherCoordinatorsAreHeardLateAnAgentHasMoreTime() {
+    lateness = new Lateness(Duration.ofMillis(2_300), Duration.ofSeconds(2), Duration.ZERO);
+    assertEquals(LEASE_MILLIS + 6_000, measuredLeaseMillis());
+  }
+
+  private long measuredLeaseMillis() {
     LeaderViewBuilder patient =
         new LeaderViewBuilder(
-            liveness, AgentTroubles.NONE, this::nanos, new LeaderSettings(LEASE_MILLIS, 30_000));
+            liveness,
+            () -> lateness,
+            AgentTroubles.NONE,
+            this::nanos,
+            new LeaderSettings(LEASE_MILLIS, 30_000));
     long silentMillis = 0;
     boolean heard = true;
     while (heard && silentMillis < 30_000) {
@@ -100,7 +121,7 @@ final class LeaderViewBuilderTest {
       LeaderView view = patient.look(new LeaderLoop.Latest(state, nanos()), true);
       heard = view.isHeard(state.agents().values().iterator().next());
     }
-    assertEquals(8_000, silentMillis);
+    return silentMillis;
   }
 
   @Test
