@@ -3,6 +3,8 @@ package io.cairn.distribution;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.cli.admin.AdminClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,16 +15,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** {@code cairn dev} without its job, and the commands that speak to it. */
 final class DevCluster implements AutoCloseable {
   private static final Pattern COORDINATORS = Pattern.compile("CAIRN_COORDINATORS=(\\S+)");
-  private static final Duration BOUND = Duration.ofMinutes(8);
+  private static final Duration BOUND = Duration.ofMinutes(3);
 
   private final Installation cairn;
   private final Process dev;
   private final Path output;
   private final Map<String, String> environment;
+  private @Nullable AdminClient admin;
 
   private DevCluster(
       Installation cairn, Process dev, Path output, Map<String, String> environment) {
@@ -32,11 +36,11 @@ final class DevCluster implements AutoCloseable {
     this.environment = new HashMap<>(environment);
   }
 
-  static DevCluster start(Installation cairn, Path output, Path java, String store)
+  static DevCluster start(
+      Installation cairn, Path output, Map<String, String> environment, String store)
       throws Exception {
-    Map<String, String> home = Map.of("JAVA_HOME", java.toString());
-    Process dev = cairn.start(output, home, "dev", "--no-job", "--store", store);
-    DevCluster cluster = new DevCluster(cairn, dev, output, home);
+    Process dev = cairn.start(output, environment, "dev", "--no-job", "--store", store);
+    DevCluster cluster = new DevCluster(cairn, dev, output, environment);
     try {
       cluster.until(() -> COORDINATORS.matcher(cluster.said()).find());
     } catch (Throwable e) {
@@ -65,6 +69,14 @@ final class DevCluster implements AutoCloseable {
   /** Runs a command to its end, and answers what it printed. */
   String run(String... arguments) throws IOException, InterruptedException {
     return cairn.run(environment, arguments);
+  }
+
+  /** Asks the HTTP API, which is cheaper to poll than a command that starts a JVM. */
+  JsonNode get(String path) throws InterruptedException {
+    if (admin == null) {
+      admin = AdminClient.parse(found(COORDINATORS)).within(BOUND);
+    }
+    return admin.get(path);
   }
 
   /** Ends a process of the cluster as a crash would. */

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -141,6 +140,7 @@ class DistributionIT {
   }
 
   @Test
+  @Tag("full")
   void everyLibraryIsInTheSbom() throws IOException {
     assumeFalse(
         "skipped=true".equals(System.getProperty("cairn.sbom")),
@@ -157,6 +157,7 @@ class DistributionIT {
 
   /** With {@code -Xshare:on} Java does not start without one that fits. */
   @Test
+  @Tag("full")
   void javaStartsFromTheArchiveOfClasses() throws Exception {
     String said = cairn.run(Map.of(), "prepare");
     assertTrue(said.contains("/classes-"), said);
@@ -173,58 +174,41 @@ class DistributionIT {
     assertEquals(1, read(output).lines().count(), () -> read(output));
   }
 
+  /**
+   * On HDFS, since Hadoop is what new versions of Java break. {@link NewcomerIT} runs a cluster on
+   * the Java of the build.
+   */
   @Test
-  void aJobRunsOnAClusterOfThree() throws Exception {
-    assertAJobRuns("this", Path.of(System.getProperty("java.home")), "file", wordCount());
-  }
-
-  /** As somebody does who has nothing but the archive, Java and Maven. */
-  @Test
-  void aJobRunsOnTheNewestJavaHere() throws Exception {
-    Path newest = Javas.newest();
-    assumeTrue(
-        Javas.version(newest) > Runtime.version().feature(),
-        () -> "no newer Java than " + Runtime.version().feature() + " is in " + Javas.DIRECTORY);
-    // On HDFS, since Hadoop is what new versions break.
-    String said = assertAJobRuns("newest", newest, "hdfs", wordCount());
-    assertFalse(said.contains("WARNING"), said);
-  }
-
-  /** What the cluster and the commands printed. */
-  private static String assertAJobRuns(String name, Path java, String store, Program job)
-      throws Exception {
-    try (DevCluster cluster =
-        DevCluster.start(cairn, scratch.resolve(name + ".txt"), java, store)) {
-      Path words = scratch.resolve(name + "-words");
+  @Tag("full")
+  void anExampleRunsOnTheNewestJavaHere() throws Exception {
+    Map<String, String> java = Map.of("JAVA_HOME", Javas.newest().toString());
+    try (DevCluster cluster = DevCluster.start(cairn, scratch.resolve("dev.txt"), java, "hdfs")) {
+      Path words = scratch.resolve("words");
       String said =
           cluster.run(
               "job",
               "submit",
-              job.jar().toString(),
+              examples().toString(),
               "--class",
-              job.entryClass(),
+              "io.cairn.examples.wordcount.WordCount",
               "--set",
               "input=" + cairn.directory().resolve("LICENSE").toUri(),
               "--set",
               "output=" + words.toUri());
-      cluster.until(() -> cluster.run("job", "list").contains("FINISHED"));
+      cluster.until(() -> cluster.get("jobs").at("/jobs/0/state").asText().equals("FINISHED"));
       try (Stream<Path> parts = Files.list(words.resolve("committed"))) {
         assertTrue(parts.anyMatch(part -> read(part).contains("license ")), "no word was counted");
       }
-      return said + cluster.said();
+      said += cluster.run("job", "list") + cluster.said();
+      assertFalse(said.contains("WARNING"), said);
     }
   }
 
-  /** A job that counts words. */
-  private record Program(Path jar, String entryClass) {}
-
-  private static Program wordCount() throws IOException {
-    return new Program(
-        libraries().stream()
-            .filter(library -> library.getFileName().toString().startsWith("cairn-examples-"))
-            .findFirst()
-            .orElseThrow(),
-        "io.cairn.examples.wordcount.WordCount");
+  private static Path examples() throws IOException {
+    return libraries().stream()
+        .filter(library -> library.getFileName().toString().startsWith("cairn-examples-"))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static List<Path> libraries() throws IOException {

@@ -65,10 +65,10 @@ class KafkaNewcomerIT {
     Files.setPosixFilePermissions(scratch, PosixFilePermissions.fromString("rwxr-xr-x"));
     Installation cairn = Installation.unpack(scratch);
     Path project = project(cairn);
-    Path java = Path.of(System.getProperty("java.home"));
     try (KafkaServer kafka = KafkaServer.start(scratch);
         PostgresServer postgres = PostgresServer.start(scratch);
-        DevCluster cluster = DevCluster.start(cairn, scratch.resolve("dev.txt"), java, "file")) {
+        DevCluster cluster =
+            DevCluster.start(cairn, scratch.resolve("dev.txt"), Map.of(), "file")) {
       prepare(kafka, postgres);
       String unused =
           cluster.run(

@@ -4,16 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.process.launch.Jvm;
+import io.cairn.process.launch.Launch;
 import java.io.IOException;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,11 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class NewcomerIT {
-  /**
-   * Five seconds of one core, which is a minute beside other clusters. It is doubled where the
-   * agents are done before one can be killed.
-   */
-  private static final int COPIES = 1_000;
+  /** How often the text is in the input of the job on the cluster. */
+  private static final int COPIES = 100;
 
   @TempDir private static Path scratch;
 
@@ -56,56 +54,32 @@ class NewcomerIT {
             project.resolve("target/surefire-reports/TEST-org.words.PageWordsTest.xml")));
     String text = Files.readString(cairn.directory().resolve("LICENSE"));
     runHere(cairn, project, text);
-    Path java = Path.of(System.getProperty("java.home"));
-    try (DevCluster cluster = DevCluster.start(cairn, scratch.resolve("dev.txt"), java, "file")) {
-      killAnAgent(cluster, project, text);
+    Path gate = scratch.resolve("gate");
+    Map<String, String> held =
+        Map.of("CAIRN_JAVA_OPTS", "-Dcairn.failpoints=before-sink-commit:hold=" + gate);
+    try (DevCluster cluster = DevCluster.start(cairn, scratch.resolve("dev.txt"), held, "file")) {
+      killAnAgent(cluster, project, text, gate);
     }
   }
 
   /** As an editor would start it. */
   private static void runHere(Installation cairn, Path project, String text) throws Exception {
     Path input = Files.writeString(project.resolve("some text.txt"), text);
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add("-cp");
-    command.add("target/classes:target/test-classes:" + cairn.directory().resolve("lib") + "/*");
-    command.addAll(List.of("org.words.RunHere", input.toString()));
-    Process run =
-        new ProcessBuilder(command)
-            .directory(project.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(scratch.resolve("here.txt").toFile())
-            .start();
-    assertTrue(run.waitFor(60, TimeUnit.SECONDS), "it does not end");
-    assertEquals(0, run.exitValue(), Files.readString(scratch.resolve("here.txt")));
+    String libraries = cairn.directory().resolve("lib") + "/*";
+    Jvm editor = Jvm.plain().classPath("target/classes:target/test-classes:" + libraries);
+    String unused =
+        Launch.of(editor.command("org.words.RunHere", List.of(input.toString())))
+            .in(project)
+            .run(Duration.ofMinutes(1))
+            .requireSuccess();
     assertEquals(count(text, 1), results(project.resolve("target/output")));
   }
 
-  private static void killAnAgent(DevCluster cluster, Path project, String text) throws Exception {
-    int copies = COPIES;
-    while (!killedWhileItRan(cluster, project, text, copies)) {
-      copies *= 2;
-    }
-    String name = name(copies);
-    cluster.until(
-        () -> {
-          String shown = cluster.run("job", "show", name);
-          assertTrue(shown.contains("FINISHED"), shown); // told if it never ends
-          return true;
-        });
-    assertEquals(count(text, copies), results(scratch.resolve(name)));
-    cluster.until(() -> cluster.run("job", "logs", name).contains("the input has ended"));
-  }
-
-  private static boolean killedWhileItRan(DevCluster cluster, Path project, String text, int copies)
+  /** The sink commits nothing until the gate exists, so the job cannot end before the kill. */
+  private static void killAnAgent(DevCluster cluster, Path project, String text, Path gate)
       throws Exception {
-    Path input = scratch.resolve("much text.txt");
-    try (Writer out = Files.newBufferedWriter(input)) {
-      for (int i = 0; i < copies; i++) {
-        out.write(text);
-      }
-    }
-    String name = name(copies);
+    Path input = Files.writeString(scratch.resolve("much text.txt"), text.repeat(COPIES));
+    Path output = scratch.resolve("words");
     String unused =
         cluster.run(
             "job",
@@ -114,29 +88,32 @@ class NewcomerIT {
             "--class",
             "org.words.PageWords",
             "--name",
-            name,
+            "words",
             "--interval",
             "500",
             "--set",
             "input=" + input,
             "--set",
-            "output=" + scratch.resolve(name));
-    cluster.until(() -> cluster.run("checkpoint", "list", name).contains("COMPLETED"));
-    if (isFinished(cluster, name)) {
-      return false;
+            "output=" + output);
+    cluster.until(() -> cluster.get("jobs/words/checkpoints").at("/counts/completed").asLong() > 0);
+    assertTrue(cluster.run("checkpoint", "list", "words").contains("COMPLETED"));
+    cluster.kill(agentOfTheSink(cluster.get("jobs/words")));
+    Files.createFile(gate);
+    cluster.until(() -> cluster.get("jobs/words").path("state").asText().equals("FINISHED"));
+    assertTrue(cluster.get("jobs/words").path("attempt").asLong() > 1, "the kill has hit the job");
+    assertTrue(cluster.run("job", "show", "words").contains("FINISHED"));
+    assertEquals(count(text, COPIES), results(output));
+    cluster.until(() -> cluster.get("jobs/words/logs").toString().contains("the input has ended"));
+    assertTrue(cluster.run("job", "logs", "words").contains("the input has ended"));
+  }
+
+  private static String agentOfTheSink(JsonNode job) {
+    for (JsonNode task : job.path("placement")) {
+      if (task.path("operator").asText().equals("results")) {
+        return task.path("agent").asText();
+      }
     }
-    cluster.kill("a1");
-    return true;
-  }
-
-  private static String name(int copies) {
-    return "words-" + copies;
-  }
-
-  private static boolean isFinished(DevCluster cluster, String name) throws Exception {
-    StringBuilder shown = new StringBuilder();
-    cluster.until(() -> !shown.append(cluster.run("job", "show", name)).isEmpty());
-    return shown.toString().contains("FINISHED");
+    throw new AssertionError("the sink is not placed: " + job);
   }
 
   private static Map<String, Long> count(String text, long times) {
