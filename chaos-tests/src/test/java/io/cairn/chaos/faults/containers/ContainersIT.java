@@ -102,6 +102,7 @@ class ContainersIT {
 
   @Test
   @Order(2)
+  @Tag("containers-full")
   void theCheckpointInFlightOutlivesThePulledCableOfItsLeader() throws Exception {
     InFlight inFlight = awaitSomeAcks();
     running().disconnect(inFlight.leader());
@@ -115,6 +116,7 @@ class ContainersIT {
 
   @Test
   @Order(3)
+  @Tag("containers-full")
   void theCheckpointInFlightOutlivesThePauseOfItsLeader() throws Exception {
     InFlight inFlight = awaitSomeAcks();
     running().pause(inFlight.leader());

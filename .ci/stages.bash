@@ -1,0 +1,58 @@
+# What .ci/run and .ci/full share: stages that are timed, and the report at the end.
+# shellcheck shell=bash
+
+LOGS=target/ci
+SLOWEST_CLASSES=20
+
+# begin: forgets the reports of earlier runs, and makes sure that a report ends this one.
+begin() {
+  rm -rf "$LOGS"
+  find . -type d -path '*/target/*' \( -name '*-reports' -o -name failed-tests \) -prune \
+    -exec rm -rf {} +
+  mkdir -p "$LOGS"
+  : >"$LOGS/stages"
+  trap report EXIT
+}
+
+# stage NAME COMMAND...: runs it, and notes its time and its result. The output goes to a log, of
+# which the end is printed if the stage fails. A failed stage does not keep the later ones from
+# running, but it fails the whole run.
+stage() {
+  local name=$1 began=$SECONDS result=ok
+  local log=$LOGS/${name// /-}.log
+  echo "== $name"
+  "${@:2}" >"$log" 2>&1 </dev/null || result=FAILED
+  if [ $result = FAILED ]; then
+    echo "== $name has failed; the end of $log:"
+    tail -n 120 "$log" | cut -c 1-400
+  fi
+  grep -E '^[a-z]+: SKIPPED' "$log" || true
+  printf '%6d s  %6d s  %-7s %s\n' "$began" $((SECONDS - began)) $result "$name" >>"$LOGS/stages"
+}
+
+# all_passed: whether no stage has failed so far.
+all_passed() {
+  ! grep -q ' FAILED ' "$LOGS/stages"
+}
+
+test_reports() {
+  find . -path '*/target/*-reports/*' -name '*.txt' ! -name '*-output.txt' -exec "$@" {} +
+}
+
+report() {
+  local code=$?
+  echo
+  echo "The $SLOWEST_CLASSES slowest test classes:"
+  test_reports sed -nE 's/^Tests run:.*Time elapsed: ([0-9.]+) s.* -- in (.*)/\1 \2/p' \
+    | sort -rn | awk -v most=$SLOWEST_CLASSES 'NR <= most { printf "%6d s  %s\n", $1, $2 }'
+  echo
+  echo "   began      took  result  stage"
+  sort -n "$LOGS/stages"
+  printf 'In all: %d min %d s\n' $((SECONDS / 60)) $((SECONDS % 60))
+  all_passed || code=1
+  if [ "$code" -ne 0 ]; then
+    test_reports grep -hE -A 8 '<<< (FAILURE|ERROR)!$' | cut -c 1-300 | head -n 200 || true
+    find . -path '*/target/failed-tests/*' -type d -prune -printf 'Logs of a failed test: %p\n'
+  fi
+  exit "$code"
+}
