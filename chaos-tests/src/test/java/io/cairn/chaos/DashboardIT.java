@@ -141,6 +141,7 @@ class DashboardIT {
   }
 
   @Test
+  @Tag("full")
   void theKeyboardIsEnough() {
     browser.go(job());
     browser.awaitText("Checkpoints, the last");
@@ -158,6 +159,7 @@ class DashboardIT {
   }
 
   @Test
+  @Tag("full")
   void checkpointsArePausedTakenWatchedAndResumed() throws Exception {
     browser.go(job());
     browser.click("Pause checkpoints");
@@ -225,6 +227,7 @@ class DashboardIT {
   }
 
   @Test
+  @Tag("full")
   void aJobIsSubmittedAndItsGraphSeenBefore() throws Exception {
     Path text = Files.writeString(directory.resolve("words.txt"), "to be or not to be");
     browser.go("#/submit");
@@ -325,6 +328,7 @@ class DashboardIT {
 
   /** Something happens more often than a load takes: it is not begun anew each time. */
   @Test
+  @Tag("full")
   void aPageOpensOnASlowLine() throws Exception {
     browser.slowLine(SLOW_LINE);
     try {
@@ -339,6 +343,7 @@ class DashboardIT {
 
   /** A browser has six connections to a server, and each stream of events holds one. */
   @Test
+  @Tag("full")
   void moreTabsOpenThanThereAreConnections() {
     try {
       for (int i = 0; i < TABS; i++) {

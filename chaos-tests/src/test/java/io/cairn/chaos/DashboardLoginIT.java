@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The dashboard of a cluster that asks who looks, in a real browser, at a follower. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("slow")
+@Tag("full")
 class DashboardLoginIT {
   private static final int PHONE = 390;
   private static final String JOB = "flight-delays";

@@ -41,7 +41,7 @@ class NightIT {
   @TempDir Path directory;
 
   @Test
-  @Tag("slow")
+  @Tag("full")
   void whatBreaksIsNamedAndTheAdviceEndsIt() throws Exception {
     Random random = new Random(4);
     night(

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
  * leader dies, with one coordinator down, and with no majority left.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-@Tag("slow")
+@Tag("full")
 class OnCallIT {
 
   /** More than is promised: other work may hold this machine. */

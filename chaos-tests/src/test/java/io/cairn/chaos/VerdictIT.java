@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * are held against it, and on the way there nothing better or worse may be told. Disks break only
  * where there can be {@linkplain SmallDisk small ones}.
  */
-@Tag("slow")
+@Tag("full")
 class VerdictIT {
   /** Of each agent: one is not enough for the 8 tasks, two are for 4 more. */
   private static final int SLOTS = 6;

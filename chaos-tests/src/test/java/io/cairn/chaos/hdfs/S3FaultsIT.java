@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** As {@link HdfsFaultsIT}, on an S3 server that is cut off at a random point of each upload. */
-@Tag("slow")
+@Tag("full")
 class S3FaultsIT {
   private static final int SHORT_RUN = 4;
   private static final int FULL_RUN = 50;

@@ -42,6 +42,7 @@ class ChaosCommandIT {
   }
 
   @Test
+  @Tag("full")
   void anHonestJobIsExactOnAClusterThatIsStruck() throws Exception {
     Path words = directory.resolve("words & <b>");
     Files.write(words, Collections.nCopies(2_000, "to be or not to be that is the question"));

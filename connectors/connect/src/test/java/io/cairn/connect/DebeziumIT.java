@@ -38,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Connectors that others have written, in a cluster whose agents and database are killed. */
-@Tag("slow")
+@Tag("full")
 class DebeziumIT {
   private static final Logger log = LoggerFactory.getLogger(DebeziumIT.class);
   private static final Duration BOUND = Duration.ofMinutes(3);

@@ -50,7 +50,7 @@ class KafkaKillsIT {
   @TempDir Path directory;
 
   @Test
-  @Tag("slow")
+  @Tag("full")
   void isExactAfterSomeKills() throws Exception {
     copy(6, Duration.ZERO);
   }

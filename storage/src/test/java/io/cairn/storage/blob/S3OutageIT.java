@@ -20,7 +20,7 @@ import org.apache.hadoop.fs.s3a.impl.AWSClientConfig;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("full")
 class S3OutageIT {
   private static final int WRITERS = 8;
   private static final long OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(60);

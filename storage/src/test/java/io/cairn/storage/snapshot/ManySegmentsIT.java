@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A restore has each of its segments open, and S3's client far fewer connections. */
-@Tag("slow")
+@Tag("full")
 class ManySegmentsIT {
   private static final String JOB = "jobs/1";
   private static final int TASKS = 4;
