@@ -68,16 +68,29 @@ class RocksLibraryTest {
     }
   }
 
-  /** Of this whole JVM, in which other tests have used RocksDB before or will do so. */
+  /** In a JVM of its own, because the build gives this one an installation. */
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "it reads what Linux says of mapped files")
-  void whatIsLoadedIsNoFileAnyMore() throws IOException {
-    RocksLibrary.load();
-    RocksLibrary.load();
-    try (Stream<String> maps = Files.lines(Path.of("/proc/self/maps"))) {
-      List<String> mapped = maps.filter(line -> line.contains("librocksdbjni")).toList();
-      assertFalse(mapped.isEmpty(), "the library is not loaded");
-      assertEquals(List.of(), mapped.stream().filter(line -> !line.endsWith("(deleted)")).toList());
+  void withoutAnInstallationWhatIsLoadedIsNoFileAnyMore() throws Exception {
+    List<String> mapped =
+        Jvm.plain()
+            .launch(Mappings.class)
+            .run(Duration.ofMinutes(1))
+            .requireSuccess()
+            .lines()
+            .toList();
+    assertFalse(mapped.isEmpty(), "the library is not loaded");
+    assertEquals(List.of(), mapped.stream().filter(line -> !line.endsWith("(deleted)")).toList());
+  }
+
+  /** Loads it twice, and prints where it is mapped. */
+  static final class Mappings {
+    public static void main(String[] args) throws IOException {
+      RocksLibrary.load();
+      RocksLibrary.load();
+      try (Stream<String> maps = Files.lines(Path.of("/proc/self/maps"))) {
+        maps.filter(line -> line.contains("librocksdbjni")).forEach(System.out::println);
+      }
     }
   }
 }
