@@ -136,8 +136,8 @@
     <!-- Failsafe 3.6 no longer reads this property by itself. -->
     <skipTests>false</skipTests>
     <cairn.javac.lint>-Xlint:all,-processing,-serial,-classfile,-options</cairn.javac.lint>
-    <cairn.error-prone>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*</cairn.error-prone>
-    <cairn.nullaway>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.cairn -XepOpt:NullAway:TreatGeneratedAsUnannotated=true</cairn.nullaway>
+    <!-- No annotation processor of a library runs. A module that names its own makes this empty. -->
+    <cairn.javac.proc>none</cairn.javac.proc>
   </properties>
 
   <repositories>
@@ -855,45 +855,13 @@
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
+            <proc>${cairn.javac.proc}</proc>
+            <!-- Error Prone and NullAway run apart, in build/error-prone. -->
+            <compilerArgs>
+              <arg>${cairn.javac.lint}</arg>
+              <arg>-Werror</arg>
+            </compilerArgs>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-compile</id>
-              <configuration>
-                <compilerArgs>
-                  <arg>${cairn.javac.lint}</arg>
-                  <arg>-Werror</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne ${cairn.error-prone} ${cairn.nullaway}</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-            <execution>
-              <id>default-testCompile</id>
-              <configuration>
-                <compilerArgs>
-                  <arg>${cairn.javac.lint}</arg>
-                  <arg>-Werror</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne ${cairn.error-prone} -Xep:NullAway:OFF -XepOpt:NullAway:AnnotatedPackages=io.cairn</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
@@ -1146,6 +1114,13 @@
       <id>bench</id>
       <modules>
         <module>benchmarks</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- Error Prone and NullAway; .ci/lint calls it. -->
+      <id>lint</id>
+      <modules>
+        <module>build/error-prone</module>
       </modules>
     </profile>
     <profile>

@@ -14,6 +14,7 @@
   <description>JMH and whole-system measurements, outside the default build.</description>
 
   <properties>
+    <cairn.javac.proc/>
     <cairn.jmh.allowed>true</cairn.jmh.allowed>
   </properties>
 
@@ -84,7 +85,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <annotationProcessorPaths combine.children="append">
+          <annotationProcessorPaths>
             <path>
               <groupId>org.openjdk.jmh</groupId>
               <artifactId>jmh-generator-annprocess</artifactId>

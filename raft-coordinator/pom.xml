@@ -13,6 +13,10 @@
   <name>Cairn: raft-coordinator</name>
   <description>The replicated coordinator: state machine, replication, leader, sessions, admin HTTP.</description>
 
+  <properties>
+    <cairn.javac.proc/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.cairn</groupId>
@@ -135,7 +139,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <annotationProcessorPaths combine.children="append">
+          <annotationProcessorPaths>
             <path>
               <groupId>io.soabase.record-builder</groupId>
               <artifactId>record-builder-processor</artifactId>
