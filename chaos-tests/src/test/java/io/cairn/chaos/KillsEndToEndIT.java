@@ -8,6 +8,7 @@ import io.cairn.process.failpoint.Failpoint;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,7 @@ class KillsEndToEndIT {
   }
 
   @Test
+  @Tag("slow")
   void theResultIsExactAfterAnAgentDiesInTheMiddleOfACheckpoint() throws Exception {
     try (FlightDelaysRun run = start("agent-kill")) {
       awaitSomeAcks(run, new AckLedger(run));

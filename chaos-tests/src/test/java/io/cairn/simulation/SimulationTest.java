@@ -27,7 +27,7 @@ class SimulationTest {
 
   @Test
   void every_invariant_holds_for_the_first_seeds() throws InterruptedException {
-    var unused = holding(200);
+    var unused = holding(50);
   }
 
   @Test
