@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Real processes: the agents lose their disks, and of the newest checkpoint files are missing in
  * the store. The job is held until a person has brought them back, or gives that checkpoint up.
  */
-@Tag("slow")
+@Tag("full")
 class DamagedCheckpointIT {
   private static final String JOB = "flight-delays";
   private static final long REPEAT = 3;
@@ -61,7 +61,6 @@ class DamagedCheckpointIT {
 
   /** Nothing is missing then; what was committed since is there twice, perhaps in another order. */
   @Test
-  @Tag("full")
   void orAPersonGoesBackToAnOlderOne() throws Exception {
     try (FlightDelaysRun run = FlightDelaysRun.start(plan("given-up"), REPEAT, POLICY)) {
       long newest = loseTheNewest(run);

@@ -209,6 +209,7 @@ class DashboardIT {
   }
 
   @Test
+  @Tag("full")
   void aJobIsAGraphWhoseOperatorsShowTheirTasks() throws Exception {
     browser.go(job());
     browser.awaitText("records per second");
@@ -284,6 +285,7 @@ class DashboardIT {
   }
 
   @Test
+  @Tag("full")
   void aSavepointIsTakenAndDeleted() throws Exception {
     browser.go(job() + "/savepoints");
     browser.click("Take a savepoint");

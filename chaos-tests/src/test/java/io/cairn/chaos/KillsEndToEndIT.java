@@ -64,7 +64,7 @@ class KillsEndToEndIT {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("full")
   void theResultIsExactAfterAnAgentDiesInTheMiddleOfACheckpoint() throws Exception {
     try (FlightDelaysRun run = start("agent-kill")) {
       awaitSomeAcks(run, new AckLedger(run));

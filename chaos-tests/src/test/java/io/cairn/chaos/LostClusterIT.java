@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real processes and a real HDFS: everything is lost but HDFS, or as much that nobody can lead. */
-@Tag("slow")
+@Tag("full")
 class LostClusterIT {
   private static final Duration FINISHED_WITHIN = Duration.ofMinutes(4);
   private static final JobSubmission.Policy POLICY =
@@ -38,14 +38,12 @@ class LostClusterIT {
 
   /** What the survivor knows alone was never confirmed; the store has all that counts. */
   @Test
-  @Tag("full")
   void soItDoesWhenTheMajorityIsLostForGood() throws Exception {
     goesOn(ROUNDS, 3, POLICY, LostClusterIT::loseTheMajority);
   }
 
   /** By then nearly every file that the first checkpoints wrote is deleted. */
   @Test
-  @Tag("full")
   void soItDoesAfterFiftyCheckpoints() throws Exception {
     goesOn(
         12,

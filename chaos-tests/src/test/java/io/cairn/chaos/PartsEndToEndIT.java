@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A job of two parts that exchange no records. */
-@Tag("slow")
+@Tag("full")
 class PartsEndToEndIT {
   @TempDir Path directory;
 

@@ -174,6 +174,7 @@ class StruckCheckpointIT {
   }
 
   @Test
+  @Tag("full")
   void anAgentThatStaysAwayIsNotWaitedForWithoutEnd() throws Exception {
     LedgerRun run = cluster.submit("stays-away");
     long before = firstCheckpoint(run);

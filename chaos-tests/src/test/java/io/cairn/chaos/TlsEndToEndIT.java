@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A whole cluster under TLS that asks for tokens and secrets: every port, and its clients. */
-@Tag("slow")
+@Tag("full")
 class TlsEndToEndIT {
   private static final long WARM_CHECKPOINTS = 2;
   private static final JobSubmission.Policy POLICY =

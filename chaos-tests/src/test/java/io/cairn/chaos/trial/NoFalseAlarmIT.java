@@ -22,7 +22,7 @@ class NoFalseAlarmIT {
   @TempDir Path directory;
 
   @TestFactory
-  @Tag("slow")
+  @Tag("full")
   Stream<DynamicTest> theExamplesAreExactWhenTheirTasksDie() throws IOException {
     return DynamicTest.stream(
         Case.examples(directory).stream(),

@@ -38,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Connectors that others have written, in a cluster whose agents and database are killed. */
-@Tag("full")
+@Tag("slow")
 class DebeziumIT {
   private static final Logger log = LoggerFactory.getLogger(DebeziumIT.class);
   private static final Duration BOUND = Duration.ofMinutes(3);
@@ -66,6 +66,7 @@ class DebeziumIT {
   private int written;
 
   @Test
+  @Tag("full")
   void eachChangeOfATableIsReadOnceAndEachRecordIsWritten() throws Exception {
     assumeTrue(PostgresServer.possible(), "PostgreSQL is not installed");
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));

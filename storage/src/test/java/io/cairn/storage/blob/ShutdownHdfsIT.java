@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a process on its way out can still bring to HDFS. */
 @ExtendWith(MiniHdfs.Shared.class)
-@Tag("slow")
+@Tag("full")
 class ShutdownHdfsIT {
 
   private static final Duration BOUND = Duration.ofSeconds(60);

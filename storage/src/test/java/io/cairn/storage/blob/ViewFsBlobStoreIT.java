@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** HDFS behind a mount table. */
 @ExtendWith(MiniHdfs.Shared.class)
-@Tag("slow")
+@Tag("full")
 class ViewFsBlobStoreIT extends BlobStoreContract {
   private static final int BLOCK_BYTES = 1 << 16;
   private static final int BLOCKS = 3;

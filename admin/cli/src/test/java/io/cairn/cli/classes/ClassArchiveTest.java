@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What fails; that it works, and is used, is a test of the distribution. */
-@Tag("slow")
+@Tag("full")
 class ClassArchiveTest {
   @TempDir private Path directory;
 
