@@ -70,5 +70,5 @@ jobs:
             **/target/failed-tests/
             **/target/surefire-reports/
             **/target/failsafe-reports/
-            target/*.log
+            target/ci/
           retention-days: 14
