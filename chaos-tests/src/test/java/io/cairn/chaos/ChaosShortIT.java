@@ -15,25 +15,20 @@ import org.junit.jupiter.api.io.TempDir;
  * and agents die, stand still and hand leadership on. Leader and agent die in one round, and a
  * follower in the last, which each run has.
  */
-@Tag("slow")
+@Tag("full")
 class ChaosShortIT {
   @TempDir Path keep;
 
   @Test
-  void nothingIsViolatedWhenLeaderAndAgentDieTogether() throws Exception {
-    assertClean("kill-leader+kill-agent@acks");
-  }
-
-  @Test
-  @Tag("full")
   void nothingIsViolatedAndEveryFaultIsHit() throws Exception {
-    assertClean(
-        "kill-leader+kill-agent@acks,pause-leader@acks,transfer-storm@acks,"
-            + "kill-all-coordinators@acks");
-  }
-
-  private void assertClean(String nemeses) throws Exception {
-    ChaosResult result = JudgedRun.clean(keep, "--nemesis", nemeses, "--interval", "2000");
+    ChaosResult result =
+        JudgedRun.clean(
+            keep,
+            "--nemesis",
+            "kill-leader+kill-agent@acks,pause-leader@acks,transfer-storm@acks,"
+                + "kill-all-coordinators@acks",
+            "--interval",
+            "2000");
     assertTrue(JsonSummary.of(result).contains("\"violations\" : 0"));
     assertTrue(HtmlReport.of(result).contains("no violation"));
   }
