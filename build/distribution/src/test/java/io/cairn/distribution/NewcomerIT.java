@@ -103,8 +103,8 @@ class NewcomerIT {
     assertTrue(cluster.get("jobs/words").path("attempt").asLong() > 1, "the kill has hit the job");
     assertTrue(cluster.run("job", "show", "words").contains("FINISHED"));
     assertEquals(count(text, COPIES), results(output));
-    cluster.until(() -> cluster.get("jobs/words/logs").toString().contains("the input has ended"));
-    assertTrue(cluster.run("job", "logs", "words").contains("the input has ended"));
+    // Only the leader has these lines, and the command finds it.
+    cluster.until(() -> cluster.run("job", "logs", "words").contains("the input has ended"));
   }
 
   private static String agentOfTheSink(JsonNode job) {
