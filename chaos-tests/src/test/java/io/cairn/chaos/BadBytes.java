@@ -51,9 +51,9 @@ final class BadBytes {
     }
   }
 
-  private static void send(Socket socket, byte[] octets) throws IOException {
+  private static void send(Socket socket, byte[] bytes) throws IOException {
     try {
-      socket.getOutputStream().write(octets);
+      socket.getOutputStream().write(bytes);
     } catch (SocketException closed) {
       // In the middle of it: reading tells.
     }
@@ -91,15 +91,15 @@ final class BadBytes {
   }
 
   private static byte[] preamble(int version, String cluster, String agent) throws IOException {
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
-    DataOutputStream out = new DataOutputStream(octets);
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(bytes);
     out.write(MAGIC);
     out.writeShort(version);
     for (String id : new String[] {cluster, agent}) {
       out.writeByte(id.length());
       out.writeBytes(id);
     }
-    return octets.toByteArray();
+    return bytes.toByteArray();
   }
 
   private static byte[] joined(byte[] a, byte[] b) {

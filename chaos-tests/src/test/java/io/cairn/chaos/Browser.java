@@ -365,7 +365,7 @@ final class Browser implements AutoCloseable {
         name);
   }
 
-  /** What the page holds after a collection: octets of objects, and nodes of documents. */
+  /** What the page holds after a collection: bytes of objects, and nodes of documents. */
   Held held() {
     driver.executeCdpCommand("HeapProfiler.collectGarbage", Map.of());
     Map<String, Object> heap = driver.executeCdpCommand("Runtime.getHeapUsage", Map.of());
@@ -375,7 +375,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** See {@link #held}. */
-  record Held(long octets, long nodes) {}
+  record Held(long bytes, long nodes) {}
 
   /**
    * How long it took until the first card was painted, by the browser's own clock.

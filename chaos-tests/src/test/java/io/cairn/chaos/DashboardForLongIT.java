@@ -46,7 +46,7 @@ class DashboardForLongIT {
   private static final double CALM_LOAD = 0.25;
 
   /** What was there after a time, and the processor time since the look before. */
-  private record Look(long octets, long nodes, double cores) {}
+  private record Look(long bytes, long nodes, double cores) {}
 
   /** Processor time of the threads that answer pages; those that have ended count too. */
   private static final class Work {
@@ -71,7 +71,7 @@ class DashboardForLongIT {
     Await.until(after.multipliedBy(2), () -> System.nanoTime() > until, () -> "time passes");
     double cores = (double) (work.nanos() - before) / (System.nanoTime() - begun);
     Browser.Held held = browser.held();
-    return new Look(held.octets(), held.nodes(), cores);
+    return new Look(held.bytes(), held.nodes(), cores);
   }
 
   private static double median(List<Look> looks, java.util.function.ToDoubleFunction<Look> figure) {
@@ -96,7 +96,7 @@ class DashboardForLongIT {
       System.out.println("left open for " + LONG + ": " + looks);
       List<Look> first = looks.subList(0, LOOKS);
       List<Look> second = looks.subList(LOOKS, 2 * LOOKS);
-      assertGrowsLess(MORE_HELD, median(first, Look::octets), median(second, Look::octets));
+      assertGrowsLess(MORE_HELD, median(first, Look::bytes), median(second, Look::bytes));
       assertGrowsLess(MORE_HELD, median(first, Look::nodes), median(second, Look::nodes));
       assertGrowsLess(MORE_WORK, median(first, Look::cores), median(second, Look::cores));
     }

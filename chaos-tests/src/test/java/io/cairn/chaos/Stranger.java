@@ -67,7 +67,7 @@ enum Stranger {
    *
    * @param kind what the port wants its peers to be
    * @param own issues a certificate of the cluster's authority
-   * @return the octets that are no part of TLS
+   * @return the bytes that are no part of TLS
    */
   byte[] ask(int port, String kind, BiFunction<PeerName, Validity, Issued> own) throws Exception {
     try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), port)) {

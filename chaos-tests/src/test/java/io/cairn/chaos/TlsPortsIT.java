@@ -83,7 +83,7 @@ class TlsPortsIT {
       int port = HostPort.parse(agent.awaitFigures()).port();
       for (Stranger stranger : EnumSet.of(Stranger.PLAIN, Stranger.TLS_1_1)) {
         byte[] got = stranger.ask(port, PeerName.PERSON, cluster.tls().orElseThrow()::issue);
-        assertEquals(0, got.length, () -> stranger + " got octets");
+        assertEquals(0, got.length, () -> stranger + " got bytes");
       }
       assertSpeaks(port, PeerName.PERSON);
     }
@@ -126,7 +126,7 @@ class TlsPortsIT {
       }
       List<String> before = refusals(process);
       byte[] got = stranger.ask(address.port(), kind, tls::issue);
-      assertEquals(0, got.length, () -> stranger + " got octets");
+      assertEquals(0, got.length, () -> stranger + " got bytes");
       Await.until(
           FlightDelaysRun.BOUND,
           () -> refusals(process).size() > before.size(),

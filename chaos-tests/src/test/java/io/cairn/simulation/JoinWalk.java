@@ -126,6 +126,6 @@ public final class JoinWalk {
             1 + random.nextInt(2),
             () -> new PartsReader<>(random, plain.parts(stream)),
             THINGS)
-        .timedMillis(Thing::at, Duration.ofMillis(PlainJoins.LATENESS));
+        .withWatermarksMillis(Thing::at, Duration.ofMillis(PlainJoins.LATENESS));
   }
 }

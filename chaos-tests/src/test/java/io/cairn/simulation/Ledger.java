@@ -3,7 +3,7 @@ package io.cairn.simulation;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.graph.GraphParts;
+import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import io.cairn.coordinator.checkpoint.state.CheckpointStatus;
@@ -167,7 +167,7 @@ final class Ledger {
 
   private static boolean isOf(JobState job, CheckpointState checkpoint, CheckpointComplete ack) {
     AttemptState attempt = job.attempt();
-    int part = new GraphParts(job.spec().graph()).of(ack.getTask());
+    int part = new FailoverRegions(job.spec().graph()).of(ack.getTask());
     return attempt != null
         && attempt.number().equals(checkpoint.attempt())
         && attempt.parts().attempt(part).value() == ack.getAttempt();

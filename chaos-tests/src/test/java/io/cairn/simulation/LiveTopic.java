@@ -1,6 +1,6 @@
 package io.cairn.simulation;
 
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.SplitSource;
@@ -100,7 +100,7 @@ final class LiveTopic {
   /** What a reader knows of a split: what the last answer of the server said. */
   private static final class Position {
     private final int split;
-    private final InputPart part;
+    private final InputSplit part;
     private int next;
     private int end;
     private long answeredAt;
@@ -109,11 +109,11 @@ final class LiveTopic {
       this.split = split;
       this.next = next;
       this.end = next;
-      this.part = context.inputPart("split-" + split);
+      this.part = context.inputSplit("split-" + split);
     }
   }
 
-  /** Follows the contract of {@link InputPart}, with proofs of different ages. */
+  /** Follows the contract of {@link InputSplit}, with proofs of different ages. */
   private final class Reader implements SplitSource<Click> {
     private final List<Position> own = new ArrayList<>();
 

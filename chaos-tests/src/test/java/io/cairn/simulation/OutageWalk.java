@@ -58,10 +58,10 @@ public final class OutageWalk {
   private OutageWalk(long seed) {
     this.random = new Random(new Random(seed).nextLong());
     this.topic = new LiveTopic(random, () -> job.nowMillis(), START, CALM_FROM, END);
-    Watermarks byClock =
+    Watermarks processingTime =
         Watermarks.boundedOutOfOrderness(Duration.ofMillis(LiveTopic.DELAY_MILLIS))
             .idleTimeout(Duration.ofMillis(1 + random.nextInt(5_000)));
-    this.watermarks = random.nextBoolean() ? byClock : byClock.waitWhenIdle();
+    this.watermarks = random.nextBoolean() ? processingTime : processingTime.waitWhenIdle();
   }
 
   /** What went wrong with the first such seed; null: nothing. */
@@ -151,7 +151,7 @@ public final class OutageWalk {
           Stream<Click> clicks =
               builder
                   .source("clicks", sources, topic::reader, Serializers.records(Click.class))
-                  .timedMillis(Click::at, watermarks);
+                  .withWatermarksMillis(Click::at, watermarks);
           if (between > 0) {
             clicks =
                 clicks
@@ -160,7 +160,7 @@ public final class OutageWalk {
                         between,
                         () -> (click, out) -> out.emit(click),
                         Serializers.records(Click.class))
-                    .timedMillis(Click::at);
+                    .withTimestampsMillis(Click::at);
           }
           Stream<Visit> found = windows(clicks, counters);
           found.rebalance().sink("found", 1, () -> new ListSink<>(visits));
@@ -172,7 +172,7 @@ public final class OutageWalk {
   private static Stream<Visit> windows(Stream<Click> clicks, int parallelism) {
     return clicks
         .keyBy(Click::key, Serializers.longs())
-        .window(Windows.every(Duration.ofMillis(WINDOW_MILLIS)))
+        .window(Windows.tumbling(Duration.ofMillis(WINDOW_MILLIS)))
         .lateTo(LATE)
         .aggregate(
             "visits",

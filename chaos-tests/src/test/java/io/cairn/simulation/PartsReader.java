@@ -1,6 +1,6 @@
 package io.cairn.simulation;
 
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.SplitSource;
@@ -18,10 +18,10 @@ final class PartsReader<T> implements SplitSource<T> {
 
   private static final class Part {
     private final int number;
-    private final InputPart time;
+    private final InputSplit time;
     private int next;
 
-    Part(int number, int next, InputPart time) {
+    Part(int number, int next, InputSplit time) {
       this.number = number;
       this.next = next;
       this.time = time;
@@ -38,13 +38,13 @@ final class PartsReader<T> implements SplitSource<T> {
     List<byte[]> restored = context.restoredSplits().orElse(null);
     for (int part = 0; restored == null && part < all.size(); part++) {
       if (part % context.parallelism() == context.instance()) {
-        parts.add(new Part(part, 0, context.inputPart("part-" + part)));
+        parts.add(new Part(part, 0, context.inputSplit("part-" + part)));
       }
     }
     for (byte[] split : restored == null ? List.<byte[]>of() : restored) {
       ByteBuffer in = ByteBuffer.wrap(split);
       int part = in.getInt();
-      parts.add(new Part(part, in.getInt(), context.inputPart("part-" + part)));
+      parts.add(new Part(part, in.getInt(), context.inputSplit("part-" + part)));
     }
   }
 

@@ -101,7 +101,7 @@ class PlantedWindowBugsTest {
         Walk.OUTAGES,
         "held back",
         Map.of(
-            "io.cairn.agent.task.PartTime",
+            "io.cairn.agent.task.SplitWatermark",
             MemberSubstitution.relaxed().method(named("proved")).stub().on(named("polled"))));
   }
 

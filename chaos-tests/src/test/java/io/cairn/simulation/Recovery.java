@@ -15,7 +15,7 @@ import java.util.Map;
 final class Recovery {
   private final Cluster cluster;
   private final Jobs jobs;
-  private final Movement movement;
+  private final OutputProgress movement;
   private final Map<JobId, Long> completedAtEnd = new HashMap<>();
 
   /** Since when each job has completed two checkpoints more. */
@@ -24,7 +24,7 @@ final class Recovery {
   /** Each running job when all else was first well with it. */
   private final Map<JobId, JobState> whenWell = new HashMap<>();
 
-  Recovery(Cluster cluster, Jobs jobs, Movement movement) {
+  Recovery(Cluster cluster, Jobs jobs, OutputProgress movement) {
     this.cluster = cluster;
     this.jobs = jobs;
     this.movement = movement;

@@ -1,6 +1,6 @@
 package io.cairn.simulation;
 
-import io.cairn.coordinator.checkpoint.graph.GraphParts;
+import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -76,7 +76,7 @@ final class ScaleMoves {
         attempt.number(),
         attempt.placement().size(),
         job.spec().graph().taskCount());
-    GraphParts parts = new GraphParts(job.spec().graph());
+    FailoverRegions parts = new FailoverRegions(job.spec().graph());
     for (int task = 0; task < attempt.placement().size(); task++) {
       AgentState agent = after.agent(attempt.placement().get(task).agent());
       boolean stays = !attempt.parts().attempt(parts.of(task)).equals(attempt.number());

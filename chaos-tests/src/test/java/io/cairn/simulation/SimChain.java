@@ -13,9 +13,9 @@ import io.cairn.agent.task.ChainMachine;
 import io.cairn.agent.task.ChainOutputs;
 import io.cairn.agent.task.CheckpointView;
 import io.cairn.agent.task.EdgeWriter;
+import io.cairn.agent.task.InFlightRecords;
 import io.cairn.agent.task.NeighbourEdge;
 import io.cairn.agent.task.OutputPort;
-import io.cairn.agent.task.Overtaken;
 import io.cairn.agent.task.RecordCode;
 import io.cairn.agent.task.RecordCopier;
 import io.cairn.agent.task.SourceCode;
@@ -62,10 +62,10 @@ final class SimChain implements AttemptControl {
   /** Nobody exceeds it: a task emits one record at a time. */
   private static final class Room implements ChainOutputs.Room {
     @Override
-    public void take(int octets) {}
+    public void take(int bytes) {}
 
     @Override
-    public void give(int octets) {}
+    public void give(int bytes) {}
   }
 
   SimChain(SimAttempt attempt, List<SimTask> tasks) {
@@ -90,7 +90,7 @@ final class SimChain implements AttemptControl {
               : List.of(output(task, outputs, next, i + 1, chain));
       next = task.code(all, i == 0);
       stages.add(0, new Task(task.task, next, all, task.state, task));
-      for (Overtaken records : overtaken(task)) {
+      for (InFlightRecords records : overtaken(task)) {
         world.count("overtaken records restored");
         backlog.add(i, records, serializer(task.task), recordCode(next), record -> true);
       }
@@ -103,16 +103,16 @@ final class SimChain implements AttemptControl {
     List<ChainMachine.Input<Word>> channels = new ArrayList<>();
     for (int from : attempt.graph().inputs(task)) {
       InputChannel channel = inbox.open(key(from, task), channels.size());
-      Overtaken.Origin origin = new Overtaken.Origin(0, "", "");
+      InFlightRecords.Origin origin = new InFlightRecords.Origin(0, "", "");
       channels.add(new ChainMachine.Input<>(channel, serializer, recordCode(next), origin));
       inputs.put(from, channel);
     }
     return ChainMachine.ofInputs(stages, channels, this::aligning, chain, ends);
   }
 
-  private static List<Overtaken> overtaken(SimTask task) {
+  private static List<InFlightRecords> overtaken(SimTask task) {
     try {
-      return Overtaken.of(task.state);
+      return InFlightRecords.of(task.state);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,6 +1,7 @@
 package io.cairn.simulation;
 
 import io.cairn.agent.task.Alignment;
+import io.cairn.agent.task.OperatorStateNames;
 import io.cairn.agent.task.OperatorTaskCode;
 import io.cairn.agent.task.RecordCode;
 import io.cairn.agent.task.SimulatedTime;
@@ -10,7 +11,6 @@ import io.cairn.agent.task.SourceReport;
 import io.cairn.agent.task.TaskCode;
 import io.cairn.agent.task.TaskOutput;
 import io.cairn.agent.task.TaskSnapshots;
-import io.cairn.agent.task.TaskStateNames;
 import io.cairn.api.EventTime;
 import io.cairn.api.Operator;
 import io.cairn.api.Output;
@@ -19,7 +19,7 @@ import io.cairn.api.Sink;
 import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
 import io.cairn.protocol.v1.TaskPhase;
-import io.cairn.storage.state.TaskState;
+import io.cairn.storage.state.OperatorStateStore;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** One task: the user code of the simulated job, its state and its snapshots. */
 final class SimTask implements TaskSnapshots {
   final int task;
-  final TaskState state = new Store();
+  final OperatorStateStore state = new Store();
   private final SimAttempt attempt;
   private final World world;
   private final Position since;
@@ -58,13 +58,15 @@ final class SimTask implements TaskSnapshots {
     this.time = flow.time();
     SimulatedTime.restore(flow.parts(), state);
     if (!flow.overtaken().isEmpty()) {
-      state.putList(TaskStateNames.OVERTAKEN, TaskState.Redistribution.UNION, flow.overtaken());
+      state.putList(
+          OperatorStateNames.OVERTAKEN, OperatorStateStore.Redistribution.UNION, flow.overtaken());
     }
     if (restored.state().ended()) {
-      state.put(TaskStateNames.ENDED, new byte[] {1});
+      state.put(OperatorStateNames.ENDED, new byte[] {1});
     }
     if (!restored.lists().isEmpty()) {
-      state.putList(TaskStateNames.PREPARED, TaskState.Redistribution.UNION, restored.lists());
+      state.putList(
+          OperatorStateNames.PREPARED, OperatorStateStore.Redistribution.UNION, restored.lists());
     }
   }
 
@@ -166,7 +168,7 @@ final class SimTask implements TaskSnapshots {
       attempt.report(task, TaskPhase.TASK_PHASE_DECLINED, checkpointId);
       return;
     }
-    List<byte[]> overtaken = state.getList(TaskStateNames.OVERTAKEN);
+    List<byte[]> overtaken = state.getList(OperatorStateNames.OVERTAKEN);
     if (overtaken != null) {
       world.count("overtaken records in a snapshot");
     }
@@ -179,8 +181,8 @@ final class SimTask implements TaskSnapshots {
                 SimulatedTime.kept(state),
                 time)
             .encode();
-    List<byte[]> lists = state.getList(TaskStateNames.PREPARED);
-    boolean ended = state.get(TaskStateNames.ENDED) != null;
+    List<byte[]> lists = state.getList(OperatorStateNames.PREPARED);
+    boolean ended = state.get(OperatorStateNames.ENDED) != null;
     attempt.snapshot(
         task,
         checkpointId,
@@ -277,7 +279,7 @@ final class SimTask implements TaskSnapshots {
     }
   }
 
-  private static final class Store implements TaskState {
+  private static final class Store implements OperatorStateStore {
     private final Map<String, byte[]> blobs = new HashMap<>();
     private final Map<String, List<byte[]>> lists = new HashMap<>();
 

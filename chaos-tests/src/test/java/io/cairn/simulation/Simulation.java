@@ -14,7 +14,7 @@ public final class Simulation {
   private final World world;
   private final Cluster cluster;
   private final Script script;
-  private final Movement movement;
+  private final OutputProgress movement;
 
   /**
    * What came of a run.
@@ -32,7 +32,7 @@ public final class Simulation {
     this.world = new World(seed, tracing);
     this.cluster = new Cluster(world, 3, 2 + world.random.nextInt(2));
     this.script = new Script(cluster, FAULTS_UNTIL, often);
-    this.movement = new Movement(cluster);
+    this.movement = new OutputProgress(cluster);
   }
 
   /** Runs it; a violation is a result, not an exception. */

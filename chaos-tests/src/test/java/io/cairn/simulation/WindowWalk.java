@@ -95,19 +95,19 @@ public final class WindowWalk {
                       sources,
                       () -> new PartsReader<>(random, plain.parts()),
                       Serializers.records(Click.class))
-                  .timedMillis(Click::at, Duration.ofMillis(PlainWindows.LATENESS));
+                  .withWatermarksMillis(Click::at, Duration.ofMillis(PlainWindows.LATENESS));
           if (version % 2 == 1) { // an operator that the other versions do not have
             clicks =
                 clicks
                     .process(
                         "more", 2, () -> (c, out) -> out.emit(c), Serializers.records(Click.class))
-                    .timedMillis(Click::at);
+                    .withTimestampsMillis(Click::at);
           }
           WindowedStream<Long, Click> windows =
               clicks.keyBy(Click::key, Serializers.longs()).window(plain.windows()).lateTo(LATE);
           Stream<Visit> found =
               windows
-                  .lateFor(Duration.ofMillis(plain.lateForMillis()))
+                  .allowedLateness(Duration.ofMillis(plain.lateForMillis()))
                   .aggregate(
                       "visits",
                       counters,

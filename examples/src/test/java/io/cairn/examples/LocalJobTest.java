@@ -97,7 +97,7 @@ class LocalJobTest {
                   2,
                   () ->
                       FileSource.records(
-                              input.toUri(), Csv.of(Row.class).withoutTitles().as(Row::number))
+                              input.toUri(), Csv.of(Row.class).withoutHeader().as(Row::number))
                           .brokenRecordsTo(broken)
                           .build(),
                   Serializers.integers());

@@ -50,7 +50,7 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
   private final BlockingQueue<Request<T, R>> answered = new LinkedBlockingQueue<>();
 
   private Runnable wake = () -> {};
-  private @Nullable TaskList<T> state;
+  private @Nullable OperatorState<T> state;
 
   /** Of the stream. */
   private long timeMillis = Long.MIN_VALUE;
@@ -87,8 +87,9 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
 
   @Override
   public void open(TaskContext context) {
-    TaskList.Sharing sharing = keyBy.isPresent() ? TaskList.Sharing.TO_ALL : TaskList.Sharing.DEALT;
-    TaskList<T> list = context.taskList(IN_FLIGHT, serializer, sharing);
+    OperatorState.Redistribution sharing =
+        keyBy.isPresent() ? OperatorState.Redistribution.UNION : OperatorState.Redistribution.SPLIT;
+    OperatorState<T> list = context.operatorState(IN_FLIGHT, serializer, sharing);
     state = list;
     for (T record : list.get()) {
       if (keyBy.isEmpty() || isMine(context, keyBy.get(), record)) {

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * How the records of a source tell when they happened: what {@link Stream#timed} was given.
+ * How the records of a source tell when they happened: what {@link Stream#withWatermarks} was
+ * given.
  *
  * @param millisOf milliseconds since 1970
  * @param watermarks how the source's watermark advances

@@ -1,43 +1,31 @@
 package io.cairn.api;
 
 import java.time.Duration;
-import java.util.function.LongSupplier;
 
 /**
- * For how long state is there after it was written: by the time of the stream, or by the clock.
- * Immutable.
+ * The former name of {@link Ttl}.
+ *
+ * @deprecated use {@link Ttl}
  */
+@Deprecated(since = "0.4.0")
 public final class Expiry {
-  private final long millis;
-  private final boolean byClock;
+  private final Ttl ttl;
 
-  private Expiry(long millis, boolean byClock) {
-    this.millis = millis;
-    this.byClock = byClock;
+  private Expiry(Ttl ttl) {
+    this.ttl = ttl;
   }
 
-  /** By the time of the stream. */
+  /** The former name of {@link Ttl#of}. */
   public static Expiry after(Duration time) {
-    if (time.toMillis() < 1) {
-      throw new JobDefinitionException("state that expires after " + time + " is never there");
-    }
-    return new Expiry(time.toMillis(), false);
+    return new Expiry(Ttl.of(time));
   }
 
-  /** By the clock of the machine. */
+  /** The former name of {@link Ttl#processingTime}. */
   public Expiry byClock() {
-    return new Expiry(millis, true);
+    return new Expiry(ttl.processingTime());
   }
 
-  long millis() {
-    return millis;
-  }
-
-  LongSupplier clock(KeyedContext context) {
-    if (byClock) {
-      return context.clock();
-    }
-    EventClock time = context.eventClock();
-    return time::lateBefore;
+  Ttl ttl() {
+    return ttl;
   }
 }

@@ -19,7 +19,7 @@ public final class JobBuilder {
   /** The number of key groups if none is set. It bounds the parallelism of keyed operators. */
   public static final int DEFAULT_KEY_GROUPS = 128;
 
-  /** The most key groups: their number is written in two octets before each key. */
+  /** The most key groups: their number is written in two bytes before each key. */
   public static final int MAX_KEY_GROUPS = 32_768;
 
   /** The most tasks of one job, here as in the coordinators. */
@@ -32,7 +32,7 @@ public final class JobBuilder {
 
   private final Map<String, Added> nodes = new LinkedHashMap<>();
 
-  private final List<JobPlan.Way<?>> ways = new ArrayList<>();
+  private final List<JobPlan.Edge<?>> ways = new ArrayList<>();
 
   /** The indexes of the edges whose partitioning the job has left open. */
   private final Set<Integer> byDefault = new HashSet<>();
@@ -136,7 +136,7 @@ public final class JobBuilder {
       check(nodes.containsKey(id), "keepParallelism(\"" + id + "\"): there is no such operator");
     }
     List<JobPlan.Node> operators = whole(all);
-    List<JobPlan.Way<?>> edges = KeyOrder.keptIn(operators, wholeWays(), byDefault, keyGroups);
+    List<JobPlan.Edge<?>> edges = KeyOrder.keptIn(operators, wholeWays(), byDefault, keyGroups);
     JobPlan plan = new JobPlan(operators, edges, keyGroups, recordsNeverChange);
     SourceTimes.check(plan);
     return new JobDefinition(plan);
@@ -154,12 +154,12 @@ public final class JobBuilder {
     return whole;
   }
 
-  private List<JobPlan.Way<?>> wholeWays() {
+  private List<JobPlan.Edge<?>> wholeWays() {
     long lateness = times.greatestLatenessMillis();
-    return ways.stream().<JobPlan.Way<?>>map(way -> whole(way, lateness)).toList();
+    return ways.stream().<JobPlan.Edge<?>>map(way -> whole(way, lateness)).toList();
   }
 
-  private <T> JobPlan.Way<T> whole(JobPlan.Way<T> way, long latenessMillis) {
+  private <T> JobPlan.Edge<T> whole(JobPlan.Edge<T> way, long latenessMillis) {
     return way.with(way.isChained() && !allApart, way.entry().later(latenessMillis));
   }
 
@@ -239,7 +239,7 @@ public final class JobBuilder {
       byDefault.add(ways.size());
     }
     ways.add(
-        new JobPlan.Way<>(
+        new JobPlan.Edge<>(
             List.copyOf(nodes.keySet()).indexOf(from.id()),
             nodes.size() - 1, // the newest
             partitioning,

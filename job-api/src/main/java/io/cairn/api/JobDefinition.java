@@ -47,11 +47,11 @@ public final class JobDefinition {
         plan.nodes().stream()
             .map(node -> new OperatorDescription(node.id(), node.kind(), node.parallelism()))
             .toList(),
-        plan.ways().stream().map(this::edge).toList(),
+        plan.edges().stream().map(this::edge).toList(),
         plan.keyGroups());
   }
 
-  private EdgeDescription edge(JobPlan.Way<?> way) {
+  private EdgeDescription edge(JobPlan.Edge<?> way) {
     return new EdgeDescription(
         plan.nodes().get(way.from()).id(), plan.nodes().get(way.to()).id(), way.partitioning());
   }
@@ -82,16 +82,16 @@ public final class JobDefinition {
 
   /** The code of an edge, by its place in {@link GraphDescription#edges}. */
   public Link<?> link(int edge) {
-    return link(plan.ways().get(edge));
+    return link(plan.edges().get(edge));
   }
 
-  private <T> Link<T> link(JobPlan.Way<T> way) {
+  private <T> Link<T> link(JobPlan.Edge<T> way) {
     return new Link<>(edge(way), way.serializer(), way.keyBy());
   }
 
   /** Whether the reader of an edge may share the thread of the operator that feeds it. */
   public boolean isChained(int edge) {
-    return plan.ways().get(edge).isChained();
+    return plan.edges().get(edge).isChained();
   }
 
   /** Whether a rescale leaves this operator as it is; see {@link JobBuilder#keepParallelism}. */
@@ -106,6 +106,6 @@ public final class JobDefinition {
 
   /** The side output at which an edge begins; empty: the operator's usual one. */
   public String sideOf(int edge) {
-    return plan.ways().get(edge).side();
+    return plan.edges().get(edge).side();
   }
 }

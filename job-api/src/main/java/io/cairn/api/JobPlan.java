@@ -8,17 +8,17 @@ import java.util.function.UnaryOperator;
 
 /**
  * A defined job as the runtime reads it: all that is known of an operator is in its {@link Node},
- * all that is known of what flows between two in its {@link Way}. Immutable.
+ * all that is known of what flows between two in its {@link Edge}. Immutable.
  *
  * <p>Tasks have a dense number: nodes in the order of the list, instances in order.
  *
  * @param nodes in the order in which they were defined: behind those that feed them
- * @param ways in the order in which they were defined
+ * @param edges in the order in which they were defined
  * @param keyGroups how many key groups each keyed operator has
  * @param recordsNeverChange whether a neighbour may get the record itself
  */
 public record JobPlan(
-    List<Node> nodes, List<Way<?>> ways, int keyGroups, boolean recordsNeverChange) {
+    List<Node> nodes, List<Edge<?>> edges, int keyGroups, boolean recordsNeverChange) {
 
   /** An operator. */
   public record Node(
@@ -51,7 +51,7 @@ public record JobPlan(
    * @param isChained whether the receiver may share the sender's thread
    * @param entry how the receiver takes what comes
    */
-  public record Way<T>(
+  public record Edge<T>(
       int from,
       int to,
       Partitioning partitioning,
@@ -76,8 +76,8 @@ public record JobPlan(
           : partitioning;
     }
 
-    Way<T> with(boolean chained, Entry<T> other) {
-      return new Way<>(from, to, partitioning, serializer, keyBy, side, chained, other);
+    Edge<T> with(boolean chained, Entry<T> other) {
+      return new Edge<>(from, to, partitioning, serializer, keyBy, side, chained, other);
     }
   }
 
@@ -110,7 +110,7 @@ public record JobPlan(
   /** Copies the lists. */
   public JobPlan {
     nodes = List.copyOf(nodes);
-    ways = List.copyOf(ways);
+    edges = List.copyOf(edges);
   }
 
   /** How many tasks the job has. */
@@ -149,11 +149,11 @@ public record JobPlan(
   public List<Node> timedSourcesOf(int node) {
     boolean[] reaches = new boolean[node + 1];
     reaches[node] = true;
-    // Ways are in the order of their receivers, and each sender stands before its receiver.
-    for (int i = ways.size() - 1; i >= 0; i--) {
-      Way<?> way = ways.get(i);
-      if (way.to() <= node && reaches[way.to()] && !way.isBroadcast()) {
-        reaches[way.from()] = true;
+    // Edges are in the order of their receivers, and each sender stands before its receiver.
+    for (int i = edges.size() - 1; i >= 0; i--) {
+      Edge<?> edge = edges.get(i);
+      if (edge.to() <= node && reaches[edge.to()] && !edge.isBroadcast()) {
+        reaches[edge.from()] = true;
       }
     }
     List<Node> sources = new ArrayList<>();
@@ -173,6 +173,56 @@ public record JobPlan(
   JobPlan with(UnaryOperator<Node> change) {
     List<Node> changed = new ArrayList<>();
     nodes.forEach(node -> changed.add(change.apply(node)));
-    return new JobPlan(changed, ways, keyGroups, recordsNeverChange);
+    return new JobPlan(changed, edges, keyGroups, recordsNeverChange);
+  }
+
+  /**
+   * The former name of {@link #edges}.
+   *
+   * @deprecated use {@link #edges}
+   */
+  @Deprecated(since = "0.4.0")
+  public List<Way<?>> ways() {
+    return edges.stream().<Way<?>>map(Way::of).toList();
+  }
+
+  /**
+   * The former name of {@link Edge}.
+   *
+   * @deprecated use {@link Edge}
+   */
+  @Deprecated(since = "0.4.0")
+  public record Way<T>(
+      int from,
+      int to,
+      Partitioning partitioning,
+      Serializer<T> serializer,
+      Optional<KeyBy<T, ?>> keyBy,
+      String side,
+      boolean isChained,
+      Entry<T> entry) {
+    private static <T> Way<T> of(Edge<T> e) {
+      return new Way<>(
+          e.from(),
+          e.to(),
+          e.partitioning(),
+          e.serializer(),
+          e.keyBy(),
+          e.side(),
+          e.isChained(),
+          e.entry());
+    }
+
+    /** Returns whether every instance of the receiver gets every record. */
+    public boolean isBroadcast() {
+      return partitioning == Partitioning.BROADCAST;
+    }
+
+    /** Returns the partitioning as the coordinators know it. */
+    public Partitioning told() {
+      return isBroadcast() || partitioning == Partitioning.POINTWISE
+          ? Partitioning.REBALANCE
+          : partitioning;
+    }
   }
 }

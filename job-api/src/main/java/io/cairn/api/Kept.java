@@ -5,7 +5,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 
 /**
- * A record that a join keeps for others: when it happened (8 octets), whether it has met one (1),
+ * A record that a join keeps for others: when it happened (8 bytes), whether it has met one (1),
  * and the record.
  */
 record Kept<T>(long at, boolean met, T value) {

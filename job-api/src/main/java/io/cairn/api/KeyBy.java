@@ -6,6 +6,6 @@ import java.util.function.Function;
  * How to get at the key of a record.
  *
  * @param selector a pure function of the record
- * @param serializer equal keys must give equal octets
+ * @param serializer equal keys must give equal bytes
  */
 public record KeyBy<T, K>(Function<? super T, ? extends K> selector, Serializer<K> serializer) {}

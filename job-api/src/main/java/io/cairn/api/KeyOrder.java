@@ -23,13 +23,16 @@ final class KeyOrder {
    *
    * @param byDefault the indexes of the edges whose partitioning the job has left open
    */
-  static List<JobPlan.Way<?>> keptIn(
-      List<JobPlan.Node> nodes, List<JobPlan.Way<?>> edges, Set<Integer> byDefault, int keyGroups) {
-    List<JobPlan.Way<?>> kept = new ArrayList<>(edges);
+  static List<JobPlan.Edge<?>> keptIn(
+      List<JobPlan.Node> nodes,
+      List<JobPlan.Edge<?>> edges,
+      Set<Integer> byDefault,
+      int keyGroups) {
+    List<JobPlan.Edge<?>> kept = new ArrayList<>(edges);
     Set<Integer> ordered = new HashSet<>();
     // An operator's inputs are defined before its outputs, so one pass from the end finds all.
     for (int index = edges.size() - 1; index >= 0; index--) {
-      JobPlan.Way<?> edge = edges.get(index);
+      JobPlan.Edge<?> edge = edges.get(index);
       JobPlan.Node receiver = nodes.get(edge.to());
       Optional<KeyBy<?, ?>> key = outputKey(receiver);
       boolean roundRobin = edge.partitioning() == Partitioning.REBALANCE;
@@ -55,9 +58,9 @@ final class KeyOrder {
   }
 
   @SuppressWarnings("unchecked") // a sink's key is of the records that the sink takes
-  private static <T> JobPlan.Way<T> partitioned(
-      JobPlan.Way<T> edge, Partitioning partitioning, Optional<KeyBy<?, ?>> key) {
-    return new JobPlan.Way<>(
+  private static <T> JobPlan.Edge<T> partitioned(
+      JobPlan.Edge<T> edge, Partitioning partitioning, Optional<KeyBy<?, ?>> key) {
+    return new JobPlan.Edge<>(
         edge.from(),
         edge.to(),
         partitioning,

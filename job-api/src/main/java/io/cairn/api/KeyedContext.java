@@ -24,17 +24,17 @@ public interface KeyedContext extends TaskContext {
    * One value for each key, for a time after it was written. It costs no timer, and no deletion
    * either.
    */
-  default <V> ValueState<V> value(String name, Serializer<V> serializer, Expiry expiry) {
-    return new ExpiringValue<>(map(name, Serializers.integers(), serializer, expiry));
+  default <V> ValueState<V> value(String name, Serializer<V> serializer, Ttl ttl) {
+    return new TtlValueState<>(map(name, Serializers.integers(), serializer, ttl));
   }
 
   /** A map for each key, whose entries are there for a time after they were written. */
   default <M, V> MapState<M, V> map(
-      String name, Serializer<M> keySerializer, Serializer<V> serializer, Expiry expiry) {
-    return new ExpiringMap<>(
+      String name, Serializer<M> keySerializer, Serializer<V> serializer, Ttl ttl) {
+    return new TtlMapState<>(
         spans(name, keySerializer, Serializers.pairOf(Serializers.longs(), serializer)),
-        expiry.clock(this),
-        expiry.millis());
+        ttl.clock(this),
+        ttl.millis());
   }
 
   /** A map for each key and span of time, to be forgotten span by span. */
@@ -43,7 +43,7 @@ public interface KeyedContext extends TaskContext {
     throw new UnsupportedOperationException("no spans are kept here, so not " + name + " either");
   }
 
-  /** The time of the stream, which {@link Stream#timed} gives it. */
+  /** The time of the stream, which {@link Stream#withWatermarks} gives it. */
   default EventClock eventClock() {
     throw new UnsupportedOperationException("no time is kept here");
   }
@@ -75,10 +75,10 @@ public interface KeyedContext extends TaskContext {
   }
 
   /**
-   * The same by the time of the stream, which {@link Stream#timed} gives it: the timer fires when
-   * no record is to be expected any more that is older. Until all that are due have fired, no
-   * further record is processed. When the input ends, time ends: each timer that is set fires,
-   * once, and one that is set after that does not.
+   * The same by the time of the stream, which {@link Stream#withWatermarks} gives it: the timer
+   * fires when no record is to be expected any more that is older. Until all that are due have
+   * fired, no further record is processed. When the input ends, time ends: each timer that is set
+   * fires, once, and one that is set after that does not.
    *
    * <p>{@link Timer#nowMillis} is that time; a record that is older is late.
    */
@@ -92,5 +92,26 @@ public interface KeyedContext extends TaskContext {
    */
   default Timers eventTimers() {
     throw new UnsupportedOperationException("no time is kept here");
+  }
+
+  /**
+   * The former name of {@link #value(String, Serializer, Ttl)}.
+   *
+   * @deprecated use {@link #value(String, Serializer, Ttl)}
+   */
+  @Deprecated(since = "0.4.0")
+  default <V> ValueState<V> value(String name, Serializer<V> serializer, Expiry expiry) {
+    return value(name, serializer, expiry.ttl());
+  }
+
+  /**
+   * The former name of {@link #map(String, Serializer, Serializer, Ttl)}.
+   *
+   * @deprecated use {@link #map(String, Serializer, Serializer, Ttl)}
+   */
+  @Deprecated(since = "0.4.0")
+  default <M, V> MapState<M, V> map(
+      String name, Serializer<M> keySerializer, Serializer<V> serializer, Expiry expiry) {
+    return map(name, keySerializer, serializer, expiry.ttl());
   }
 }

@@ -39,11 +39,12 @@ public final class KeyedStream<K, T> {
 
   /**
    * Divides the records of each key into windows. By the time of the stream, unless they go {@link
-   * Windows#byClock}: then the records must tell when they happened, see {@link Stream#timed}.
+   * Windows#processingTime}: then the records must tell when they happened, see {@link
+   * Stream#withWatermarks}.
    */
   public WindowedStream<K, T> window(Windows windows) {
     Optional<ToLongFunction<? super T>> at = records.at();
-    if (at.isEmpty() && !windows.isByClock()) {
+    if (at.isEmpty() && !windows.isProcessingTime()) {
       throw new JobDefinitionException(
           "window: say with timed when the records happened, before keyBy and after union");
     }
@@ -58,7 +59,7 @@ public final class KeyedStream<K, T> {
 
   /**
    * Joins each record with those of another stream that have the same key and happened at about the
-   * same time. Both streams have a {@link Stream#timed time}.
+   * same time. Both streams have a {@link Stream#withWatermarks time}.
    *
    * @param from the other record happened so much later than this one, or more; negative: earlier
    * @param to it happened so much later than this one, or less
@@ -92,7 +93,7 @@ public final class KeyedStream<K, T> {
 
   /** Joins the records of each key and window with those of another stream in the same window. */
   public <U> JoinedStreams<K, T, U> join(KeyedStream<K, U> other, Windows windows) {
-    if (windows.isByClock() || windows.areSessions()) {
+    if (windows.isProcessingTime() || windows.areSessions()) {
       throw new JobDefinitionException(
           "join takes windows of a fixed size, by the time of the stream");
     }
@@ -109,19 +110,19 @@ public final class KeyedStream<K, T> {
 
   /**
    * Passes on the first record of each key, and none that happened within a time of it. That time
-   * is the one of the stream if {@link Stream#timed} was said, else the clock's.
+   * is the one of the stream if {@link Stream#withWatermarks} was said, else the clock's.
    *
    * @param parallelism at most the number of key groups
    * @param within a record that is later than all others by more than this may come twice
    */
-  public Stream<T> first(String id, int parallelism, Duration within) {
+  public Stream<T> deduplicate(String id, int parallelism, Duration within) {
     if (within.toMillis() < 1) {
       throw new JobDefinitionException("first of " + within + ": give a millisecond or more");
     }
     return process(
         id,
         parallelism,
-        () -> new FirstOfKey<>(records.at(), within.toMillis()),
+        () -> new Deduplication<>(records.at(), within.toMillis()),
         records.origins().get(0).serializer());
   }
 
@@ -160,5 +161,15 @@ public final class KeyedStream<K, T> {
   public <R> Stream<R> processAsync(
       String id, int parallelism, Supplier<AsyncCalls<T, R>> calls, Serializer<R> serializer) {
     return records.hashed(keyBy).processAsync(id, parallelism, calls, serializer);
+  }
+
+  /**
+   * The former name of {@link #deduplicate}.
+   *
+   * @deprecated use {@link #deduplicate}
+   */
+  @Deprecated(since = "0.4.0")
+  public Stream<T> first(String id, int parallelism, Duration within) {
+    return deduplicate(id, parallelism, within);
   }
 }

@@ -9,7 +9,7 @@ public interface Keys<K> {
 
   /**
    * Calls {@code visitor} once for each key of this task that has a value in the state {@code
-   * stateName}, ordered by key group, then by the key's octets. During a call all state handles
+   * stateName}, ordered by key group, then by the key's bytes. During a call all state handles
    * refer to that key.
    *
    * @throws IllegalArgumentException if no state of this name was declared

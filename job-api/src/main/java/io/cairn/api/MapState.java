@@ -21,7 +21,7 @@ public interface MapState<M, V> {
     return empty[0];
   }
 
-  /** Calls {@code action} for each entry, ordered by the octets of the map key. */
+  /** Calls {@code action} for each entry, ordered by the bytes of the map key. */
   void forEach(BiConsumer<M, V> action);
 
   /**

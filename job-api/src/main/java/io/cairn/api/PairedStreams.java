@@ -23,8 +23,8 @@ public final class PairedStreams<K, L, R> {
 
   /**
    * Has the stream that is further in time wait where it is read, so that its records do not pile
-   * up in the state when old input is read again. The lateness that {@link Stream#timed} was given
-   * is added. Joins do it by themselves.
+   * up in the state when old input is read again. The lateness that {@link Stream#withWatermarks}
+   * was given is added. Joins do it by themselves.
    *
    * @param ahead so much further it may be
    */

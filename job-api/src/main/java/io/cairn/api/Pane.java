@@ -8,8 +8,8 @@ import java.util.List;
 
 /**
  * A piece of one or several {@link Windows}: what is known of a key's records in a span of time.
- * All that a key has are one value of its state: start, end (8 octets each) and value of each,
- * after their number (4).
+ * All that a key has are one value of its state: start, end (8 bytes each) and value of each, after
+ * their number (4).
  */
 record Pane<A>(long start, long end, A value) {
 

@@ -5,11 +5,11 @@ import java.io.DataOutput;
 import java.io.IOException;
 
 /**
- * Turns values into octets and back: for records between tasks, for keys and for keyed state.
+ * Turns values into bytes and back: for records between tasks, for keys and for keyed state.
  *
  * <p>Implementations have no mutable state; one instance is used by many threads. {@code read} must
- * consume exactly what {@code write} produced, and equal keys must give equal octets, for a key's
- * octets decide which task owns it. What is written lives in checkpoints: a changed format cannot
+ * consume exactly what {@code write} produced, and equal keys must give equal bytes, for a key's
+ * bytes decide which task owns it. What is written lives in checkpoints: a changed format cannot
  * read the older ones.
  */
 public interface Serializer<T> {

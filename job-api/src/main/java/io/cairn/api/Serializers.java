@@ -1,6 +1,6 @@
 package io.cairn.api;
 
-import io.cairn.encoding.octets.DeclaredOctets;
+import io.cairn.encoding.bytes.DeclaredBytes;
 import io.cairn.encoding.typed.OwnSerializer;
 import io.cairn.encoding.typed.ProtobufSerializer;
 import io.cairn.encoding.typed.RecordSerializer;
@@ -19,11 +19,11 @@ public final class Serializers {
       of(
           "string",
           (value, out) -> {
-            byte[] octets = value.getBytes(StandardCharsets.UTF_8);
-            out.writeInt(octets.length);
-            out.write(octets);
+            byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+            out.writeInt(bytes.length);
+            out.write(bytes);
           },
-          in -> DeclaredOctets.readText(in, in.readInt()));
+          in -> DeclaredBytes.readText(in, in.readInt()));
   private static final Serializer<Long> LONG =
       of("long", (value, out) -> out.writeLong(value), DataInput::readLong);
   private static final Serializer<Integer> INT =
@@ -39,11 +39,11 @@ public final class Serializers {
             out.writeInt(value.length);
             out.write(value);
           },
-          Serializers::readOctets);
+          Serializers::readBytes);
 
   private Serializers() {}
 
-  /** Text as its UTF-8 octets. */
+  /** Text as its UTF-8 bytes. */
   public static Serializer<String> string() {
     return STRING;
   }
@@ -205,8 +205,8 @@ public final class Serializers {
     T read(DataInput in) throws IOException;
   }
 
-  private static byte[] readOctets(DataInput in) throws IOException {
-    return DeclaredOctets.read(in, in.readInt());
+  private static byte[] readBytes(DataInput in) throws IOException {
+    return DeclaredBytes.read(in, in.readInt());
   }
 
   private static int checkedLength(int length) throws IOException {

@@ -7,11 +7,10 @@ import java.util.Optional;
  * Writes records to the outside exactly once, by transactions in two phases.
  *
  * <p>At each barrier the sink <em>prepares</em>: it makes durable, but not yet visible, what was
- * written since the last one, and describes it in some octets, which the checkpoint keeps. When
- * that checkpoint or a later one of the same attempt is complete, each transaction prepared until
- * then is <em>committed</em>. All methods are called by one thread, in this order: {@code open},
- * {@code restore}, then {@code write}, {@code prepare} and {@code commit} in any order, {@code
- * close}.
+ * written since the last one, and describes it in some bytes, which the checkpoint keeps. When that
+ * checkpoint or a later one of the same attempt is complete, each transaction prepared until then
+ * is <em>committed</em>. All methods are called by one thread, in this order: {@code open}, {@code
+ * restore}, then {@code write}, {@code prepare} and {@code commit} in any order, {@code close}.
  *
  * @param <T> the record type
  */

@@ -93,7 +93,7 @@ final class SourceTimes {
     Optional<String> side =
         source.traits().time().flatMap(time -> time.futureRecordsTo().map(SideOutput::id));
     if (side.isPresent()
-        && plan.ways().stream()
+        && plan.edges().stream()
             .noneMatch(way -> way.from() == node && way.side().equals(side.get()))) {
       throw new JobDefinitionException(
           "source '%s' sends future records to side output '%s', which nothing reads; add a sink"

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A map for the current key in each span of time, such as each hour, whose spans are forgotten as a
  * whole: of all keys at once, and without a timer or a deletion for each. What is kept for a time
- * only, such as in {@link Expiry}, is this. Of the task's thread only.
+ * only, such as in {@link Ttl}, is this. Of the task's thread only.
  *
  * @param <M> the map key
  * @param <V> the value
@@ -25,7 +25,7 @@ public interface SpanState<M, V> {
 
   void remove(long span, M mapKey);
 
-  /** Calls {@code action} for each entry of a span, ordered by the octets of the map key. */
+  /** Calls {@code action} for each entry of a span, ordered by the bytes of the map key. */
   void forEach(long span, BiConsumer<? super M, ? super V> action);
 
   /**

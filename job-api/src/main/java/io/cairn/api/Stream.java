@@ -66,13 +66,13 @@ public final class Stream<T> {
    *     bad record}
    * @param lateness how much older than the newest record of its split a record may be
    */
-  public Stream<T> timed(Function<? super T, Instant> at, Duration lateness) {
-    return timed(at, Watermarks.boundedOutOfOrderness(lateness));
+  public Stream<T> withWatermarks(Function<? super T, Instant> at, Duration lateness) {
+    return withWatermarks(at, Watermarks.boundedOutOfOrderness(lateness));
   }
 
   /** The same with settings for idle input and for timestamps that are ahead of the clock. */
-  public Stream<T> timed(Function<? super T, Instant> at, Watermarks watermarks) {
-    return timedMillis(record -> millisOf(at.apply(record)), watermarks);
+  public Stream<T> withWatermarks(Function<? super T, Instant> at, Watermarks watermarks) {
+    return withWatermarksMillis(record -> millisOf(at.apply(record)), watermarks);
   }
 
   private static long millisOf(@Nullable Instant timestamp) {
@@ -83,12 +83,12 @@ public final class Stream<T> {
   }
 
   /** The same for records that have it in milliseconds since 1970. */
-  public Stream<T> timedMillis(ToLongFunction<? super T> at, Duration lateness) {
-    return timedMillis(at, Watermarks.boundedOutOfOrderness(lateness));
+  public Stream<T> withWatermarksMillis(ToLongFunction<? super T> at, Duration lateness) {
+    return withWatermarksMillis(at, Watermarks.boundedOutOfOrderness(lateness));
   }
 
   /** The same with settings for idle input and for timestamps that are ahead of the clock. */
-  public Stream<T> timedMillis(ToLongFunction<? super T> at, Watermarks watermarks) {
+  public Stream<T> withWatermarksMillis(ToLongFunction<? super T> at, Watermarks watermarks) {
     for (Origin<T> origin : origins) {
       job.time(origin, new EventTime<>(at, watermarks));
     }
@@ -109,12 +109,12 @@ public final class Stream<T> {
    * Says when the records of a later stream happened, where the time itself comes from the sources:
    * for {@link KeyedStream#window}.
    */
-  public Stream<T> timed(Function<? super T, Instant> at) {
+  public Stream<T> withTimestamps(Function<? super T, Instant> at) {
     return dated(record -> at.apply(record).toEpochMilli());
   }
 
   /** The same for records that have it in milliseconds since 1970. */
-  public Stream<T> timedMillis(ToLongFunction<? super T> at) {
+  public Stream<T> withTimestampsMillis(ToLongFunction<? super T> at) {
     return dated(at);
   }
 
@@ -328,5 +328,65 @@ public final class Stream<T> {
 
   private <R> Stream<R> emittedBy(String id, Serializer<R> serializer) {
     return new Stream<>(job, List.of(new Origin<>(id, serializer)), Optional.empty());
+  }
+
+  /**
+   * The former name of {@link #withWatermarks}.
+   *
+   * @deprecated use {@link #withWatermarks}
+   */
+  @Deprecated(since = "0.4.0")
+  public Stream<T> timed(Function<? super T, Instant> at, Duration lateness) {
+    return withWatermarks(at, lateness);
+  }
+
+  /**
+   * The former name of {@link #withWatermarks}.
+   *
+   * @deprecated use {@link #withWatermarks}
+   */
+  @Deprecated(since = "0.4.0")
+  public Stream<T> timed(Function<? super T, Instant> at, Watermarks watermarks) {
+    return withWatermarks(at, watermarks);
+  }
+
+  /**
+   * The former name of {@link #withTimestamps}.
+   *
+   * @deprecated use {@link #withTimestamps}
+   */
+  @Deprecated(since = "0.4.0")
+  public Stream<T> timed(Function<? super T, Instant> at) {
+    return withTimestamps(at);
+  }
+
+  /**
+   * The former name of {@link #withWatermarksMillis}.
+   *
+   * @deprecated use {@link #withWatermarksMillis}
+   */
+  @Deprecated(since = "0.4.0")
+  public Stream<T> timedMillis(ToLongFunction<? super T> at, Duration lateness) {
+    return withWatermarksMillis(at, lateness);
+  }
+
+  /**
+   * The former name of {@link #withWatermarksMillis}.
+   *
+   * @deprecated use {@link #withWatermarksMillis}
+   */
+  @Deprecated(since = "0.4.0")
+  public Stream<T> timedMillis(ToLongFunction<? super T> at, Watermarks watermarks) {
+    return withWatermarksMillis(at, watermarks);
+  }
+
+  /**
+   * The former name of {@link #withTimestampsMillis}.
+   *
+   * @deprecated use {@link #withTimestampsMillis}
+   */
+  @Deprecated(since = "0.4.0")
+  public Stream<T> timedMillis(ToLongFunction<? super T> at) {
+    return withTimestampsMillis(at);
   }
 }

@@ -4,7 +4,7 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Octets that a task puts aside, as many as its disk holds: they are part of each checkpoint, and
+ * Bytes that a task puts aside, as many as its disk holds: they are part of each checkpoint, and
  * not in memory. For output that waits until its checkpoint is complete; what an operator knows of
  * its records belongs into keyed state.
  *

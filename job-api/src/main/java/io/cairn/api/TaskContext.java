@@ -90,8 +90,8 @@ public interface TaskContext {
    *
    * @param id stable over restarts, such as the name of a partition
    */
-  default InputPart inputPart(String id) {
-    return InputPart.untimed();
+  default InputSplit inputSplit(String id) {
+    return inputPart(id); // a context written for an earlier release overrides the former name
   }
 
   /**
@@ -102,14 +102,16 @@ public interface TaskContext {
    *
    * @param name stable over versions of the job: {@code [a-z0-9][a-z0-9_-]{0,63}}
    */
-  default <V> TaskList<V> taskList(
-      String name, Serializer<V> serializer, TaskList.Sharing sharing) {
-    throw new UnsupportedOperationException("no lists are kept here, so not " + name + " either");
+  @SuppressWarnings("deprecation")
+  default <V> OperatorState<V> operatorState(
+      String name, Serializer<V> serializer, OperatorState.Redistribution redistribution) {
+    // A context written for an earlier release overrides the former name.
+    return taskList(name, serializer, TaskList.Sharing.of(redistribution));
   }
 
   /**
-   * Declares blocks of octets of the task's own, and gives what the restored checkpoint has of
-   * them. Call it in {@code open}, once for each name.
+   * Declares blocks of bytes of the task's own, and gives what the restored checkpoint has of them.
+   * Call it in {@code open}, once for each name.
    *
    * @param name stable over versions of the job: {@code [a-z0-9][a-z0-9_-]{0,63}}
    * @param schema names what is in a block, as {@link Serializer#schema} does
@@ -130,4 +132,25 @@ public interface TaskContext {
    * @throws IOException if it cannot be reached
    */
   BlobStore openBlobStore(URI root) throws IOException;
+
+  /**
+   * The former name of {@link #inputSplit}.
+   *
+   * @deprecated use {@link #inputSplit}
+   */
+  @Deprecated(since = "0.4.0")
+  default InputPart inputPart(String id) {
+    return InputPart.untimed();
+  }
+
+  /**
+   * The former name of {@link #operatorState}.
+   *
+   * @deprecated use {@link #operatorState}
+   */
+  @Deprecated(since = "0.4.0")
+  default <V> TaskList<V> taskList(
+      String name, Serializer<V> serializer, TaskList.Sharing sharing) {
+    throw new UnsupportedOperationException("this context keeps no operator state: " + name);
+  }
 }

@@ -3,42 +3,51 @@ package io.cairn.api;
 import java.util.List;
 
 /**
- * A list that belongs to a task and not to a key: offsets, pending requests, a service's
- * partitions. It is held in memory and written whole into each checkpoint, so keep it small: all of
- * a task's lists together have at most 16 MiB. Large state belongs under a key.
- *
- * <p>Declared in {@code open}, which already sees what the restored checkpoint has. Used by the
- * task's thread only.
+ * The former name of {@link OperatorState}.
  *
  * @param <V> the element type
+ * @deprecated use {@link OperatorState}
  */
-public interface TaskList<V> {
+@Deprecated(since = "0.4.0")
+public interface TaskList<V> extends OperatorState<V> {
 
-  /** What becomes of the elements when the parallelism changes. */
+  /** The former name of {@link OperatorState.Redistribution}, with its constants in that order. */
   enum Sharing {
-    /**
-     * Each element goes to one task: those of all older tasks, in their order, are dealt out in
-     * turn. For what only one task may own, such as a partition.
-     */
     DEALT,
-    /**
-     * Every task gets the elements of all older tasks, in their order. For what the tasks divide
-     * among themselves by a rule of their own; each then drops what is not its own.
-     */
     TO_ALL,
-    /**
-     * All tasks have the same elements, and go on with them. For what every task knows, such as
-     * what {@link BroadcastOperator#processBroadcast} has told it.
-     */
-    SAME
+    SAME;
+
+    @SuppressWarnings("EnumOrdinal") // both enums have their constants in the same order
+    static Sharing of(Redistribution redistribution) {
+      return values()[redistribution.ordinal()];
+    }
+
+    /** Returns the constant's present name. */
+    @Internal
+    @SuppressWarnings("EnumOrdinal")
+    public Redistribution redistribution() {
+      return Redistribution.values()[ordinal()];
+    }
   }
 
-  /** The elements now; a copy. */
-  List<V> get();
+  /** Returns a view of operator state under this type. */
+  @Internal
+  static <V> TaskList<V> of(OperatorState<V> state) {
+    return new TaskList<>() {
+      @Override
+      public List<V> get() {
+        return state.get();
+      }
 
-  /** Appends an element. */
-  void add(V element);
+      @Override
+      public void add(V element) {
+        state.add(element);
+      }
 
-  /** Replaces all elements. */
-  void set(List<? extends V> elements);
+      @Override
+      public void set(List<? extends V> elements) {
+        state.set(elements);
+      }
+    };
+  }
 }

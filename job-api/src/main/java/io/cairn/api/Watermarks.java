@@ -3,11 +3,12 @@ package io.cairn.api;
 import java.time.Duration;
 
 /**
- * How a source's watermark advances; given to {@link Stream#timed(java.util.function.Function,
- * Watermarks)}. Immutable: each method returns a copy with one setting changed.
+ * How a source's watermark advances; given to {@link
+ * Stream#withWatermarks(java.util.function.Function, Watermarks)}. Immutable: each method returns a
+ * copy with one setting changed.
  *
  * <pre>{@code
- * clicks.timed(Click::at, Watermarks.boundedOutOfOrderness(ofSeconds(2)).waitWhenIdle())
+ * clicks.withWatermarks(Click::at, Watermarks.boundedOutOfOrderness(ofSeconds(2)).waitWhenIdle())
  * }</pre>
  */
 public final class Watermarks {

@@ -49,7 +49,7 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
     opened =
         new Opened<>(
             context.value(PANES, Pane.serializer(aggregate.serializer())),
-            windows.isByClock() ? context.timers() : context.eventTimers(),
+            windows.isProcessingTime() ? context.timers() : context.eventTimers(),
             rules.earlyMillis() == 0 ? null : context.timer(EARLY),
             context.metrics().counter("late_records"));
   }
@@ -70,7 +70,7 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
   public void process(K key, T record, Output<R> out) throws Exception {
     Opened<A> of = opened();
     long now = of.next().nowMillis();
-    long at = windows.isByClock() ? now : rules.at().applyAsLong(record);
+    long at = windows.isProcessingTime() ? now : rules.at().applyAsLong(record);
     List<Pane<A>> panes = panes();
     long start = windows.paneStart(at);
     long end = start + windows.paneMillis();
@@ -188,7 +188,7 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
   /** What goes by the clock ends with the input, as time itself does for the others. */
   @Override
   public void endOfInput(Keys<K> keys, Output<R> out) throws Exception {
-    if (windows.isByClock()) {
+    if (windows.isProcessingTime()) {
       keys.forEach(
           PANES,
           key -> {

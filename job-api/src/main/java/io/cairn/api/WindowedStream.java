@@ -54,7 +54,7 @@ public final class WindowedStream<K, T> {
    * Has a window take late records for so long after its end, in the time of the stream: each emits
    * the window's new result.
    */
-  public WindowedStream<K, T> lateFor(Duration after) {
+  public WindowedStream<K, T> allowedLateness(Duration after) {
     return new WindowedStream<>(
         records,
         new Rules<>(
@@ -85,5 +85,15 @@ public final class WindowedStream<K, T> {
       Serializer<R> serializer) {
     return records.process(
         id, parallelism, () -> new WindowOperator<>(rules, aggregate, result), serializer);
+  }
+
+  /**
+   * The former name of {@link #allowedLateness}.
+   *
+   * @deprecated use {@link #allowedLateness}
+   */
+  @Deprecated(since = "0.4.0")
+  public WindowedStream<K, T> lateFor(Duration after) {
+    return allowedLateness(after);
   }
 }

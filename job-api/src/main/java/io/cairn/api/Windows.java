@@ -30,8 +30,8 @@ public final class Windows {
     return other == 0 ? one : greatestCommonPart(other, one % other);
   }
 
-  /** One after the other, from 1970 on in UTC: {@code every(Duration.ofHours(1))}. */
-  public static Windows every(Duration size) {
+  /** One after the other, from 1970 on in UTC: {@code tumbling(Duration.ofHours(1))}. */
+  public static Windows tumbling(Duration size) {
     return sliding(size, size);
   }
 
@@ -52,7 +52,7 @@ public final class Windows {
   }
 
   /** By the machine's clock, when a record is read, instead of when it happened. */
-  public Windows byClock() {
+  public Windows processingTime() {
     return new Windows(sizeMillis, stepMillis, true);
   }
 
@@ -61,7 +61,7 @@ public final class Windows {
     return sizeMillis;
   }
 
-  boolean isByClock() {
+  boolean isProcessingTime() {
     return clock;
   }
 
@@ -110,5 +110,25 @@ public final class Windows {
   /** The window that ends then, and has these panes. */
   <A> Window window(long end, List<Pane<A>> panes) {
     return Window.ofMillis(areSessions() ? panes.get(0).start() : end - sizeMillis, end);
+  }
+
+  /**
+   * The former name of {@link #tumbling}.
+   *
+   * @deprecated use {@link #tumbling}
+   */
+  @Deprecated(since = "0.4.0")
+  public static Windows every(Duration size) {
+    return tumbling(size);
+  }
+
+  /**
+   * The former name of {@link #processingTime}.
+   *
+   * @deprecated use {@link #processingTime}
+   */
+  @Deprecated(since = "0.4.0")
+  public Windows byClock() {
+    return processingTime();
   }
 }

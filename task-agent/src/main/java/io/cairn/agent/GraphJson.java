@@ -28,7 +28,7 @@ public final class GraphJson {
       }
     }
     ArrayNode edges = json.putArray("edges");
-    for (JobPlan.Way<?> way : plan.ways()) {
+    for (JobPlan.Edge<?> way : plan.edges()) {
       edges
           .addObject()
           .put("from", plan.nodes().get(way.from()).id())

@@ -1,7 +1,7 @@
 package io.cairn.agent;
 
 import io.cairn.protocol.v1.JobView;
-import io.cairn.protocol.v1.PartAttempt;
+import io.cairn.protocol.v1.RegionAttempt;
 
 /**
  * Which attempts of a job go on, as its view says: parts of a job that exchange no records begin
@@ -30,7 +30,7 @@ public final class JobAttempts {
     if (view.getEnded() || attempt > view.getAttempt()) {
       return !view.getEnded();
     }
-    for (PartAttempt one : view.getPartsList()) {
+    for (RegionAttempt one : view.getPartsList()) {
       if (one.getPart() == part) {
         return one.getAttempt() == attempt && !one.getHeld() && !view.getHeld();
       }

@@ -3,10 +3,10 @@ package io.cairn.local;
 import io.cairn.agent.channel.DataAddress;
 import io.cairn.agent.channel.DataPlane;
 import io.cairn.agent.runtime.AttemptRuntime;
-import io.cairn.agent.runtime.JobFigures;
 import io.cairn.agent.runtime.Orders;
 import io.cairn.agent.runtime.RuntimeServices;
 import io.cairn.agent.runtime.TaskFailure;
+import io.cairn.agent.runtime.UserMetrics;
 import io.cairn.agent.task.AttemptSpec;
 import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.TaskPlace;
@@ -92,7 +92,7 @@ public final class LocalAttempt implements AutoCloseable {
         new AttemptRuntime(
             spec,
             new RuntimeServices(
-                HERE, channels, state, Map.of(), new JobFigures(), localStages, CONNECT_WITHIN),
+                HERE, channels, state, Map.of(), new UserMetrics(), localStages, CONNECT_WITHIN),
             directories,
             checkpoints);
   }

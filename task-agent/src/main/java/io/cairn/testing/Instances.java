@@ -154,7 +154,7 @@ final class Instances<C extends TaskCode> {
                     1,
                     () -> new GeneratorSource<Long>(number -> number, 0, 1),
                     Serializers.longs())
-                .timedMillis(number -> number, Duration.ZERO)
+                .withWatermarksMillis(number -> number, Duration.ZERO)
                 .process(OPERATOR, parallelism, () -> (record, out) -> {}, Serializers.longs()),
         JobArguments.none());
   }

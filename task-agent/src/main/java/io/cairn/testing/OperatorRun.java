@@ -100,7 +100,8 @@ public final class OperatorRun<T, R> implements AutoCloseable {
       throws Exception {
     Emitted<R> emitted = new Emitted<>();
     return new OperatorRun<>(
-        context -> new OperatorTaskCode<>(operator, context, context.store().taskState(), emitted),
+        context ->
+            new OperatorTaskCode<>(operator, context, context.store().operatorState(), emitted),
         emitted,
         Optional.empty());
   }

@@ -133,7 +133,7 @@ public final class SinkContract {
     private String last = "the start";
 
     /** What sinks that spool have to do outside. */
-    private final List<LateErrands> errands = new ArrayList<>();
+    private final List<DeferredSinkCalls> errands = new ArrayList<>();
 
     private final Random calls = new Random(2);
 
@@ -156,7 +156,7 @@ public final class SinkContract {
                   new SinkTaskCode<>(
                       sink,
                       context,
-                      context.store().taskState(),
+                      context.store().operatorState(),
                       restored,
                       committed -> {},
                       spools
@@ -168,13 +168,13 @@ public final class SinkContract {
     }
 
     private SinkTaskCode.Beside beside(Path spool) {
-      LateErrands late = new LateErrands(calls);
+      DeferredSinkCalls late = new DeferredSinkCalls(calls);
       errands.add(late);
       return new SinkTaskCode.Beside(spool, late);
     }
 
     private void makeErrands() throws Exception {
-      for (LateErrands late : errands) {
+      for (DeferredSinkCalls late : errands) {
         late.makeAll();
       }
     }

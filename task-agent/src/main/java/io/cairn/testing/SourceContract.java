@@ -61,7 +61,7 @@ public final class SourceContract {
       this.most = most;
       this.maker =
           context ->
-              new SourceCode<>(source, context, context.store().taskState(), emitted, NOBODY);
+              new SourceCode<>(source, context, context.store().operatorState(), emitted, NOBODY);
       this.instances = Instances.fresh(start(1));
       this.ended = new boolean[1];
     }

@@ -1,7 +1,7 @@
 package io.cairn.testing;
 
-import io.cairn.api.InputPart;
 import io.cairn.api.InputProgress;
+import io.cairn.api.InputSplit;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.OperatorDescription;
@@ -74,7 +74,7 @@ public final class StreamRun<T, R> implements AutoCloseable {
    * A part that begins.
    *
    * @param serializer of what it reads
-   * @param part from its input, of which it may say {@link Stream#timed}, to its output
+   * @param part from its input, of which it may say {@link Stream#withWatermarks}, to its output
    * @param sides of the last operator, to be looked at by {@link #emitted(SideOutput)}
    */
   public static <T, R> StreamRun<T, R> of(
@@ -103,12 +103,12 @@ public final class StreamRun<T, R> implements AutoCloseable {
   /** Reads what the test has said so far, and waits. */
   private final class Input implements Source<T> {
     private int next;
-    private InputPart part = InputPart.untimed();
+    private InputSplit part = InputSplit.untimed();
 
     @Override
     public void open(TaskContext context) {
-      next = context.restored().map(octets -> ByteBuffer.wrap(octets).getInt()).orElse(0);
-      part = context.inputPart(INPUT);
+      next = context.restored().map(bytes -> ByteBuffer.wrap(bytes).getInt()).orElse(0);
+      part = context.inputSplit(INPUT);
     }
 
     @Override

@@ -56,8 +56,8 @@ record FileLines(String argument) implements CommittedRecords {
     String name = String.valueOf(file.getFileName());
     if (name.endsWith(".parquet") || name.endsWith(".avro")) {
       try (BlobStore store = BlobStores.open(file.resolveSibling("").toUri(), Map.of());
-          BlobInput octets = store.open(name)) {
-        return FileContent.of(octets, name, Integer.MAX_VALUE, null).rows().stream()
+          BlobInput bytes = store.open(name)) {
+        return FileContent.of(bytes, name, Integer.MAX_VALUE, null).rows().stream()
             .map(Object::toString)
             .toList();
       }

@@ -31,7 +31,7 @@ final class Samples {
   /** Takes those that come to the operators of a job. */
   static Samples of(JobDefinition job) {
     Samples samples = new Samples();
-    for (JobPlan.Way<?> way : job.plan().ways()) {
+    for (JobPlan.Edge<?> way : job.plan().edges()) {
       String to = job.plan().nodes().get(way.to()).id();
       if (way.entry().isPlain()) { // else nobody can copy them, as they are of two streams
         samples.serializers.put(to, way.serializer());
@@ -64,9 +64,9 @@ final class Samples {
       return record;
     }
     try {
-      ByteArrayOutputStream octets = new ByteArrayOutputStream();
-      serializer.write((T) record, new DataOutputStream(octets));
-      return serializer.read(new DataInputStream(new ByteArrayInputStream(octets.toByteArray())));
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      serializer.write((T) record, new DataOutputStream(bytes));
+      return serializer.read(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

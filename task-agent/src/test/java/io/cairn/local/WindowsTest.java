@@ -5,9 +5,9 @@ import static io.cairn.api.Aggregates.count;
 import static io.cairn.api.Serializers.longs;
 import static io.cairn.api.Serializers.records;
 import static io.cairn.api.Serializers.string;
-import static io.cairn.api.Windows.every;
 import static io.cairn.api.Windows.session;
 import static io.cairn.api.Windows.sliding;
+import static io.cairn.api.Windows.tumbling;
 import static java.time.Duration.ofMillis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -64,7 +64,7 @@ class WindowsTest {
                             2,
                             () -> new GeneratorSource<Click>(WindowsTest::click, CLICKS, 0),
                             records(Click.class))
-                        .timed(Click::at, ofMillis(LATENESS)))
+                        .withWatermarks(Click::at, ofMillis(LATENESS)))
                 .process(
                     "out",
                     parallelism,
@@ -107,7 +107,7 @@ class WindowsTest {
             clicks ->
                 clicks
                     .keyBy(Click::page, string())
-                    .window(every(ofMillis(700)))
+                    .window(tumbling(ofMillis(700)))
                     .aggregate("views", 2, count(), Views::new, records(Views.class)),
             WindowsTest::shown);
     assertEquals(expected(700, 700), found);
@@ -150,7 +150,7 @@ class WindowsTest {
         clicks ->
             clicks
                 .keyBy(Click::page, string())
-                .window(every(ofMillis(20)).byClock())
+                .window(tumbling(ofMillis(20)).processingTime())
                 .aggregate("views", 2, count(), Views::new, records(Views.class)),
         views -> {
           totals.merge(views.page(), views.count(), Long::sum);
@@ -171,9 +171,9 @@ class WindowsTest {
             records(Click.class));
     assertThrows(
         JobDefinitionException.class,
-        () -> clicks.keyBy(Click::page, string()).window(every(ofMillis(1))));
-    var unused = clicks.timed(Click::at, ofMillis(1));
-    assertThrows(JobDefinitionException.class, () -> clicks.timed(Click::at, ofMillis(1)));
+        () -> clicks.keyBy(Click::page, string()).window(tumbling(ofMillis(1))));
+    var unused = clicks.withWatermarks(Click::at, ofMillis(1));
+    assertThrows(JobDefinitionException.class, () -> clicks.withWatermarks(Click::at, ofMillis(1)));
     JobDefinition job =
         JobDefinition.of(
             (other, arguments) ->

@@ -67,7 +67,7 @@ class BadSourceRecordsTest {
                 rest.accept(
                     builder
                         .source("trips", 1, () -> new Skipping(trips), records(Trip.class))
-                        .timed(Trip::at, Duration.ZERO)),
+                        .withWatermarks(Trip::at, Duration.ZERO)),
             JobArguments.none());
     try (SteppedJob job = SteppedJob.start(definition)) {
       job.end();
@@ -81,7 +81,7 @@ class BadSourceRecordsTest {
         trips ->
             trips
                 .keyBy(Trip::station, string())
-                .window(Windows.every(Duration.ofHours(1)))
+                .window(Windows.tumbling(Duration.ofHours(1)))
                 .aggregate("hourly", 2, Aggregates.count(), (key, window, n) -> n, longs())
                 .sink("out", 1, () -> new ListSink<>(counts)),
         GOOD,
@@ -135,7 +135,7 @@ class BadSourceRecordsTest {
                               throw new BadRecordException("of the selector");
                             },
                             string())
-                        .window(Windows.every(Duration.ofHours(1)))
+                        .window(Windows.tumbling(Duration.ofHours(1)))
                         .aggregate("hourly", 2, Aggregates.count(), (key, window, n) -> n, longs()),
                 GOOD));
     assertEquals(List.of(), refused);

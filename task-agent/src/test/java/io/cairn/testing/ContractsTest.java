@@ -70,7 +70,7 @@ class ContractsTest {
             new SinkTaskCode<>(
                 () -> new TransactionalFileSink<String>(output.toUri(), line -> line),
                 context,
-                context.store().taskState(),
+                context.store().operatorState(),
                 0,
                 committed -> {}),
         instances,
@@ -107,7 +107,7 @@ class ContractsTest {
 
     @Override
     public void open(TaskContext context) {
-      next = context.restored().map(octets -> ByteBuffer.wrap(octets).getLong()).orElse(0L);
+      next = context.restored().map(bytes -> ByteBuffer.wrap(bytes).getLong()).orElse(0L);
     }
 
     @Override

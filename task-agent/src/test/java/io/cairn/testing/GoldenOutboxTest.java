@@ -47,7 +47,7 @@ class GoldenOutboxTest {
             new SinkTaskCode<>(
                 () -> new Outbox<>(record -> record, Serializers.string(), new Noting()),
                 context,
-                context.store().taskState(),
+                context.store().operatorState(),
                 0,
                 committed -> {},
                 Optional.empty()),

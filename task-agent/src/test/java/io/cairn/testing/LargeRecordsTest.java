@@ -102,9 +102,9 @@ class LargeRecordsTest {
             string(),
             texts ->
                 texts
-                    .timedMillis(text -> 0, Duration.ZERO)
+                    .withWatermarksMillis(text -> 0, Duration.ZERO)
                     .keyBy(text -> "all", string())
-                    .window(Windows.every(Duration.ofHours(1)))
+                    .window(Windows.tumbling(Duration.ofHours(1)))
                     .aggregate("joined", 1, new Joined(), (key, window, all) -> all, string())
                     .keyBy(all -> all, string())
                     .process("length", 2, Length::new, longs()))) {
@@ -134,7 +134,7 @@ class LargeRecordsTest {
           assertThrows(
               IllegalArgumentException.class, () -> run.process("0123456789".repeat(1_000_000)));
       assertEquals(
-          "a record has 70,000,004 octets, more than 67,108,864: emit its parts one by one",
+          "a record has 70,000,004 bytes, more than 67,108,864: emit its parts one by one",
           refused.getMessage());
     }
   }

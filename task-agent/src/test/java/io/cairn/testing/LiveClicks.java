@@ -30,7 +30,8 @@ final class LiveClicks {
   }
 
   Stream<Click> read(JobBuilder job, String id, Watermarks watermarks) {
-    return job.source(id, 1, Reader::new, records(Click.class)).timedMillis(Click::at, watermarks);
+    return job.source(id, 1, Reader::new, records(Click.class))
+        .withWatermarksMillis(Click::at, watermarks);
   }
 
   private final class Reader implements SplitSource<Click> {

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Operator;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Output;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import io.cairn.storage.state.IncompatibleStateException;
 import java.nio.file.Path;
 import java.util.List;
@@ -129,15 +129,15 @@ class NewVersionTest {
 
     @Override
     public void process(Integer record, Output<Integer> out) throws Exception {
-      TaskList<Integer> list = declare();
+      OperatorState<Integer> list = declare();
       for (Integer each : list.get()) {
         out.emit(each);
       }
       list.add(record);
     }
 
-    private TaskList<Integer> declare() {
-      return told.taskList(name, Serializers.integers(), TaskList.Sharing.DEALT);
+    private OperatorState<Integer> declare() {
+      return told.operatorState(name, Serializers.integers(), OperatorState.Redistribution.SPLIT);
     }
   }
 

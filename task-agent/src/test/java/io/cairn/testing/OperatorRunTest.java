@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Operator;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Output;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import io.cairn.api.Timers;
 import io.cairn.api.ValueState;
 import java.nio.file.Path;
@@ -54,11 +54,12 @@ class OperatorRunTest {
 
   /** Keeps what it has seen in a list that is shared out. */
   private static final class Seen implements Operator<Integer, Integer> {
-    private TaskList<Integer> seen;
+    private OperatorState<Integer> seen;
 
     @Override
     public void open(TaskContext context) {
-      seen = context.taskList("seen", Serializers.integers(), TaskList.Sharing.DEALT);
+      seen =
+          context.operatorState("seen", Serializers.integers(), OperatorState.Redistribution.SPLIT);
     }
 
     @Override

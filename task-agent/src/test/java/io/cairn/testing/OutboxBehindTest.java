@@ -22,7 +22,7 @@ class OutboxBehindTest {
 
   @TempDir Path directory;
   private final List<List<String>> transactions = new ArrayList<>();
-  private final LateErrands errands = new LateErrands(new Random(1));
+  private final DeferredSinkCalls errands = new DeferredSinkCalls(new Random(1));
 
   /** Notes each transaction. */
   private final class Noting implements OutboxStore<String> {
@@ -50,7 +50,7 @@ class OutboxBehindTest {
                 new SinkTaskCode<>(
                     () -> new Outbox<>(record -> record, Serializers.string(), new Noting()),
                     context,
-                    context.store().taskState(),
+                    context.store().operatorState(),
                     0,
                     committed -> {},
                     Optional.of(new SinkTaskCode.Beside(directory.resolve("spool"), errands))),

@@ -28,7 +28,7 @@ class OutboxOrderTest {
   private final Map<String, Long> marks = new HashMap<>();
 
   /** What the instances of the newest attempt have to do at the store. */
-  private final List<LateErrands> errands = new ArrayList<>();
+  private final List<DeferredSinkCalls> errands = new ArrayList<>();
 
   private int checkpoints;
 
@@ -67,12 +67,12 @@ class OutboxOrderTest {
         new Instances.Start<>(
             directory.resolve("state-" + checkpoints),
             context -> {
-              LateErrands late = new LateErrands(new Random(1));
+              DeferredSinkCalls late = new DeferredSinkCalls(new Random(1));
               errands.add(late);
               return new SinkTaskCode<>(
                   () -> new Outbox<>(record -> record, Serializers.string(), new Noting()),
                   context,
-                  context.store().taskState(),
+                  context.store().operatorState(),
                   0,
                   committed -> {},
                   Optional.of(new SinkTaskCode.Beside(directory.resolve("spool"), late)));

@@ -3,8 +3,8 @@ package io.cairn.testing;
 import static io.cairn.api.Aggregates.count;
 import static io.cairn.api.Serializers.records;
 import static io.cairn.api.Serializers.string;
-import static io.cairn.api.Windows.every;
 import static io.cairn.api.Windows.session;
+import static io.cairn.api.Windows.tumbling;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -40,16 +40,16 @@ class StreamRunTest {
 
   private static Stream<Views> hourly(Stream<Click> clicks) {
     return clicks
-        .timed(Click::at, ofMinutes(1))
+        .withWatermarks(Click::at, ofMinutes(1))
         .keyBy(Click::page, string())
-        .window(every(ofHours(1)))
+        .window(tumbling(ofHours(1)))
         .lateTo(LATE)
         .aggregate("hourly", 2, count(), Views::of, records(Views.class));
   }
 
   private static Stream<Views> visits(Stream<Click> clicks) {
     return clicks
-        .timed(Click::at, ofSeconds(30))
+        .withWatermarks(Click::at, ofSeconds(30))
         .keyBy(Click::page, string())
         .window(session(ofMinutes(30)))
         .aggregate("visits", 2, count(), Views::of, records(Views.class));
@@ -113,7 +113,7 @@ class StreamRunTest {
             (Stream<String> words) ->
                 words
                     .keyBy(word -> word, string())
-                    .window(session(ofMinutes(30)).byClock())
+                    .window(session(ofMinutes(30)).processingTime())
                     .aggregate("visits", 2, count(), (w, window, n) -> w + " " + n, string()))) {
       run.process("to", "be");
       run.clockReaches(Instant.ofEpochSecond(1_700));

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.BroadcastOperator;
-import io.cairn.api.Expiry;
 import io.cairn.api.InputProgress;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
@@ -16,6 +15,7 @@ import io.cairn.api.JobDefinitionException;
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.KeyedPair;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.Serializer;
@@ -24,7 +24,7 @@ import io.cairn.api.SideOutput;
 import io.cairn.api.Source;
 import io.cairn.api.Stream;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
+import io.cairn.api.Ttl;
 import io.cairn.api.ValueState;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,11 +70,11 @@ class TwoStreamsTest {
                   }
                 },
             records(Said.class))
-        .timed(Said::at);
+        .withTimestamps(Said::at);
   }
 
   private static Stream<String> priced(Stream<Said> said) {
-    Stream<Said> all = said.timed(Said::at, MINUTE);
+    Stream<Said> all = said.withWatermarks(Said::at, MINUTE);
     return only(all, false)
         .keyBy(Said::about, string())
         .asOf(only(all, true).keyBy(Said::about, string()))
@@ -108,14 +108,14 @@ class TwoStreamsTest {
   }
 
   private static Stream<String> withThoseBefore(Stream<Long> numbers) {
-    var all = numbers.timedMillis(number -> number, MINUTE).keyBy(number -> "", string());
+    var all = numbers.withWatermarksMillis(number -> number, MINUTE).keyBy(number -> "", string());
     return all.join(all, Duration.ofSeconds(-11), Duration.ofSeconds(-10))
         .mapAll("both", 1, (one, other) -> one + " " + other.isPresent(), string());
   }
 
   /** Each number happened at that millisecond. */
   private static Stream<String> oddWithEven(Stream<Long> numbers) {
-    Stream<Long> all = numbers.timedMillis(number -> number, MINUTE);
+    Stream<Long> all = numbers.withWatermarksMillis(number -> number, MINUTE);
     return withRest(all, 1)
         .asOf(withRest(all, 0))
         .map("both", 1, (odd, even) -> odd + " " + even, string());
@@ -132,7 +132,7 @@ class TwoStreamsTest {
                   }
                 },
             Serializers.longs())
-        .timedMillis(number -> number);
+        .withTimestampsMillis(number -> number);
   }
 
   @Test
@@ -181,9 +181,9 @@ class TwoStreamsTest {
         StreamRun.of(
             records(Said.class),
             (Stream<Said> said) ->
-                said.timed(Said::at, MINUTE)
+                said.withWatermarks(Said::at, MINUTE)
                     .keyBy(Said::about, string())
-                    .first("once", 2, Duration.ofMinutes(10)))) {
+                    .deduplicate("once", 2, Duration.ofMinutes(10)))) {
       run.process(order("a", 0, "1"), order("b", 1, "2"), order("a", 9, "again"));
       run.checkpoint();
       run.process(order("a", 10, "3"));
@@ -199,12 +199,12 @@ class TwoStreamsTest {
 
   /** Says what it knew, and remembers what comes for ten minutes. */
   private static final class Memory implements KeyedOperator<String, Said, String> {
-    private final Expiry expiry;
+    private final Ttl expiry;
 
     @SuppressWarnings("NullAway.Init") // set by open, before all else
     private ValueState<String> last;
 
-    Memory(Expiry expiry) {
+    Memory(Ttl expiry) {
       this.expiry = expiry;
     }
 
@@ -222,12 +222,12 @@ class TwoStreamsTest {
 
   @Test
   void aStateIsThereForATimeOfTheStream() throws Exception {
-    Expiry expiry = Expiry.after(Duration.ofMinutes(10));
+    Ttl expiry = Ttl.of(Duration.ofMinutes(10));
     try (var run =
         StreamRun.of(
             records(Said.class),
             (Stream<Said> said) ->
-                said.timed(Said::at, Duration.ZERO)
+                said.withWatermarks(Said::at, Duration.ZERO)
                     .keyBy(Said::about, string())
                     .process("memory", 2, () -> new Memory(expiry), string()))) {
       run.process(order("a", 0, "1"), order("a", 1, "2"));
@@ -245,7 +245,7 @@ class TwoStreamsTest {
 
   @Test
   void aStateIsThereForATimeOfTheClock() throws Exception {
-    Expiry expiry = Expiry.after(Duration.ofMinutes(10)).byClock();
+    Ttl expiry = Ttl.of(Duration.ofMinutes(10)).processingTime();
     try (var run = OperatorRun.ofKeyed(() -> new Memory(expiry), Said::about, string())) {
       run.advanceTo(1_000_000);
       run.process(order("a", 0, "1"));
@@ -262,11 +262,11 @@ class TwoStreamsTest {
   /** Writes behind each order what all rates were. */
   private static final class AllRates implements BroadcastOperator<Said, Said, String> {
     @SuppressWarnings("NullAway.Init") // set by open, before all else
-    private TaskList<String> known;
+    private OperatorState<String> known;
 
     @Override
     public void open(TaskContext context) {
-      known = context.taskList("known", string(), TaskList.Sharing.SAME);
+      known = context.operatorState("known", string(), OperatorState.Redistribution.BROADCAST);
     }
 
     @Override
@@ -369,11 +369,11 @@ class TwoStreamsTest {
               Stream<Long> firsts =
                   builder
                       .source("fast", 1, () -> new Minutes(fast), longs())
-                      .timedMillis(minute -> 60_000 * minute, Duration.ZERO);
+                      .withWatermarksMillis(minute -> 60_000 * minute, Duration.ZERO);
               Stream<Long> seconds =
                   builder
                       .source("slow", 1, () -> new Minutes(slow), longs())
-                      .timedMillis(minute -> 60_000 * minute, Duration.ZERO);
+                      .withWatermarksMillis(minute -> 60_000 * minute, Duration.ZERO);
               firsts
                   .keyBy(minute -> 0L, longs())
                   .with(seconds.keyBy(minute -> 0L, longs()))

@@ -118,7 +118,7 @@ class WatermarksTest {
         (builder, arguments) -> {
           Stream<Click> old = others.read(builder, "old", IN_ORDER);
           Stream<Click> both = clicks.read(builder, "clicks", IN_ORDER).union(old);
-          count(both.timedMillis(Click::at), Windows.every(ofSeconds(60)), 2);
+          count(both.withTimestampsMillis(Click::at), Windows.tumbling(ofSeconds(60)), 2);
         },
         Map.of());
     Random random = new Random(1); // proofs are under way while the other stream advances
@@ -138,7 +138,7 @@ class WatermarksTest {
               others
                   .read(builder, "rare", IN_ORDER)
                   .keyBy(Click::page, string())
-                  .window(Windows.every(ofSeconds(60)))
+                  .window(Windows.tumbling(ofSeconds(60)))
                   .aggregate(
                       "minutes",
                       1,
@@ -146,7 +146,7 @@ class WatermarksTest {
                       (page, window, n) -> new Click(page, window.last().toEpochMilli()),
                       records(Click.class));
           Stream<Click> both = clicks.read(builder, "clicks", IN_ORDER).union(minutes);
-          count(both.timedMillis(Click::at), Windows.every(ofSeconds(60)), 1);
+          count(both.withTimestampsMillis(Click::at), Windows.tumbling(ofSeconds(60)), 1);
         },
         Map.of());
     clickUntil(80);
@@ -155,9 +155,9 @@ class WatermarksTest {
 
   @Test
   void theLastWindowClosesAfterARestartThoughNoRecordComes() throws Exception {
-    start(counting(Windows.every(ofSeconds(60)), 1), Map.of());
+    start(counting(Windows.tumbling(ofSeconds(60)), 1), Map.of());
     clickUntil(8);
-    job.goOn(define(counting(Windows.every(ofSeconds(60)), 2), Map.of()));
+    job.goOn(define(counting(Windows.tumbling(ofSeconds(60)), 2), Map.of()));
     idleUntil(100);
     assertEquals(List.of("home 0 2"), emitted);
   }
@@ -165,7 +165,7 @@ class WatermarksTest {
   @Test
   void aRecordOf2099IsKeptAndLaterWindowsStillCome() throws Exception {
     clicks.write("odd", YEAR_2099);
-    start(counting(Windows.every(ofSeconds(20)), 2), Map.of());
+    start(counting(Windows.tumbling(ofSeconds(20)), 2), Map.of());
     clickUntil(24);
     assertEquals(List.of("home 0 5"), emitted);
     clicks.end();
@@ -179,7 +179,7 @@ class WatermarksTest {
     start(
         (builder, arguments) -> {
           Stream<Click> stream = clicks.read(builder, "clicks", IN_ORDER).futureRecordsTo(FUTURE);
-          count(stream, Windows.every(ofSeconds(20)), 1);
+          count(stream, Windows.tumbling(ofSeconds(20)), 1);
           stream.side(FUTURE).sink("future", 1, () -> new ListSink<>(future));
         },
         Map.of());
@@ -207,7 +207,7 @@ class WatermarksTest {
 
   @Test
   void aRewindBringsOutputBackAndEmitsNoTumblingWindowTwice() throws Exception {
-    poisonAndRewind(Windows.every(ofSeconds(60)));
+    poisonAndRewind(Windows.tumbling(ofSeconds(60)));
     assertEquals(List.of("home 0 2", "home 60 15"), emitted);
   }
 
@@ -219,7 +219,7 @@ class WatermarksTest {
 
   @Test
   void aRewindLeavesASaneWatermarkAlone() throws Exception {
-    Job code = counting(Windows.every(ofSeconds(60)), 1);
+    Job code = counting(Windows.tumbling(ofSeconds(60)), 1);
     start(code, Map.of());
     clickUntil(16);
     job.goOn(define(code, Map.of(Watermarks.REWIND_ARGUMENT, "true")));
@@ -250,7 +250,7 @@ class WatermarksTest {
                   1,
                   () -> AsyncCalls.one((Click click) -> lastBarrier.thenApply(none -> click)),
                   records(Click.class));
-          count(answers.timedMillis(Click::at), Windows.every(ofSeconds(4)), 2);
+          count(answers.withTimestampsMillis(Click::at), Windows.tumbling(ofSeconds(4)), 2);
         },
         Map.of());
     clickUntil(8);
@@ -266,7 +266,7 @@ class WatermarksTest {
 
   @Test
   void settingsThatWouldFailSilentlyAreRefused() {
-    Windows windows = Windows.every(ofSeconds(1));
+    Windows windows = Windows.tumbling(ofSeconds(1));
     assertRefused(
         "reads source 'others', which waits when idle, and source 'clicks', which follows",
         (builder, arguments) ->

@@ -47,7 +47,7 @@ class WindowOperatorTest {
               Stream<Long> numbers =
                   builder.source(
                       "numbers", 1, () -> new GeneratorSource<Long>(n -> n, 1, 0), longs());
-              var unused = part.apply(numbers.timedMillis(number -> number, ofMillis(0)));
+              var unused = part.apply(numbers.withWatermarksMillis(number -> number, ofMillis(0)));
             },
             JobArguments.none());
     @SuppressWarnings("unchecked") // as it was defined above
@@ -65,7 +65,7 @@ class WindowOperatorTest {
 
   @Test
   void whatComesTooLateForAllItsWindowsGoesToTheSide() throws Exception {
-    try (var run = counts(Windows.every(ofMillis(100)), windows -> windows.lateTo(LATE))) {
+    try (var run = counts(Windows.tumbling(ofMillis(100)), windows -> windows.lateTo(LATE))) {
       run.process(101L, 151L);
       run.timeReaches(199);
       run.process(111L);
@@ -86,7 +86,7 @@ class WindowOperatorTest {
     try (var run =
         counts(
             Windows.sliding(ofMillis(200), ofMillis(100)),
-            windows -> windows.lateFor(ofMillis(50)).lateTo(LATE))) {
+            windows -> windows.allowedLateness(ofMillis(50)).lateTo(LATE))) {
       run.process(101L);
       run.timeReaches(210);
       run.process(111L); // the window from 0 on has ended
@@ -101,7 +101,7 @@ class WindowOperatorTest {
 
   @Test
   void resultsMayComeEarly() throws Exception {
-    try (var run = counts(Windows.every(ofMillis(100)), w -> w.early(ofMillis(1_000)))) {
+    try (var run = counts(Windows.tumbling(ofMillis(100)), w -> w.early(ofMillis(1_000)))) {
       run.process(101L, 111L);
       run.advanceTo(999);
       assertEquals(List.of(), run.emitted());
@@ -132,7 +132,7 @@ class WindowOperatorTest {
             numbers ->
                 numbers
                     .keyBy(WindowOperatorTest::key, longs())
-                    .window(Windows.every(ofMillis(100)))
+                    .window(Windows.tumbling(ofMillis(100)))
                     .aggregate(
                         "top",
                         1,

@@ -66,7 +66,7 @@ final class Jobs {
         (define, arguments) ->
             define
                 .source(
-                    "in", 1, kafka.source(topic, Messages.octets()).untilNow(), Serializers.bytes())
+                    "in", 1, kafka.source(topic, Messages.bytes()).untilNow(), Serializers.bytes())
                 .sink("count", 1, () -> counting);
     LocalJob.run(job, Map.of());
     return counting.perSecond();
@@ -89,7 +89,7 @@ final class Jobs {
         (define, arguments) ->
             define
                 .source("numbers", 1, () -> source, Serializers.bytes())
-                .sink("out", 1, kafka.sink(topic, Messages.octets())),
+                .sink("out", 1, kafka.sink(topic, Messages.bytes())),
         Map.of());
     return source;
   }

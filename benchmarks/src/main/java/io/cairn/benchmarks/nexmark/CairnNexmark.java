@@ -68,7 +68,7 @@ final class CairnNexmark {
                   PARALLELISM,
                   () -> new GeneratorSource<>(events::event, count, 0),
                   records(Event.class))
-              .timedMillis(Event::at, Duration.ZERO);
+              .withWatermarksMillis(Event::at, Duration.ZERO);
       if (query == 8 || query == 20) {
         JoinQueries joins = new JoinQueries(PARALLELISM, all);
         Stream<?> results = query == 8 ? joins.q8() : joins.q20();

@@ -116,7 +116,7 @@ public final class GrowingState implements Job {
   }
 
   private static final class Pages implements KeyedOperator<Long, Long, Long> {
-    private final byte[] octets = new byte[PAGE_BYTES];
+    private final byte[] bytes = new byte[PAGE_BYTES];
 
     @SuppressWarnings("NullAway.Init") // set by open, before all else
     private ValueState<byte[]> page;
@@ -128,8 +128,8 @@ public final class GrowingState implements Job {
 
     @Override
     public void process(Long key, Long record, Output<Long> out) throws Exception {
-      new Random(record).nextBytes(octets);
-      page.put(octets);
+      new Random(record).nextBytes(bytes);
+      page.put(bytes);
     }
   }
 }

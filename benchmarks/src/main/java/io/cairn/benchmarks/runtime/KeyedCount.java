@@ -13,8 +13,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The job that is measured: records with a key of 8 octets, drawn evenly from so many, and for each
- * key a count of 8 octets in RocksDB. Every record reads and writes its count.
+ * The job that is measured: records with a key of 8 bytes, drawn evenly from so many, and for each
+ * key a count of 8 bytes in RocksDB. Every record reads and writes its count.
  */
 public final class KeyedCount implements Job {
   static final String KEYS = "keys";

@@ -12,7 +12,7 @@ import java.nio.file.StandardOpenOption;
  * task writes, the other reads at any time; times are {@link System#nanoTime}, which on Linux is
  * one clock for all processes.
  *
- * <p>All numbers have 8 octets: records processed since the last {@link #begin}, how often it has
+ * <p>All numbers have 8 bytes: records processed since the last {@link #begin}, how often it has
  * begun, time of the first record since, time of the newest one, number of pauses, and for each of
  * the last {@value #PAUSES} pauses its begin and its end.
  */

@@ -140,10 +140,10 @@ public final class RandomPages implements Job {
         requireNonNull(reads).processed(System.nanoTime());
         return;
       }
-      byte[] octets = new byte[PAGE_BYTES];
-      random.nextBytes(octets);
-      octets[0] = before == null ? 0 : before[0];
-      page.put(octets);
+      byte[] bytes = new byte[PAGE_BYTES];
+      random.nextBytes(bytes);
+      bytes[0] = before == null ? 0 : before[0];
+      page.put(bytes);
     }
   }
 }

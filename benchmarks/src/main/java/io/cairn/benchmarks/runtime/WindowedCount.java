@@ -26,9 +26,9 @@ public final class WindowedCount implements Job {
     var unused =
         job.source(
                 "numbers", 1, () -> new GeneratorSource<Long>(n -> n, 0, rate), Serializers.longs())
-            .timedMillis(number -> number / 1_000, Duration.ZERO)
+            .withWatermarksMillis(number -> number / 1_000, Duration.ZERO)
             .keyBy(number -> KeyedCount.key(number % keys, Long.MAX_VALUE), Serializers.longs())
-            .window(Windows.every(Duration.ofDays(1)))
+            .window(Windows.tumbling(Duration.ofDays(1)))
             .aggregate(
                 "count", 1, Aggregates.sum(one), (key, window, sum) -> sum, Serializers.longs());
   }

@@ -29,7 +29,7 @@ class GrafanaBoardTest {
   @Test
   void each_panel_asks_for_figures_that_exist() throws IOException {
     String expressions = String.join("\n", expressions());
-    KnownFigures.assertKnown(expressions);
+    KnownMetrics.assertKnown(expressions);
     String rules = Files.readString(DEPLOY.resolve("prometheus/cairn-rules.yaml"), UTF_8);
     for (Matcher name = RECORDED.matcher(expressions); name.find(); ) {
       assertTrue(rules.contains("record: " + name.group() + "\n"), name.group());

@@ -56,7 +56,7 @@ class PrometheusFilesTest {
   void the_rules_ask_for_figures_that_exist() throws IOException {
     StringBuilder expressions = new StringBuilder();
     rules().forEach(rule -> expressions.append(rule.get("expr")).append('\n'));
-    KnownFigures.assertKnown(expressions.toString());
+    KnownMetrics.assertKnown(expressions.toString());
   }
 
   /** Else Prometheus overwrites the label "job" of a job's figures, and rules see one job. */

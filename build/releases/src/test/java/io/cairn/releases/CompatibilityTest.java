@@ -31,6 +31,13 @@ class CompatibilityTest {
               "io.cairn.formats.JsonLines.begin(java.io.OutputStream):"
                   + " METHOD_NOW_THROWS_CHECKED_EXCEPTION"));
 
+  /**
+   * Declarations that were public in a release, but of no use to a job. No signature of the API and
+   * no connector has named the first package. A plan that is constructed by hand cannot be run.
+   */
+  private static final List<String> NEVER_OFFERED =
+      List.of("io.cairn.encoding.octets.", "io.cairn.api.JobPlan(");
+
   /** {@code bin/release} commits this file as the baseline of the new release. */
   private static final Path CURRENT = Path.of("target/api.jar");
 
@@ -46,7 +53,10 @@ class CompatibilityTest {
   void theJobsOfAReleaseStillCompileAndLink(Release release) throws IOException {
     List<String> found =
         Incompatibilities.between(
-            Files.readAllBytes(release.baseline()), Files.readAllBytes(CURRENT));
+                Files.readAllBytes(release.baseline()), Files.readAllBytes(CURRENT))
+            .stream()
+            .filter(line -> NEVER_OFFERED.stream().noneMatch(line::startsWith))
+            .toList();
 
     assertEquals(
         BROKEN_BY_A_LATER_RELEASE.getOrDefault(release.version(), List.of()),

@@ -8,6 +8,7 @@ import japicmp.model.JApiBehavior;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
+import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiParameter;
 import java.io.File;
 import java.util.ArrayList;
@@ -17,6 +18,9 @@ import java.util.stream.Collectors;
 /** Asks japicmp which changes keep a job from compiling, or its jar from linking. */
 final class Incompatibilities {
   private final List<String> lines = new ArrayList<>();
+
+  /** How many incompatible changes japicmp has reported, the harmless ones included. */
+  private int findings;
 
   private Incompatibilities() {}
 
@@ -43,7 +47,7 @@ final class Incompatibilities {
 
   private void addClass(JApiClass type) {
     String name = type.getFullyQualifiedName();
-    int before = lines.size();
+    int before = findings;
     add(name, type);
     add(name + " extends", type.getSuperclass());
     type.getInterfaces()
@@ -51,7 +55,7 @@ final class Incompatibilities {
     type.getFields().forEach(field -> add(name + "." + field.getName(), field));
     type.getConstructors().forEach(constructor -> addBehavior(name, constructor));
     type.getMethods().forEach(method -> addBehavior(name + "." + method.getName(), method));
-    if (lines.size() == before && !(type.isBinaryCompatible() && type.isSourceCompatible())) {
+    if (findings == before && !(type.isBinaryCompatible() && type.isSourceCompatible())) {
       lines.add(name + ": a type in one of its signatures has changed");
     }
   }
@@ -67,7 +71,12 @@ final class Incompatibilities {
 
   private void add(String name, JApiCompatibility element) {
     for (JApiCompatibilityChange change : element.getCompatibilityChanges()) {
-      if (!change.isBinaryCompatible() || !change.isSourceCompatible()) {
+      if (change.isBinaryCompatible() && change.isSourceCompatible()) {
+        continue;
+      }
+      findings++;
+      // An implementation of a method that was abstract overrides its default.
+      if (change.getType() != JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT) {
         lines.add(name + ": " + change.getType());
       }
     }

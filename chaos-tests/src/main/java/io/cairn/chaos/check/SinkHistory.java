@@ -50,7 +50,7 @@ public final class SinkHistory {
             violations.add("look " + looks + ": the committed file " + name + " is gone");
           } else if (!found.equals(length)) {
             violations.add(
-                "look %d: the committed file %s had %d octets and has %d"
+                "look %d: the committed file %s had %d bytes and has %d"
                     .formatted(looks, name, length, found));
           }
         });

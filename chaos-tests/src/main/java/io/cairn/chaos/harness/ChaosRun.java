@@ -6,9 +6,9 @@ import io.cairn.chaos.check.CheckpointReader;
 import io.cairn.chaos.check.FaultsHit;
 import io.cairn.chaos.check.LeaderTerms;
 import io.cairn.chaos.check.Liveness;
-import io.cairn.chaos.check.MovementTold;
 import io.cairn.chaos.check.OutputComes;
 import io.cairn.chaos.check.Round;
+import io.cairn.chaos.check.StallAlarms;
 import io.cairn.chaos.check.StandstillsTold;
 import io.cairn.chaos.check.Undisturbed;
 import io.cairn.chaos.check.Verdict;
@@ -82,7 +82,7 @@ public final class ChaosRun {
   private ChaosResult execute(LocalScene scene, Path work, Chronicle chronicle) throws Exception {
     CheckpointReader reader = new CheckpointReader(work, scene.struckFiles());
     OutputComes output = new OutputComes();
-    MovementTold movement = new MovementTold(output);
+    StallAlarms movement = new StallAlarms(output);
     Rounds rounds = new Rounds(scene, chronicle, output);
     List<Verdict> verdicts = new ArrayList<>();
     StandstillsTold standstills = new StandstillsTold(options.intervalMillis());

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.chaos.Typed;
 import io.cairn.chaos.check.CheckpointReader;
 import io.cairn.chaos.check.Flow;
-import io.cairn.chaos.check.MovementTold;
 import io.cairn.chaos.check.OutputComes;
+import io.cairn.chaos.check.StallAlarms;
 import io.cairn.chaos.check.StandstillsTold;
 import io.cairn.chaos.scene.Chronicle;
 import io.cairn.chaos.scene.LocalScene;
@@ -42,10 +42,10 @@ final class Observers implements AutoCloseable {
   private final ScheduledExecutorService alarms = Executors.newSingleThreadScheduledExecutor();
   private final StandstillsTold standstills;
   private final OutputComes output;
-  private final MovementTold movement;
+  private final StallAlarms movement;
 
   /** What they are told, to judge it. */
-  record Checks(StandstillsTold standstills, OutputComes output, MovementTold movement) {}
+  record Checks(StandstillsTold standstills, OutputComes output, StallAlarms movement) {}
 
   Observers(
       LocalScene scene,

@@ -54,7 +54,7 @@ public final class HtmlReport {
     page.append("<h2>What happened</h2><div class='card'>").append(timeline.svg());
     page.append(KEY).append("</div>");
     Curves curves = new Curves(result);
-    page.append("<h2>Throughput (committed octets, or answered calls)</h2><div class='card'>");
+    page.append("<h2>Throughput (committed bytes, or answered calls)</h2><div class='card'>");
     result.options().workloads().forEach(name -> page.append(curves.throughput(name)));
     page.append("</div><h2>Latency of linearizable reads, and of checkpoints</h2>");
     page.append("<div class='card'>").append(curves.reads());

@@ -1,6 +1,6 @@
 package io.cairn.chaos.workload;
 
-import io.cairn.agent.task.Overtaken;
+import io.cairn.agent.task.InFlightRecords;
 import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
 import io.cairn.chaos.check.CheckpointReader;
@@ -72,7 +72,7 @@ final class BankBooks implements CheckpointReader.Audit {
       // What barriers have overtaken is on its way to an account.
       for (Bank.Transfer transfer :
           name.equals(Bank.TAKEN)
-              ? Overtaken.records(store.taskState(), Bank.TRANSFERS)
+              ? InFlightRecords.records(store.operatorState(), Bank.TRANSFERS)
               : List.<Bank.Transfer>of()) {
         found[1] += transfer.amount();
       }

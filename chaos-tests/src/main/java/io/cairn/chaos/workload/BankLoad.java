@@ -56,7 +56,7 @@ final class BankLoad implements Workload {
 
   @Override
   public long progress() {
-    return SinkFiles.octets(output);
+    return SinkFiles.bytes(output);
   }
 
   @Override

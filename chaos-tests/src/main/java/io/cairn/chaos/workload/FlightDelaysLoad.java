@@ -131,7 +131,7 @@ final class FlightDelaysLoad implements Workload {
 
   @Override
   public long progress() {
-    return outputs().stream().mapToLong(SinkFiles::octets).sum();
+    return outputs().stream().mapToLong(SinkFiles::bytes).sum();
   }
 
   @Override

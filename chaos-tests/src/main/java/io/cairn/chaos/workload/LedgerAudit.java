@@ -78,11 +78,11 @@ public record LedgerAudit(
 
   /** How many numbers were processed so far, replays included. */
   public static long processedUntilNow(Path witness) throws IOException {
-    long octets = 0;
+    long bytes = 0;
     for (Path file : SinkFiles.whole(witness)) {
-      octets += Files.size(file);
+      bytes += Files.size(file);
     }
-    return octets / Long.BYTES;
+    return bytes / Long.BYTES;
   }
 
   /** How many records were processed again after a restart. */

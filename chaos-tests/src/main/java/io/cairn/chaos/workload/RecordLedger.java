@@ -156,9 +156,9 @@ public final class RecordLedger implements Job {
       }
       LockSupport.parkNanos(work.toNanos()); // as an operator that asks another service
       count.put(now);
-      byte[] octets = new byte[PAGE_BYTES];
-      new Random(record).nextBytes(octets);
-      page.put(octets);
+      byte[] bytes = new byte[PAGE_BYTES];
+      new Random(record).nextBytes(bytes);
+      page.put(bytes);
       number.clear().putLong(record).flip();
       while (number.hasRemaining()) {
         witness.write(number);

@@ -67,7 +67,7 @@ final class RegistersLoad implements Workload {
   @Override
   public List<Flow> flows() {
     return List.of(
-        new Flow(job.name(), name(), SinkFiles.octetsIn(witness()), false, Duration.ZERO));
+        new Flow(job.name(), name(), SinkFiles.bytesIn(witness()), false, Duration.ZERO));
   }
 
   private Path witness() {

@@ -88,7 +88,7 @@ final class SequenceLoad implements Workload {
     if (watched) {
       look();
     }
-    return SinkFiles.octets(output());
+    return SinkFiles.bytes(output());
   }
 
   /** As it is processed: coordinators may be gone, and it comes all the same. */
@@ -96,9 +96,9 @@ final class SequenceLoad implements Workload {
   public List<Flow> flows() {
     List<Flow> flows = new ArrayList<>();
     for (int copy = 1; copy <= copies; copy++) {
-      long octets = SinkFiles.octetsIn(witness(copy));
+      long bytes = SinkFiles.bytesIn(witness(copy));
       String part = name + RecordLedger.suffix(copy);
-      flows.add(new Flow(name, part, octets, false, pace.pause()));
+      flows.add(new Flow(name, part, bytes, false, pace.pause()));
     }
     return flows;
   }

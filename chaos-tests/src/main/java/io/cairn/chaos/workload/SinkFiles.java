@@ -37,12 +37,12 @@ public final class SinkFiles {
   }
 
   /** How much is committed; 0 when there is nothing yet. */
-  static long octets(Path output) {
-    return octetsIn(committedDirectory(output));
+  static long bytes(Path output) {
+    return bytesIn(committedDirectory(output));
   }
 
   /** How much the files of a directory hold; 0 when it is not there. */
-  static long octetsIn(Path directory) {
+  static long bytesIn(Path directory) {
     try {
       long sum = 0;
       for (Path file : whole(directory)) {

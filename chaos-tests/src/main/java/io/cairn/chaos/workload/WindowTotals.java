@@ -51,9 +51,9 @@ public final class WindowTotals implements Job {
                 2,
                 kafka.source(FaultyKafka.EVENTS, Messages.json(Event.class)),
                 Serializers.records(Event.class))
-            .timed(event -> Instant.ofEpochMilli(event.at()), ALLOWED_DELAY)
+            .withWatermarks(event -> Instant.ofEpochMilli(event.at()), ALLOWED_DELAY)
             .keyBy(Event::item, Serializers.string())
-            .window(Windows.every(WINDOW))
+            .window(Windows.tumbling(WINDOW))
             .lateTo(LATE)
             .aggregate(
                 "totals",

@@ -4,9 +4,9 @@ package io.cairn.agent.task;
 public final class AheadAfterRestore {
   private AheadAfterRestore() {}
 
-  /** Instead of {@code PartTime.watermark}. */
+  /** Instead of {@code SplitWatermark.watermark}. */
   public static long promised(Object part) {
-    long promised = ((PartTime) part).watermark();
-    return promised == StreamTime.UNKNOWN ? promised : promised + 200;
+    long promised = ((SplitWatermark) part).watermark();
+    return promised == WatermarkValues.UNKNOWN ? promised : promised + 200;
   }
 }

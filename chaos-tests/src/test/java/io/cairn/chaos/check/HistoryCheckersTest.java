@@ -115,7 +115,7 @@ class HistoryCheckersTest {
     SinkHistory grown = new SinkHistory();
     grown.compare(Map.of("a", 5L));
     grown.compare(Map.of("a", 6L));
-    assertFound("had 5 octets and has 6", grown.verdict());
+    assertFound("had 5 bytes and has 6", grown.verdict());
   }
 
   private static void assertFound(String words, Verdict verdict) {

@@ -136,7 +136,7 @@ class RoundCheckersTest {
             {"alarms":[{"kind":"job-stands-still","severity":"critical","subjects":["slow"]}]}
             """);
     OutputComes output = new OutputComes();
-    MovementTold told = new MovementTold(output);
+    StallAlarms told = new StallAlarms(output);
     for (int second = 0; second <= 120; second++) {
       Flow flow = new Flow("slow", "slow", Math.min(second, outputUntil), false, Duration.ZERO);
       output.look(1_000L * second, List.of(flow), () -> "");

@@ -12,10 +12,10 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
-import io.cairn.coordinator.movement.LiveMovement;
-import io.cairn.coordinator.movement.RecentPaces;
-import io.cairn.coordinator.movement.TaskFigures;
-import io.cairn.coordinator.movement.TaskHealth;
+import io.cairn.coordinator.progress.RecentPaces;
+import io.cairn.coordinator.progress.ReportedProgress;
+import io.cairn.coordinator.progress.TaskCounters;
+import io.cairn.coordinator.progress.TaskHealth;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -102,7 +102,7 @@ final class PlayedJob {
   }
 
   /** Its tasks have processed for so long; the agents say so. */
-  void process(long nowMillis, long forMillis, LiveMovement told) {
+  void process(long nowMillis, long forMillis, ReportedProgress told) {
     double rate = rate(nowMillis);
     reads.clear();
     if (left >= 0) {
@@ -132,7 +132,7 @@ final class PlayedJob {
   }
 
   private void tell(
-      OperatorNode node, int instance, double perSecond, long forMillis, LiveMovement told) {
+      OperatorNode node, int instance, double perSecond, long forMillis, ReportedProgress told) {
     int task = part.graph().firstTask(node.id()) + instance;
     int skew = instance == 0 ? 0 : random.nextInt(7);
     long busy = Math.max(1, busy(node.id()) - skew) * forMillis / 100;
@@ -146,20 +146,20 @@ final class PlayedJob {
     all[2] += busy;
     all[3] += blocked;
     all[4] += forMillis - busy - blocked;
-    TaskFigures.Input input =
-        source && left >= 0 ? new TaskFigures.Input(all[1], left / sourceTasks()) : null;
+    TaskCounters.Input input =
+        source && left >= 0 ? new TaskCounters.Input(all[1], left / sourceTasks()) : null;
     int queue = node.id().equals(part.slow()) ? 95 : source ? 0 : random.nextInt(20);
     told.put(
         id,
         task,
-        new TaskFigures(
+        new TaskCounters(
             1,
             all[0],
             all[1],
             all[2],
             all[3],
             all[4],
-            TaskFigures.Still.NOT,
+            TaskCounters.Still.NOT,
             input,
             null,
             queue,

@@ -118,9 +118,9 @@ public final class HonestJob implements Job {
       Stream<String> of(JobBuilder job) {
         Stream<String> counts =
             numbers(job, "numbers", 1)
-                .timedMillis(number -> number, Duration.ofMillis(RECORDS))
+                .withWatermarksMillis(number -> number, Duration.ofMillis(RECORDS))
                 .keyBy(number -> number % 3, Serializers.longs())
-                .window(Windows.every(Duration.ofMillis(50)))
+                .window(Windows.tumbling(Duration.ofMillis(50)))
                 .lateTo(LATE)
                 .aggregate(
                     "counts",
@@ -136,7 +136,7 @@ public final class HonestJob implements Job {
       @Override
       Stream<String> of(JobBuilder job) {
         return numbers(job, "numbers", 2)
-            .timedMillis(number -> number, Duration.ofMillis(10))
+            .withWatermarksMillis(number -> number, Duration.ofMillis(10))
             .keyBy(number -> number % 11, Serializers.longs())
             .process("alarms", 2, Alarms::new, Serializers.string());
       }
@@ -157,7 +157,7 @@ public final class HonestJob implements Job {
 
   private static Stream<String> windowed(JobBuilder job, Windows windows) {
     return numbers(job, "numbers", 2)
-        .timedMillis(number -> number / 20 * 20 + number % 4, Duration.ofMillis(20))
+        .withWatermarksMillis(number -> number / 20 * 20 + number % 4, Duration.ofMillis(20))
         .keyBy(number -> number % 5, Serializers.longs())
         .window(windows)
         .aggregate(

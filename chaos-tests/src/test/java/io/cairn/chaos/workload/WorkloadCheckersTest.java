@@ -130,9 +130,9 @@ class WorkloadCheckersTest {
         .map(line -> Long.parseLong(line.substring(0, line.indexOf(' '))))
         .distinct()
         .forEach(numbers::putLong);
-    byte[] octets = new byte[numbers.position()];
-    numbers.flip().get(octets);
-    Files.write(Files.createDirectories(here.resolve("witness")).resolve("1-0"), octets);
+    byte[] bytes = new byte[numbers.position()];
+    numbers.flip().get(bytes);
+    Files.write(Files.createDirectories(here.resolve("witness")).resolve("1-0"), bytes);
     return LedgerAudit.read(here.resolve("committed"), here.resolve("witness"));
   }
 }

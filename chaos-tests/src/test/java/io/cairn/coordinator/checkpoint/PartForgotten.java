@@ -8,7 +8,7 @@ import java.util.function.IntPredicate;
 public final class PartForgotten {
   private PartForgotten() {}
 
-  /** Instead of {@code PartRules.failMore}. */
+  /** Instead of {@code RegionRules.failMore}. */
   public static ClusterState failMore(ClusterState state, JobState job, IntPredicate failed) {
     return state;
   }

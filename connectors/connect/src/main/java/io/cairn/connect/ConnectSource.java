@@ -1,11 +1,11 @@
 package io.cairn.connect;
 
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import io.cairn.connect.RunningConnector.Division;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,9 +57,9 @@ final class ConnectSource<T> implements Source<T> {
       RunningConnector connector,
       Map<String, String> settings,
       Offsets offsets,
-      TaskList<SourceOffset> kept,
+      OperatorState<SourceOffset> kept,
       Emitter<T> emitter,
-      InputPart split,
+      InputSplit split,
       int formatLevel) {}
 
   ConnectSource(Connector connector, Conversion<T> conversion) {
@@ -69,8 +69,9 @@ final class ConnectSource<T> implements Source<T> {
 
   @Override
   public void open(TaskContext context) throws Exception {
-    TaskList<SourceOffset> kept =
-        context.taskList("connect-offsets", SourceOffset.SERIALIZER, TaskList.Sharing.TO_ALL);
+    OperatorState<SourceOffset> kept =
+        context.operatorState(
+            "connect-offsets", SourceOffset.SERIALIZER, OperatorState.Redistribution.UNION);
     elsewhere = context.instance() > 0;
     if (elsewhere) {
       kept.set(List.of());
@@ -86,7 +87,7 @@ final class ConnectSource<T> implements Source<T> {
             offsets,
             kept,
             new Emitter<>(connector, conversion, context, connector.failures(settings)),
-            context.inputPart("connector"),
+            context.inputSplit("connector"),
             context.formatLevel());
     running = now;
     now.connector().begin();

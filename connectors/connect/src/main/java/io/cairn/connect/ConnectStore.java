@@ -1,10 +1,10 @@
 package io.cairn.connect;
 
 import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import io.cairn.api.outbox.OutboxStore;
 import io.cairn.api.outbox.RefusedRecordsException;
 import io.cairn.api.outbox.RefusedRecordsException.Refusal;
@@ -90,8 +90,9 @@ final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Plac
 
   @Override
   public void open(TaskContext context) throws IOException {
-    TaskList<Numbering.Next> kept =
-        context.taskList("connect-places", Numbering.SERIALIZER, TaskList.Sharing.TO_ALL);
+    OperatorState<Numbering.Next> kept =
+        context.operatorState(
+            "connect-places", Numbering.SERIALIZER, OperatorState.Redistribution.UNION);
     Place first =
         numbering.open(kept, context.instance(), context.parallelism(), System.currentTimeMillis());
     Map<String, String> settings = connector.settings(context.operatorId());

@@ -37,8 +37,8 @@ final class JsonText {
 
   /** The value as JSON. What is text or bytes already is taken for JSON. */
   static byte[] of(@Nullable Schema schema, Object value) {
-    if (value instanceof byte[] octets) {
-      return octets;
+    if (value instanceof byte[] bytes) {
+      return bytes;
     }
     if (value instanceof String text) {
       return text.getBytes(UTF_8);
@@ -64,11 +64,11 @@ final class JsonText {
       out.append(number);
     } else if (value instanceof Boolean) {
       out.append(value);
-    } else if (value instanceof byte[] octets) {
-      text(Base64.getEncoder().encodeToString(octets));
-    } else if (value instanceof ByteBuffer octets) {
-      byte[] copy = new byte[octets.remaining()];
-      octets.duplicate().get(copy);
+    } else if (value instanceof byte[] bytes) {
+      text(Base64.getEncoder().encodeToString(bytes));
+    } else if (value instanceof ByteBuffer bytes) {
+      byte[] copy = new byte[bytes.remaining()];
+      bytes.duplicate().get(copy);
       text(Base64.getEncoder().encodeToString(copy));
     } else {
       text(value.toString());

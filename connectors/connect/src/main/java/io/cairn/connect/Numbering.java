@@ -1,8 +1,8 @@
 package io.cairn.connect;
 
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
-import io.cairn.api.TaskList;
 import java.util.List;
 
 /**
@@ -47,7 +47,7 @@ final class Numbering {
    *
    * @return the place of this attempt's first record
    */
-  Place open(TaskList<Next> kept, int instance, int parallelism, long millis) {
+  Place open(OperatorState<Next> kept, int instance, int parallelism, long millis) {
     List<Next> before = kept.get();
     if (before.size() == 1 && before.get(0).parallelism == parallelism) {
       next = before.get(0);

@@ -1,6 +1,6 @@
 package io.cairn.connect;
 
-import io.cairn.api.TaskList;
+import io.cairn.api.OperatorState;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +45,7 @@ final class Offsets implements OffsetStorageReader {
   }
 
   /** Makes them part of the next checkpoint. */
-  void keep(TaskList<SourceOffset> list) {
+  void keep(OperatorState<SourceOffset> list) {
     list.set(
         byPartition.entrySet().stream()
             .map(one -> new SourceOffset(one.getKey(), one.getValue()))

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /**
  * How far a connector has read one of its partitions, as a checkpoint has it. The values are as
  * they are after Kafka Connect has kept them as JSON, which is what connectors expect: whole
- * numbers are {@code Long}, others {@code Double}, octets are text in Base64.
+ * numbers are {@code Long}, others {@code Double}, bytes are text in Base64.
  */
 record SourceOffset(Map<String, Object> partition, Map<String, Object> offset) {
   private static final String SCHEMA = "connect-offset/1";
@@ -46,8 +46,8 @@ record SourceOffset(Map<String, Object> partition, Map<String, Object> offset) {
     if (value instanceof Float number) {
       return number.doubleValue();
     }
-    if (value instanceof byte[] octets) {
-      return Base64.getEncoder().encodeToString(octets);
+    if (value instanceof byte[] bytes) {
+      return Base64.getEncoder().encodeToString(bytes);
     }
     if (value instanceof Long
         || value instanceof Double

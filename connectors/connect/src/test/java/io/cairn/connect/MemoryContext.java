@@ -1,12 +1,12 @@
 package io.cairn.connect;
 
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
 import io.cairn.api.JobArguments;
 import io.cairn.api.KeyGroupRange;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
 import io.cairn.api.TaskBlocks;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import io.cairn.storage.blob.BlobStore;
 import java.net.URI;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The context of a single instance, with its state in memory. */
-final class MemoryContext implements TaskContext, InputPart, TaskBlocks {
+final class MemoryContext implements TaskContext, InputSplit, TaskBlocks {
   private final Map<String, List<Object>> lists = new HashMap<>();
   private final Map<String, NavigableMap<Long, byte[]>> blocks = new HashMap<>();
 
@@ -40,9 +40,10 @@ final class MemoryContext implements TaskContext, InputPart, TaskBlocks {
 
   @Override
   @SuppressWarnings("unchecked") // a name always has one type
-  public <V> TaskList<V> taskList(String name, Serializer<V> form, TaskList.Sharing sharing) {
+  public <V> OperatorState<V> operatorState(
+      String name, Serializer<V> form, OperatorState.Redistribution sharing) {
     List<V> list = (List<V>) lists.computeIfAbsent(name, unused -> new ArrayList<>());
-    return new TaskList<>() {
+    return new OperatorState<>() {
       @Override
       public List<V> get() {
         return List.copyOf(list);
@@ -91,7 +92,7 @@ final class MemoryContext implements TaskContext, InputPart, TaskBlocks {
   }
 
   @Override
-  public InputPart inputPart(String id) {
+  public InputSplit inputSplit(String id) {
     return this;
   }
 

@@ -39,8 +39,8 @@ public final class Avro<T extends Record> implements FileFormat<T> {
   }
 
   /** The name of a component's field, where it is quite another. */
-  public Avro<T> title(String component, String title) {
-    return new Avro<>(mapping.title(component, title));
+  public Avro<T> columnName(String component, String title) {
+    return new Avro<>(mapping.columnName(component, title));
   }
 
   /** How values are written that the file has as text. */
@@ -60,8 +60,8 @@ public final class Avro<T extends Record> implements FileFormat<T> {
   }
 
   @Override
-  public RecordFile<T> open(BlobInput octets) throws IOException {
-    return AvroFile.open(octets, mapping);
+  public RecordFile<T> open(BlobInput bytes) throws IOException {
+    return AvroFile.open(bytes, mapping);
   }
 
   @Override
@@ -80,19 +80,19 @@ public final class Avro<T extends Record> implements FileFormat<T> {
   }
 
   @Override
-  public RecordWriter<T> begin(OutputStream octets) throws IOException {
-    return begin(octets, DataFileConstants.DEFAULT_SYNC_INTERVAL);
+  public RecordWriter<T> begin(OutputStream bytes) throws IOException {
+    return begin(bytes, DataFileConstants.DEFAULT_SYNC_INTERVAL);
   }
 
   /**
    * @param blockOctets how long blocks are, before they are packed
    */
-  RecordWriter<T> begin(OutputStream octets, int blockOctets) throws IOException {
+  RecordWriter<T> begin(OutputStream bytes, int blockBytes) throws IOException {
     AvroOutput.Column record = AvroOutput.of(mapping);
     DataFileWriter<T> file = new DataFileWriter<>(new Records<>(record.value()));
     file.setCodec(CodecFactory.snappyCodec());
-    file.setSyncInterval(blockOctets);
-    file.create(record.schema(), octets);
+    file.setSyncInterval(blockBytes);
+    file.create(record.schema(), bytes);
     return new RecordWriter<>() {
       @Override
       public void write(T record) throws IOException {
@@ -121,5 +121,15 @@ public final class Avro<T extends Record> implements FileFormat<T> {
     public void write(T value, Encoder out) throws IOException {
       record.write(value, out);
     }
+  }
+
+  /**
+   * The former name of {@link #columnName}.
+   *
+   * @deprecated use {@link #columnName}
+   */
+  @Deprecated(since = "0.4.0")
+  public Avro<T> title(String component, String title) {
+    return columnName(component, title);
   }
 }

@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  * @param begin of the first marker, at the end of the header
  */
 record AvroFile<T extends Record>(
-    BlobInput octets, RecordMapping<T> mapping, AvroInput.Value parts, long begin)
+    BlobInput bytes, RecordMapping<T> mapping, AvroInput.Value parts, long begin)
     implements RecordFile<T> {
 
-  static <T extends Record> AvroFile<T> open(BlobInput octets, RecordMapping<T> mapping)
+  static <T extends Record> AvroFile<T> open(BlobInput bytes, RecordMapping<T> mapping)
       throws IOException {
-    Header header = header(octets);
+    Header header = header(bytes);
     try {
       AvroInput.Value parts =
           new AvroInput(mapping.titles()).record(header.schema, mapping.record());
-      return new AvroFile<>(octets, mapping, parts, header.end);
+      return new AvroFile<>(bytes, mapping, parts, header.end);
     } catch (UnfitValueException e) {
       throw new IOException("it" + e.getMessage(), e);
     }
@@ -40,12 +40,12 @@ record AvroFile<T extends Record>(
 
   private record Header(Schema schema, long end) {}
 
-  private static Header header(BlobInput octets) throws IOException {
+  private static Header header(BlobInput bytes) throws IOException {
     Header header;
-    try (DataFileReader<Object> file = blocks(octets)) {
+    try (DataFileReader<Object> file = blocks(bytes)) {
       header = new Header(file.getSchema(), file.previousSync() - DataFileConstants.SYNC_SIZE);
     } catch (AvroRuntimeException | IOException e) {
-      throw new IOException(Foreign.refusal(octets, "Avro", "Obj\u0001", e), e);
+      throw new IOException(Foreign.refusal(bytes, "Avro", "Obj\u0001", e), e);
     }
     if (header.schema.getType() != Schema.Type.RECORD) {
       throw new IOException("it holds no records, but " + header.schema);
@@ -54,12 +54,12 @@ record AvroFile<T extends Record>(
   }
 
   /** All that a file has, as types of Java. */
-  static RecordType columns(BlobInput octets) throws IOException {
-    return new AvroColumns().of(header(octets).schema);
+  static RecordType columns(BlobInput bytes) throws IOException {
+    return new AvroColumns().of(header(bytes).schema);
   }
 
-  private static DataFileReader<Object> blocks(BlobInput octets) throws IOException {
-    return new DataFileReader<>(new AvroOctets(octets), new GenericDatumReader<>());
+  private static DataFileReader<Object> blocks(BlobInput bytes) throws IOException {
+    return new DataFileReader<>(new AvroBytes(bytes), new GenericDatumReader<>());
   }
 
   @Override
@@ -70,7 +70,7 @@ record AvroFile<T extends Record>(
   /** The library looks for the next marker, which is here if a block begins here. */
   @Override
   public RecordReader<T> at(long octet, long index) throws IOException {
-    DataFileReader<Object> blocks = blocks(octets);
+    DataFileReader<Object> blocks = blocks(bytes);
     blocks.sync(octet);
     Records records = new Records(blocks);
     for (long i = 0; i < index; i++) {
@@ -101,10 +101,10 @@ record AvroFile<T extends Record>(
       try {
         octet = blocks.previousSync() - DataFileConstants.SYNC_SIZE;
         if (!blocks.hasNext()) {
-          if (blocks.previousSync() < octets.length()) { // for the library, half a block is none
+          if (blocks.previousSync() < bytes.length()) { // for the library, half a block is none
             throw new IOException("it ends too early: its last block is not whole");
           }
-          octet = octets.length();
+          octet = bytes.length();
           block = null;
           return;
         }
@@ -123,7 +123,7 @@ record AvroFile<T extends Record>(
     }
 
     @Override
-    public long octet() {
+    public long position() {
       return octet;
     }
 
@@ -148,7 +148,7 @@ record AvroFile<T extends Record>(
     private @Nullable Object[] next(AvroInput.Value parts) throws IOException {
       BinaryDecoder from = block;
       if (from == null) {
-        throw new EOFException("it ends at byte " + octets.length() + ", too early");
+        throw new EOFException("it ends at byte " + bytes.length() + ", too early");
       }
       Object found;
       try {

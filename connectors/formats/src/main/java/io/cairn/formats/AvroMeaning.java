@@ -42,20 +42,20 @@ final class AvroMeaning {
         yield in -> meant(meaning, in.readLong());
       }
       case BYTES -> {
-        Function<byte[], Object> meaning = octets(schema);
+        Function<byte[], Object> meaning = bytes(schema);
         yield in -> {
           ByteBuffer read = in.readBytes(null);
-          byte[] octets = new byte[read.remaining()];
-          read.get(octets);
-          return meaning.apply(octets);
+          byte[] bytes = new byte[read.remaining()];
+          read.get(bytes);
+          return meaning.apply(bytes);
         };
       }
       case FIXED -> {
-        Function<byte[], Object> meaning = octets(schema);
+        Function<byte[], Object> meaning = bytes(schema);
         yield in -> {
-          byte[] octets = new byte[schema.getFixedSize()];
-          in.readFixed(octets);
-          return meaning.apply(octets);
+          byte[] bytes = new byte[schema.getFixedSize()];
+          in.readFixed(bytes);
+          return meaning.apply(bytes);
         };
       }
       default -> throw new IllegalArgumentException(schema + " has parts");
@@ -114,14 +114,14 @@ final class AvroMeaning {
     };
   }
 
-  private static Function<byte[], Object> octets(Schema schema) {
+  private static Function<byte[], Object> bytes(Schema schema) {
     if (schema.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
-      return octets ->
-          DecimalForm.number(new BigInteger(octets), decimal.getPrecision(), decimal.getScale());
+      return bytes ->
+          DecimalForm.number(new BigInteger(bytes), decimal.getPrecision(), decimal.getScale());
     }
     return "duration".equals(schema.getProp("logicalType")) && isTwelve(schema)
         ? AvroMeaning::interval
-        : octets -> octets;
+        : bytes -> bytes;
   }
 
   private static boolean isTwelve(Schema schema) {
@@ -132,8 +132,8 @@ final class AvroMeaning {
    * Months, days and milliseconds, as Avro and Parquet write them. With months it has no fixed
    * length, and stays a text.
    */
-  static Object interval(byte[] octets) {
-    ByteBuffer parts = ByteBuffer.wrap(octets).order(ByteOrder.LITTLE_ENDIAN);
+  static Object interval(byte[] bytes) {
+    ByteBuffer parts = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     long months = Integer.toUnsignedLong(parts.getInt());
     long days = Integer.toUnsignedLong(parts.getInt());
     Duration rest = Duration.ofMillis(Integer.toUnsignedLong(parts.getInt()));

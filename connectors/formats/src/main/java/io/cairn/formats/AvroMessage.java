@@ -14,7 +14,7 @@ final class AvroMessage<T extends Record> implements MessageForm<T> {
   private final RecordMapping<T> mapping;
   private final AvroInput.Value parts;
   private final AvroOutput.Column column;
-  private final ByteArrayOutputStream octets = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final MessageDecoder in = new MessageDecoder();
   private @Nullable BinaryEncoder encoder;
 
@@ -34,7 +34,7 @@ final class AvroMessage<T extends Record> implements MessageForm<T> {
     return read(from, 0);
   }
 
-  /** Reads a record behind so many octets. */
+  /** Reads a record behind so many bytes. */
   T read(byte[] from, int begin) throws IOException, BrokenRecordException {
     in.begin(from, begin);
     Object found;
@@ -62,14 +62,14 @@ final class AvroMessage<T extends Record> implements MessageForm<T> {
     return write(record, new byte[0]);
   }
 
-  /** Writes a record behind some octets. */
+  /** Writes a record behind some bytes. */
   byte[] write(T record, byte[] header) throws IOException {
-    octets.reset();
-    octets.writeBytes(header);
-    BinaryEncoder out = EncoderFactory.get().binaryEncoder(octets, encoder);
+    bytes.reset();
+    bytes.writeBytes(header);
+    BinaryEncoder out = EncoderFactory.get().binaryEncoder(bytes, encoder);
     encoder = out;
     column.value().write(record, out);
     out.flush();
-    return octets.toByteArray();
+    return bytes.toByteArray();
   }
 }

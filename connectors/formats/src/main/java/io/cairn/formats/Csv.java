@@ -2,8 +2,8 @@ package io.cairn.formats;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.cairn.api.files.CompressedFile;
 import io.cairn.api.files.FileFormat;
-import io.cairn.api.files.PackedFile;
 import io.cairn.api.files.RecordFile;
 import io.cairn.api.files.RecordWriter;
 import io.cairn.api.files.WriteFormat;
@@ -76,13 +76,13 @@ public final class Csv<T extends Record> implements FileFormat<T> {
   }
 
   /** The title of a component's column, where it is another than its name. */
-  public Csv<T> title(String component, String title) {
-    return new Csv<>(mapping.title(component, title), style, nested);
+  public Csv<T> columnName(String component, String title) {
+    return new Csv<>(mapping.columnName(component, title), style, nested);
   }
 
   /** Files have no titles: their columns are the components, in this order. */
-  public Csv<T> withoutTitles() {
-    return with(style.withoutTitles());
+  public Csv<T> withoutHeader() {
+    return with(style.withoutHeader());
   }
 
   /** How values are written: null, numbers, days and times. */
@@ -145,19 +145,19 @@ public final class Csv<T extends Record> implements FileFormat<T> {
   }
 
   @Override
-  public RecordFile<T> open(BlobInput octets) throws IOException {
-    return PackedFile.open(octets, this::openText);
+  public RecordFile<T> open(BlobInput bytes) throws IOException {
+    return CompressedFile.open(bytes, this::openText);
   }
 
-  private RecordFile<T> openText(BlobInput octets) throws IOException {
-    TextForm form = TextForm.of(octets, style.encoding());
+  private RecordFile<T> openText(BlobInput bytes) throws IOException {
+    TextForm form = TextForm.of(bytes, style.encoding());
     CsvStyle reading = style.excel() != null ? style.separator('\0') : style;
-    CsvLayout layout = CsvLayout.of(octets, form, mapping, reading);
+    CsvLayout layout = CsvLayout.of(bytes, form, mapping, reading);
     if (layout == null) {
-      layout = CsvLayout.empty(octets.length());
+      layout = CsvLayout.empty(bytes.length());
     }
     return new CsvFile<>(
-        octets,
+        bytes,
         form,
         mapping,
         layout,
@@ -188,15 +188,35 @@ public final class Csv<T extends Record> implements FileFormat<T> {
     }
 
     @Override
-    public RecordWriter<T> begin(OutputStream octets) throws IOException {
+    public RecordWriter<T> begin(OutputStream bytes) throws IOException {
       RecordMapping<T> plain = csv.mapping.spelling(Spelling.standard());
-      return new CsvOutput<>(plain, CsvStyle.PLAIN, false, csv.nested, octets);
+      return new CsvOutput<>(plain, CsvStyle.PLAIN, false, csv.nested, bytes);
     }
   }
 
   @Override
-  public RecordWriter<T> begin(OutputStream octets) throws IOException {
+  public RecordWriter<T> begin(OutputStream bytes) throws IOException {
     boolean tellsNull = style.titled() && style.quotes();
-    return new CsvOutput<>(mapping, style, tellsNull, nested, octets);
+    return new CsvOutput<>(mapping, style, tellsNull, nested, bytes);
+  }
+
+  /**
+   * The former name of {@link #columnName}.
+   *
+   * @deprecated use {@link #columnName}
+   */
+  @Deprecated(since = "0.4.0")
+  public Csv<T> title(String component, String title) {
+    return columnName(component, title);
+  }
+
+  /**
+   * The former name of {@link #withoutHeader}.
+   *
+   * @deprecated use {@link #withoutHeader}
+   */
+  @Deprecated(since = "0.4.0")
+  public Csv<T> withoutTitles() {
+    return withoutHeader();
   }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param nested reads cells that hold lists, maps or records, as JSON
  */
 record CsvFile<T extends Record>(
-    BlobInput octets,
+    BlobInput bytes,
     TextForm form,
     RecordMapping<T> mapping,
     CsvLayout layout,
@@ -29,17 +29,17 @@ record CsvFile<T extends Record>(
 
   @Override
   public RecordReader<T> from(long octet) throws IOException {
-    return at(RecordStart.atOrAfter(octets, form, layout.syntax(), begin(), octet), 0);
+    return at(RecordStart.atOrAfter(bytes, form, layout.syntax(), begin(), octet), 0);
   }
 
   @Override
   public RecordReader<T> at(long octet, long index) throws IOException {
-    return new TextReader<>(new TextRecords(octets, form, layout.syntax(), octet), this::record);
+    return new TextReader<>(new TextRecords(bytes, form, layout.syntax(), octet), this::record);
   }
 
   @Override
   public long lineOf(long octet) throws IOException {
-    return TextReader.lineOf(octets, form, octet);
+    return TextReader.lineOf(bytes, form, octet);
   }
 
   private @Nullable T record(String text) throws BrokenRecordException {

@@ -46,7 +46,7 @@ record CsvLayout(
    * @param broken gets what is wrong with those that cannot be taken apart
    */
   private record Head(
-      BlobInput octets,
+      BlobInput bytes,
       TextForm form,
       RecordMapping<?> mapping,
       CsvStyle style,
@@ -62,9 +62,8 @@ record CsvLayout(
    * @throws IOException if there are none that fit; the message says what is missing
    */
   static @Nullable CsvLayout of(
-      BlobInput octets, TextForm form, RecordMapping<?> mapping, CsvStyle style)
-      throws IOException {
-    Head head = new Head(octets, form, mapping, style, new ArrayList<>());
+      BlobInput bytes, TextForm form, RecordMapping<?> mapping, CsvStyle style) throws IOException {
+    Head head = new Head(bytes, form, mapping, style, new ArrayList<>());
     Row best = null;
     for (char separator : style.separator() == 0 ? SEPARATORS : new char[] {style.separator()}) {
       Row row = best(head, style.syntax(separator, form.lineEnd()));
@@ -90,7 +89,7 @@ record CsvLayout(
   private static @Nullable Row best(Head head, Syntax syntax) throws IOException {
     List<String> wanted = head.mapping.calledInFile();
     Row best = null;
-    try (TextRecords records = new TextRecords(head.octets, head.form, syntax, head.form.begin())) {
+    try (TextRecords records = new TextRecords(head.bytes, head.form, syntax, head.form.begin())) {
       int rows = 0;
       while (rows < ROWS_BEFORE_TITLES && !records.isAtEnd()) {
         String text;

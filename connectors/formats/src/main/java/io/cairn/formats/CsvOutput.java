@@ -45,7 +45,7 @@ final class CsvOutput<T extends Record> implements RecordWriter<T> {
       CsvStyle style,
       boolean tellsNull,
       ObjectMapper mapper,
-      OutputStream octets)
+      OutputStream bytes)
       throws IOException {
     this.mapping = mapping;
     this.style = style;
@@ -53,7 +53,7 @@ final class CsvOutput<T extends Record> implements RecordWriter<T> {
     this.tellsNull = tellsNull && mapping.record().components().size() > 1 && hasText();
     this.mapper = mapper;
     this.nested = new JsonOutput(mapping.spelling());
-    this.out = new OutputStreamWriter(octets, StandardCharsets.UTF_8);
+    this.out = new OutputStreamWriter(bytes, StandardCharsets.UTF_8);
     if (style.excel() != null || style.encoding() != null) {
       out.write('\uFEFF');
     }

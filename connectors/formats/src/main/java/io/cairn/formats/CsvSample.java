@@ -51,11 +51,11 @@ record CsvSample(char separator, List<Line> rows, int header) {
   }
 
   /** Tries each separator, and takes the one under which most rows form a table. */
-  static CsvSample of(BlobInput octets, TextForm form) throws IOException {
+  static CsvSample of(BlobInput bytes, TextForm form) throws IOException {
     List<CsvSample> samples = new ArrayList<>();
     List<BrokenRecordException> broken = new ArrayList<>();
     for (char separator : CsvLayout.SEPARATORS) {
-      List<Line> rows = rows(octets, form, separator, broken);
+      List<Line> rows = rows(bytes, form, separator, broken);
       if (!rows.isEmpty()) {
         samples.add(new CsvSample(separator, rows, headerOf(rows)));
       }
@@ -118,13 +118,13 @@ record CsvSample(char separator, List<Line> rows, int header) {
   }
 
   private static List<Line> rows(
-      BlobInput octets, TextForm form, char separator, List<BrokenRecordException> broken)
+      BlobInput bytes, TextForm form, char separator, List<BrokenRecordException> broken)
       throws IOException {
     Syntax syntax = CsvStyle.PLAIN.syntax(separator, form.lineEnd());
     List<Line> rows = new ArrayList<>();
     int most = broken.size() + MOST_BROKEN;
     boolean gap = false;
-    try (TextRecords records = new TextRecords(octets, form, syntax, form.begin())) {
+    try (TextRecords records = new TextRecords(bytes, form, syntax, form.begin())) {
       while (rows.size() < ROWS && broken.size() < most && !records.isAtEnd()) {
         long begin = records.position();
         try {

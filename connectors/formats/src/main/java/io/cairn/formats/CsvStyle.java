@@ -40,7 +40,7 @@ record CsvStyle(
     return new CsvStyle(other, titled, separator, quotes, backslashes, excel);
   }
 
-  CsvStyle withoutTitles() {
+  CsvStyle withoutHeader() {
     return new CsvStyle(encoding, false, separator, quotes, backslashes, excel);
   }
 

@@ -45,14 +45,14 @@ record EarlierColumns<T extends Record>(AvroType type, String extension) impleme
   }
 
   @Override
-  public RecordWriter<T> begin(OutputStream octets) throws IOException {
-    return extension.equals("avro") ? avro(octets) : parquet(octets);
+  public RecordWriter<T> begin(OutputStream bytes) throws IOException {
+    return extension.equals("avro") ? avro(bytes) : parquet(bytes);
   }
 
-  private RecordWriter<T> avro(OutputStream octets) throws IOException {
+  private RecordWriter<T> avro(OutputStream bytes) throws IOException {
     DataFileWriter<Object> file = new DataFileWriter<>(new GenericDatumWriter<>());
     file.setCodec(CodecFactory.snappyCodec());
-    file.create(type.schema(), octets);
+    file.create(type.schema(), bytes);
     return new RecordWriter<>() {
       @Override
       public void write(T record) throws IOException {
@@ -66,16 +66,16 @@ record EarlierColumns<T extends Record>(AvroType type, String extension) impleme
     };
   }
 
-  private RecordWriter<T> parquet(OutputStream octets) throws IOException {
+  private RecordWriter<T> parquet(OutputStream bytes) throws IOException {
     ParquetConfiguration lists = new PlainParquetConfiguration();
     lists.setBoolean(AvroWriteSupport.WRITE_OLD_LIST_STRUCTURE, false);
     ParquetWriter<GenericRecord> rows =
-        AvroParquetWriter.<GenericRecord>builder(new ParquetOctets.Out(octets))
+        AvroParquetWriter.<GenericRecord>builder(new ParquetBytes.Out(bytes))
             .withSchema(type.schema())
             .withDataModel(GenericData.get())
             .withConf(lists)
             .withCompressionCodec(CompressionCodecName.SNAPPY)
-            .withRowGroupSize(ParquetRows.GROUP_OCTETS)
+            .withRowGroupSize(ParquetRows.GROUP_BYTES)
             .build();
     GenericDatumReader<GenericRecord> generic = new GenericDatumReader<>(type.schema());
     return new RecordWriter<>() {

@@ -3,7 +3,7 @@ package io.cairn.formats;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.cairn.api.files.BrokenRecordException;
-import io.cairn.api.files.PackedFile;
+import io.cairn.api.files.CompressedFile;
 import io.cairn.api.files.RecordFile;
 import io.cairn.api.files.RecordReader;
 import io.cairn.storage.blob.BlobInput;
@@ -35,7 +35,7 @@ public record FileContent(
   /** From so many objects the fields are told. */
   private static final int OBJECTS = 1_000;
 
-  private static final int MAGIC_OCTETS = 4;
+  private static final int MAGIC_BYTES = 4;
 
   /** How an array of JSON begins, unlike a header such as {@code [id],[name]}. */
   private static final Pattern ARRAY = Pattern.compile("\\[\\s*($|[\\[\\]{\"\\d-])");
@@ -62,25 +62,25 @@ public record FileContent(
    * @param encoding of text; null: UTF-8 or UTF-16
    * @throws IOException if it is of no known format; the message says what it is, or why
    */
-  public static FileContent of(BlobInput octets, String name, int rows, @Nullable Charset encoding)
+  public static FileContent of(BlobInput bytes, String name, int rows, @Nullable Charset encoding)
       throws IOException {
     String magic;
-    try (InputStream in = octets.stream(0)) {
-      magic = new String(in.readNBytes(MAGIC_OCTETS), StandardCharsets.ISO_8859_1);
+    try (InputStream in = bytes.stream(0)) {
+      magic = new String(in.readNBytes(MAGIC_BYTES), StandardCharsets.ISO_8859_1);
     }
     if (magic.equals("PAR1")) {
       try {
-        return of(name, parquet(octets, String.class), octets.length(), rows);
+        return of(name, parquet(bytes, String.class), bytes.length(), rows);
       } catch (IOException e) { // some of its bytes are no text, or it is damaged
-        return of(name, parquet(octets, byte[].class), octets.length(), rows);
+        return of(name, parquet(bytes, byte[].class), bytes.length(), rows);
       }
     }
     if (magic.equals("Obj\u0001")) {
-      RecordType type = AvroFile.columns(octets);
-      RecordFile<Row> file = AvroFile.open(octets, Row.mapping(type));
-      return of(name, new Opened("Avro", "", type, file), octets.length(), rows);
+      RecordType type = AvroFile.columns(bytes);
+      RecordFile<Row> file = AvroFile.open(bytes, Row.mapping(type));
+      return of(name, new Opened("Avro", "", type, file), bytes.length(), rows);
     }
-    return of(name, text(octets, encoding), octets.length(), rows);
+    return of(name, text(bytes, encoding), bytes.length(), rows);
   }
 
   private static FileContent of(String name, Opened opened, long length, int rows)
@@ -98,9 +98,9 @@ public record FileContent(
     return new FileContent(opened.format, columns, shown, source, List.copyOf(notes));
   }
 
-  private static Opened parquet(BlobInput octets, Class<?> unmarked) throws IOException {
-    RecordType type = ParquetFile.columns(octets, unmarked);
-    return new Opened("Parquet", "", type, ParquetFile.open(octets, Row.mapping(type)));
+  private static Opened parquet(BlobInput bytes, Class<?> unmarked) throws IOException {
+    RecordType type = ParquetFile.columns(bytes, unmarked);
+    return new Opened("Parquet", "", type, ParquetFile.open(bytes, Row.mapping(type)));
   }
 
   private record Opened(
@@ -110,11 +110,11 @@ public record FileContent(
     }
   }
 
-  private static Opened text(BlobInput octets, @Nullable Charset encoding) throws IOException {
+  private static Opened text(BlobInput bytes, @Nullable Charset encoding) throws IOException {
     List<Opened> content = new ArrayList<>();
     RecordFile<Row> file =
-        PackedFile.open(
-            octets,
+        CompressedFile.open(
+            bytes,
             unpacked -> {
               TextForm form = TextForm.of(unpacked, encoding);
               Opened opened = isJson(unpacked, form) ? json(unpacked, form) : table(unpacked, form);
@@ -125,9 +125,9 @@ public record FileContent(
     return new Opened(opened.format, opened.settings, opened.type, file, opened.notes);
   }
 
-  private static boolean isJson(BlobInput octets, TextForm form) throws IOException {
+  private static boolean isJson(BlobInput bytes, TextForm form) throws IOException {
     try (TextRecords lines =
-        new TextRecords(octets, form, Syntax.lines(form.lineEnd()), form.begin())) {
+        new TextRecords(bytes, form, Syntax.lines(form.lineEnd()), form.begin())) {
       while (!lines.isAtEnd()) {
         String line = lines.next().strip();
         if (ARRAY.matcher(line).lookingAt()) {
@@ -143,11 +143,11 @@ public record FileContent(
     return false;
   }
 
-  private static Opened json(BlobInput octets, TextForm form) throws IOException {
+  private static Opened json(BlobInput bytes, TextForm form) throws IOException {
     JsonColumns columns = new JsonColumns();
     JsonMapper mapper = new JsonMapper();
     try (TextRecords lines =
-        new TextRecords(octets, form, Syntax.lines(form.lineEnd()), form.begin())) {
+        new TextRecords(bytes, form, Syntax.lines(form.lineEnd()), form.begin())) {
       for (int i = 0; i < OBJECTS && !lines.isAtEnd(); i++) {
         try {
           columns.add(mapper.readTree(lines.next()));
@@ -162,24 +162,24 @@ public record FileContent(
       }
     }
     RecordType type = columns.record();
-    return new Opened("JsonLines", "", type, JsonLines.of(Row.mapping(type)).open(octets));
+    return new Opened("JsonLines", "", type, JsonLines.of(Row.mapping(type)).open(bytes));
   }
 
   /** Opens a table with exactly the settings that are shown, as a job would. */
-  private static Opened table(BlobInput octets, TextForm form) throws IOException {
-    CsvSample sample = CsvSample.of(octets, form);
+  private static Opened table(BlobInput bytes, TextForm form) throws IOException {
+    CsvSample sample = CsvSample.of(bytes, form);
     CsvColumns columns = CsvColumns.of(sample);
     Csv<Row> csv = Csv.of(Row.mapping(columns.type()));
     StringBuilder settings = new StringBuilder();
-    if (!form.equals(TextForm.of(octets, null))) {
+    if (!form.equals(TextForm.of(bytes, null))) {
       csv = csv.encoding(form.charset());
       settings.append("\n    .encoding(Charset.forName(\"" + form.charset() + "\"))");
     }
     if (!sample.isTitled()) {
-      csv = csv.withoutTitles();
-      settings.append("\n    .withoutTitles()");
+      csv = csv.withoutHeader();
+      settings.append("\n    .withoutHeader()");
     }
-    if (!findsSeparator(csv, octets, sample)) {
+    if (!findsSeparator(csv, bytes, sample)) {
       csv = csv.separator(sample.separator());
       String literal = sample.separator() == '\t' ? "\\t" : String.valueOf(sample.separator());
       settings.append("\n    .separator('" + literal + "')");
@@ -191,17 +191,17 @@ public record FileContent(
     }
     List<String> notes = new ArrayList<>();
     if (sample.header() > 0) {
-      long line = TextReader.lineOf(octets, form, sample.first().begin());
+      long line = TextReader.lineOf(bytes, form, sample.first().begin());
       notes.add("The header is in line " + line + ". The lines above it are left out.");
     }
     notes.addAll(columns.notes());
-    return new Opened("Csv", settings.toString(), columns.type(), csv.open(octets), notes);
+    return new Opened("Csv", settings.toString(), columns.type(), csv.open(bytes), notes);
   }
 
   /** Whether the reader comes to the same separator when it is not told. */
-  private static boolean findsSeparator(Csv<Row> csv, BlobInput octets, CsvSample sample) {
+  private static boolean findsSeparator(Csv<Row> csv, BlobInput bytes, CsvSample sample) {
     try {
-      return csv.open(octets) instanceof CsvFile<Row> file
+      return csv.open(bytes) instanceof CsvFile<Row> file
           && file.layout().syntax().separator() == sample.separator();
     } catch (IOException e) {
       return false; // If it fails with the separator too, that failure is told.
@@ -219,8 +219,8 @@ public record FileContent(
       throws IOException {
     List<List<@Nullable String>> rows = new ArrayList<>();
     try (RecordReader<Row> reader = file.at(file.begin(), 0)) {
-      for (int read = 0; read < tried && reader.octet() < length; ) {
-        long octet = reader.octet();
+      for (int read = 0; read < tried && reader.position() < length; ) {
+        long octet = reader.position();
         try {
           Row row = reader.next();
           if (row != null && read++ < most) {

@@ -21,14 +21,14 @@ final class Foreign {
    * @param format it should be of
    * @param magic with which files of that format begin
    */
-  static String refusal(BlobInput octets, String format, String magic, Exception cause)
+  static String refusal(BlobInput bytes, String format, String magic, Exception cause)
       throws IOException {
-    Optional<Compression> compression = Compression.of(octets);
+    Optional<Compression> compression = Compression.of(bytes);
     if (compression.isPresent()) {
       return "it is packed with " + compression.get().name() + "; unpack it first";
     }
     String head;
-    try (InputStream in = octets.stream(0)) {
+    try (InputStream in = bytes.stream(0)) {
       head = new String(in.readNBytes(magic.length()), StandardCharsets.ISO_8859_1);
     }
     if (head.equals(ENCRYPTED)) {

@@ -67,7 +67,7 @@ final class JavaSource {
       if (outermost && columns.find(component) != i) {
         component = "column" + (i + 1);
         titles
-            .append("\n    .title(\"")
+            .append("\n    .columnName(\"")
             .append(component)
             .append("\", \"")
             .append(

@@ -38,7 +38,7 @@ final class JsonInput {
     return names.computeIfAbsent(record, unused -> new JsonNames(titles));
   }
 
-  /** Opens a text, or the octets of one. */
+  /** Opens a text, or the bytes of one. */
   interface Opening {
     JsonParser open(JsonFactory factory) throws IOException;
   }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.cairn.api.files.BrokenRecordException;
+import io.cairn.api.files.CompressedFile;
 import io.cairn.api.files.FileFormat;
-import io.cairn.api.files.PackedFile;
 import io.cairn.api.files.RecordFile;
 import io.cairn.api.files.RecordReader;
 import io.cairn.api.files.RecordWriter;
@@ -42,8 +42,8 @@ public final class JsonLines<T extends Record> implements FileFormat<T> {
   }
 
   /** The name of a component's field, where it is quite another. */
-  public JsonLines<T> title(String component, String title) {
-    return new JsonLines<>(mapping.title(component, title), mapper);
+  public JsonLines<T> columnName(String component, String title) {
+    return new JsonLines<>(mapping.columnName(component, title), mapper);
   }
 
   /** How values are written that are texts in JSON. */
@@ -52,22 +52,22 @@ public final class JsonLines<T extends Record> implements FileFormat<T> {
   }
 
   @Override
-  public RecordFile<T> open(BlobInput octets) throws IOException {
-    return PackedFile.open(octets, this::openText);
+  public RecordFile<T> open(BlobInput bytes) throws IOException {
+    return CompressedFile.open(bytes, this::openText);
   }
 
-  private RecordFile<T> openText(BlobInput octets) throws IOException {
-    TextForm form = TextForm.of(octets, null);
+  private RecordFile<T> openText(BlobInput bytes) throws IOException {
+    TextForm form = TextForm.of(bytes, null);
     JsonInput input = new JsonInput(mapper, Spelling.standard());
     input.names(mapping.record(), mapping.calledInFile());
-    Opened<T> file = new Opened<>(octets, form, mapping, input);
+    Opened<T> file = new Opened<>(bytes, form, mapping, input);
     new JsonFields(mapping, mapper)
-        .check(new TextRecords(octets, form, file.syntax(), form.begin()));
+        .check(new TextRecords(bytes, form, file.syntax(), form.begin()));
     return file;
   }
 
   private record Opened<T extends Record>(
-      BlobInput octets, TextForm form, RecordMapping<T> mapping, JsonInput input)
+      BlobInput bytes, TextForm form, RecordMapping<T> mapping, JsonInput input)
       implements RecordFile<T> {
 
     @Override
@@ -81,12 +81,12 @@ public final class JsonLines<T extends Record> implements FileFormat<T> {
 
     @Override
     public RecordReader<T> from(long octet) throws IOException {
-      return at(RecordStart.atOrAfter(octets, form, syntax(), begin(), octet), 0);
+      return at(RecordStart.atOrAfter(bytes, form, syntax(), begin(), octet), 0);
     }
 
     @Override
     public RecordReader<T> at(long octet, long index) throws IOException {
-      return new TextReader<>(new TextRecords(octets, form, syntax(), octet), this::parse);
+      return new TextReader<>(new TextRecords(bytes, form, syntax(), octet), this::parse);
     }
 
     private @Nullable T parse(String text) throws BrokenRecordException {
@@ -103,7 +103,7 @@ public final class JsonLines<T extends Record> implements FileFormat<T> {
 
     @Override
     public long lineOf(long octet) throws IOException {
-      return TextReader.lineOf(octets, form, octet);
+      return TextReader.lineOf(bytes, form, octet);
     }
   }
 
@@ -113,8 +113,8 @@ public final class JsonLines<T extends Record> implements FileFormat<T> {
   }
 
   @Override
-  public RecordWriter<T> begin(OutputStream octets) throws IOException {
-    JsonGenerator out = mapper.createGenerator(octets);
+  public RecordWriter<T> begin(OutputStream bytes) throws IOException {
+    JsonGenerator out = mapper.createGenerator(bytes);
     out.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
     out.disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM);
     out.setRootValueSeparator(null);
@@ -132,5 +132,15 @@ public final class JsonLines<T extends Record> implements FileFormat<T> {
         out.flush();
       }
     };
+  }
+
+  /**
+   * The former name of {@link #columnName}.
+   *
+   * @deprecated use {@link #columnName}
+   */
+  @Deprecated(since = "0.4.0")
+  public JsonLines<T> title(String component, String title) {
+    return columnName(component, title);
   }
 }

@@ -13,7 +13,7 @@ final class JsonMessage<T extends Record> implements MessageForm<T> {
   private final JsonMapper mapper;
   private final JsonInput input;
   private final JsonOutput output;
-  private final ByteArrayOutputStream octets = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
   JsonMessage(RecordMapping<T> mapping, JsonMapper mapper) {
     this.mapping = mapping;
@@ -23,10 +23,10 @@ final class JsonMessage<T extends Record> implements MessageForm<T> {
   }
 
   @Override
-  public T read(byte[] octets) throws BrokenRecordException {
+  public T read(byte[] bytes) throws BrokenRecordException {
     Object found;
     try {
-      found = input.parse(json -> json.createParser(octets), mapping.record());
+      found = input.parse(json -> json.createParser(bytes), mapping.record());
     } catch (BrokenRecordException e) {
       throw BrokenMessage.summarized(e, "it is not valid JSON");
     }
@@ -43,10 +43,10 @@ final class JsonMessage<T extends Record> implements MessageForm<T> {
 
   @Override
   public byte[] write(T record) throws IOException {
-    octets.reset();
-    try (JsonGenerator out = mapper.createGenerator(octets)) {
+    bytes.reset();
+    try (JsonGenerator out = mapper.createGenerator(bytes)) {
       output.value(record, mapping.record(), out);
     }
-    return octets.toByteArray();
+    return bytes.toByteArray();
   }
 }

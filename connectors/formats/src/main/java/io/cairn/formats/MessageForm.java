@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.function.Supplier;
 
 /**
- * How a record by itself lies in octets, as in a message of a queue. Of one thread: whoever has
+ * How a record by itself lies in bytes, as in a message of a queue. Of one thread: whoever has
  * several makes one for each, so descriptions are {@link Supplier}s, as those of {@link Messages}.
  *
  * @param <T> the record type
@@ -18,7 +18,7 @@ public interface MessageForm<T> {
    *     its suppressed exceptions may be an {@link io.cairn.api.BadRecordException} that says it
    *     without any value. A {@link RegistryException} says nothing about the message.
    */
-  T read(byte[] octets) throws Exception;
+  T read(byte[] bytes) throws Exception;
 
   /**
    * This form for a source, which must not wait. Where {@link #read} would wait for a schema

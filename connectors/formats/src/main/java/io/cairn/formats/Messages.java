@@ -17,10 +17,10 @@ public final class Messages {
 
   private Messages() {}
 
-  /** Reads a record from its octets. */
+  /** Reads a record from its bytes. */
   @FunctionalInterface
   public interface Reader<T> {
-    T read(byte[] octets) throws Exception;
+    T read(byte[] bytes) throws Exception;
   }
 
   /**
@@ -62,17 +62,17 @@ public final class Messages {
     return of(Messages::text, text -> text.getBytes(UTF_8));
   }
 
-  private static String text(byte[] octets) throws BrokenRecordException {
+  private static String text(byte[] bytes) throws BrokenRecordException {
     try {
-      return UTF_8.newDecoder().decode(ByteBuffer.wrap(octets)).toString();
+      return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
       throw BrokenMessage.because("it is no text in UTF-8");
     }
   }
 
-  /** The octets as they are. */
-  public static Supplier<MessageForm<byte[]>> octets() {
-    return of(octets -> octets, octets -> octets);
+  /** The bytes as they are. */
+  public static Supplier<MessageForm<byte[]>> bytes() {
+    return of(bytes -> bytes, bytes -> bytes);
   }
 
   /**
@@ -84,8 +84,8 @@ public final class Messages {
     MessageForm<T> form =
         new MessageForm<>() {
           @Override
-          public T read(byte[] octets) throws Exception {
-            return read.read(octets);
+          public T read(byte[] bytes) throws Exception {
+            return read.read(bytes);
           }
 
           @Override
@@ -94,5 +94,15 @@ public final class Messages {
           }
         };
     return () -> form;
+  }
+
+  /**
+   * The former name of {@link #bytes}.
+   *
+   * @deprecated use {@link #bytes}
+   */
+  @Deprecated(since = "0.4.0")
+  public static Supplier<MessageForm<byte[]>> octets() {
+    return bytes();
   }
 }

@@ -34,8 +34,8 @@ public final class Parquet<T extends Record> implements FileFormat<T> {
   }
 
   /** The name of a component's column, where it is quite another. */
-  public Parquet<T> title(String component, String title) {
-    return new Parquet<>(mapping.title(component, title));
+  public Parquet<T> columnName(String component, String title) {
+    return new Parquet<>(mapping.columnName(component, title));
   }
 
   /** How values are written that the file has as text. */
@@ -55,8 +55,8 @@ public final class Parquet<T extends Record> implements FileFormat<T> {
   }
 
   @Override
-  public RecordFile<T> open(BlobInput octets) throws IOException {
-    return ParquetFile.open(octets, mapping);
+  public RecordFile<T> open(BlobInput bytes) throws IOException {
+    return ParquetFile.open(bytes, mapping);
   }
 
   @Override
@@ -75,14 +75,24 @@ public final class Parquet<T extends Record> implements FileFormat<T> {
   }
 
   @Override
-  public RecordWriter<T> begin(OutputStream octets) throws IOException {
-    return begin(octets, Integer.MAX_VALUE);
+  public RecordWriter<T> begin(OutputStream bytes) throws IOException {
+    return begin(bytes, Integer.MAX_VALUE);
   }
 
   /**
    * @param groupRows how many rows a group has at most
    */
-  RecordWriter<T> begin(OutputStream octets, int groupRows) throws IOException {
-    return new ParquetRows<>(mapping, octets, groupRows);
+  RecordWriter<T> begin(OutputStream bytes, int groupRows) throws IOException {
+    return new ParquetRows<>(mapping, bytes, groupRows);
+  }
+
+  /**
+   * The former name of {@link #columnName}.
+   *
+   * @deprecated use {@link #columnName}
+   */
+  @Deprecated(since = "0.4.0")
+  public Parquet<T> title(String component, String title) {
+    return columnName(component, title);
   }
 }

@@ -110,9 +110,9 @@ final class ParquetCodecs implements CompressionCodecFactory {
       @Override
       public void decompress(ByteBuffer packed, int packedLength, ByteBuffer page, int length)
           throws IOException {
-        byte[] octets = new byte[packedLength];
-        packed.get(octets);
-        page.put(unpacked(octets, length));
+        byte[] bytes = new byte[packedLength];
+        packed.get(bytes);
+        page.put(unpacked(bytes, length));
       }
 
       /** Some write nothing at all for a page in which all is null. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param parts the columns that the record needs
  */
 record ParquetFile<T extends Record>(
-    BlobInput octets,
+    BlobInput bytes,
     RecordMapping<T> mapping,
     MessageType schema,
     ParquetInput.Column parts,
@@ -35,11 +35,11 @@ record ParquetFile<T extends Record>(
   private static final String MAGIC = "PAR1";
 
   /** Some rows that lie together. */
-  record Group(int number, long octet, long rows) {}
+  record Group(int number, long position, long rows) {}
 
-  static <T extends Record> ParquetFile<T> open(BlobInput octets, RecordMapping<T> mapping)
+  static <T extends Record> ParquetFile<T> open(BlobInput bytes, RecordMapping<T> mapping)
       throws IOException {
-    try (ParquetFileReader file = reader(octets)) {
+    try (ParquetFileReader file = reader(bytes)) {
       FileMetaData about = file.getFileMetaData();
       MessageType schema = about.getSchema();
       ParquetInput input = new ParquetInput(EarlierTypes.of(about.getKeyValueMetaData()));
@@ -53,11 +53,11 @@ record ParquetFile<T extends Record>(
           groups.add(new Group(group.getOrdinal(), group.getStartingPos(), group.getRowCount()));
         }
       }
-      return new ParquetFile<>(octets, mapping, wanted, parts, groups);
+      return new ParquetFile<>(bytes, mapping, wanted, parts, groups);
     } catch (UnfitValueException e) {
       throw new IOException(e.isOfWhole() ? "it" + e.getMessage() : e.getMessage(), e);
     } catch (RuntimeException e) {
-      throw new IOException(Foreign.refusal(octets, "Parquet", MAGIC, e), e);
+      throw new IOException(Foreign.refusal(bytes, "Parquet", MAGIC, e), e);
     }
   }
 
@@ -66,23 +66,23 @@ record ParquetFile<T extends Record>(
    *
    * @param unmarked as for {@link ParquetColumns}
    */
-  static RecordType columns(BlobInput octets, Class<?> unmarked) throws IOException {
-    try (ParquetFileReader file = reader(octets)) {
+  static RecordType columns(BlobInput bytes, Class<?> unmarked) throws IOException {
+    try (ParquetFileReader file = reader(bytes)) {
       FileMetaData about = file.getFileMetaData();
       return new ParquetColumns(EarlierTypes.of(about.getKeyValueMetaData()), unmarked)
           .of(about.getSchema(), "");
     } catch (RuntimeException e) {
-      throw new IOException(Foreign.refusal(octets, "Parquet", MAGIC, e), e);
+      throw new IOException(Foreign.refusal(bytes, "Parquet", MAGIC, e), e);
     }
   }
 
-  private static ParquetFileReader reader(BlobInput octets) throws IOException {
+  private static ParquetFileReader reader(BlobInput bytes) throws IOException {
     ParquetReadOptions options =
         ParquetReadOptions.builder(new PlainParquetConfiguration())
             .withCodecFactory(new ParquetCodecs())
             .usePageChecksumVerification()
             .build();
-    return ParquetFileReader.open(new ParquetOctets.In(octets), options);
+    return ParquetFileReader.open(new ParquetBytes.In(bytes), options);
   }
 
   private static void checkCodecs(BlockMetaData group, MessageType wanted) throws IOException {
@@ -97,18 +97,18 @@ record ParquetFile<T extends Record>(
 
   @Override
   public long begin() {
-    return groups.isEmpty() ? octets.length() : groups.get(0).octet();
+    return groups.isEmpty() ? bytes.length() : groups.get(0).position();
   }
 
   @Override
-  public RecordReader<T> from(long octet) throws IOException {
-    return at(octet, 0);
+  public RecordReader<T> from(long position) throws IOException {
+    return at(position, 0);
   }
 
   @Override
-  public RecordReader<T> at(long octet, long index) throws IOException {
+  public RecordReader<T> at(long position, long index) throws IOException {
     int group = 0;
-    while (group < groups.size() && groups.get(group).octet() < octet) {
+    while (group < groups.size() && groups.get(group).position() < position) {
       group++;
     }
     Rows rows = new Rows(group);
@@ -119,7 +119,7 @@ record ParquetFile<T extends Record>(
   }
 
   @Override
-  public long lineOf(long octet) {
+  public long lineOf(long position) {
     return 0;
   }
 
@@ -134,8 +134,8 @@ record ParquetFile<T extends Record>(
     }
 
     @Override
-    public long octet() {
-      return group < groups.size() ? groups.get(group).octet() : octets.length();
+    public long position() {
+      return group < groups.size() ? groups.get(group).position() : bytes.length();
     }
 
     @Override
@@ -146,7 +146,7 @@ record ParquetFile<T extends Record>(
     @Override
     public T next() throws IOException, BrokenRecordException {
       long number = index + 1;
-      long from = octet();
+      long from = position();
       @Nullable Object[] found = row();
       try {
         return mapping.make(found, mapping.calledInFile());
@@ -158,7 +158,7 @@ record ParquetFile<T extends Record>(
 
     private @Nullable Object[] row() throws IOException {
       if (group == groups.size()) {
-        throw new EOFException("it ends at byte " + octets.length() + ", too early");
+        throw new EOFException("it ends at byte " + bytes.length() + ", too early");
       }
       Group current = groups.get(group);
       @Nullable Object[] row;
@@ -170,7 +170,7 @@ record ParquetFile<T extends Record>(
         }
         row = from.read();
       } catch (RuntimeException | EOFException e) {
-        throw new IOException("the rows at byte " + current.octet() + " are damaged: " + e, e);
+        throw new IOException("the rows at byte " + current.position() + " are damaged: " + e, e);
       }
       index++;
       if (index == current.rows()) {
@@ -185,7 +185,7 @@ record ParquetFile<T extends Record>(
         throws IOException {
       ParquetFileReader open = file;
       if (open == null) {
-        open = reader(octets);
+        open = reader(bytes);
         open.setRequestedSchema(schema);
         file = open;
       }

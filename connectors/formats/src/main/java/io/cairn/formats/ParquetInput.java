@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ParquetInput(EarlierTypes earlier) {
 
-  private static final Set<PrimitiveType.PrimitiveTypeName> OCTETS =
+  private static final Set<PrimitiveType.PrimitiveTypeName> BYTES =
       EnumSet.of(
           PrimitiveType.PrimitiveTypeName.BINARY,
           PrimitiveType.PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY,
@@ -108,8 +108,8 @@ record ParquetInput(EarlierTypes earlier) {
     if (column.isPrimitive()) {
       PrimitiveType plain = column.asPrimitiveType();
       ParquetMeaning meaning = ParquetMeaning.of(plain, earlier.of(path));
-      boolean ofOctets = OCTETS.contains(plain.getPrimitiveTypeName());
-      return new Column(column, slot -> new ParquetValue(meaning, ofOctets, slot));
+      boolean ofBytes = BYTES.contains(plain.getPrimitiveTypeName());
+      return new Column(column, slot -> new ParquetValue(meaning, ofBytes, slot));
     }
     GroupType group = column.asGroupType();
     boolean one =

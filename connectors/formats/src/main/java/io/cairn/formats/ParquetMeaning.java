@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * What the values of a column mean by the type that the file gives it. What cannot mean that stays
  * as it is, and is told of where the record wants it. Immutable.
  */
-record ParquetMeaning(LongFunction<Object> number, Function<Binary, Object> octets) {
+record ParquetMeaning(LongFunction<Object> number, Function<Binary, Object> bytes) {
   private static final long JULIAN_DAY_OF_1970 = 2_440_588;
   private static final long DAY_MICROS = 86_400_000_000L;
   private static final long HIGHEST_BIT = Long.MIN_VALUE;
@@ -40,16 +40,16 @@ record ParquetMeaning(LongFunction<Object> number, Function<Binary, Object> octe
       int scale = decimal.getScale();
       return new ParquetMeaning(
           number -> DecimalForm.number(BigInteger.valueOf(number), precision, scale),
-          octets ->
-              octets.length() == 0
-                  ? octets.getBytes()
-                  : DecimalForm.number(new BigInteger(octets.getBytes()), precision, scale));
+          bytes ->
+              bytes.length() == 0
+                  ? bytes.getBytes()
+                  : DecimalForm.number(new BigInteger(bytes.getBytes()), precision, scale));
     }
     LongFunction<Object> number =
         logical == null
             ? AvroMeaning.counted(String.valueOf(earlier))
             : number(logical, type.getPrimitiveTypeName());
-    return new ParquetMeaning(guarded(number), octets(logical));
+    return new ParquetMeaning(guarded(number), bytes(logical));
   }
 
   private static LongFunction<Object> guarded(LongFunction<Object> meaning) {
@@ -97,32 +97,32 @@ record ParquetMeaning(LongFunction<Object> number, Function<Binary, Object> octe
     };
   }
 
-  private static Function<Binary, Object> octets(@Nullable LogicalTypeAnnotation logical) {
+  private static Function<Binary, Object> bytes(@Nullable LogicalTypeAnnotation logical) {
     if (logical instanceof LogicalTypeAnnotation.StringLogicalTypeAnnotation
         || logical instanceof LogicalTypeAnnotation.EnumLogicalTypeAnnotation
         || logical instanceof LogicalTypeAnnotation.JsonLogicalTypeAnnotation) {
       return ParquetMeaning::text;
     }
     if (logical instanceof LogicalTypeAnnotation.Float16LogicalTypeAnnotation) {
-      return octets -> half(octets.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN).getShort());
+      return bytes -> half(bytes.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN).getShort());
     }
     return logical instanceof LogicalTypeAnnotation.IntervalLogicalTypeAnnotation
-        ? octets -> AvroMeaning.interval(octets.getBytes())
+        ? bytes -> AvroMeaning.interval(bytes.getBytes())
         : Binary::getBytes;
   }
 
   /** Bytes that are no UTF-8 stay bytes. */
-  private static Object text(Binary octets) {
-    String text = octets.toStringUsingUTF8();
-    return text.indexOf('\uFFFD') < 0 ? text : octets.getBytes();
+  private static Object text(Binary bytes) {
+    String text = bytes.toStringUsingUTF8();
+    return text.indexOf('\uFFFD') < 0 ? text : bytes.getBytes();
   }
 
   /**
    * Nanoseconds of a day, and the day: as Impala, Hive and Spark have written times. Spark lets
    * late days overflow when it writes them as microseconds, and when it reads them.
    */
-  private static Object impalaTime(Binary octets) {
-    var parts = octets.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
+  private static Object impalaTime(Binary bytes) {
+    var parts = bytes.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
     long nanos = parts.getLong();
     long day = parts.getInt() - JULIAN_DAY_OF_1970;
     return Ticks.MICROS.instant(day * DAY_MICROS + nanos / 1_000).plusNanos(nanos % 1_000);

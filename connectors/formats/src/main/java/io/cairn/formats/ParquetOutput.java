@@ -220,7 +220,7 @@ record ParquetOutput(RecordMapping<?> mapping) {
 
   /** A column without parts. */
   private record Plain(String name, Type.Repetition repetition) {
-    private static final int FIXED_OCTETS = 16;
+    private static final int FIXED_BYTES = 16;
 
     Column of(PrimitiveTypeName type, @Nullable LogicalTypeAnnotation meaning, Value value) {
       return new Column(Types.primitive(type, repetition).as(meaning).named(name), value);
@@ -235,13 +235,13 @@ record ParquetOutput(RecordMapping<?> mapping) {
       return of(PrimitiveTypeName.INT64, meaning, (v, out) -> out.addLong(count.of(v)));
     }
 
-    Column fixed(LogicalTypeAnnotation meaning, Octets octets) {
+    Column fixed(LogicalTypeAnnotation meaning, Octets bytes) {
       return new Column(
           Types.primitive(PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY, repetition)
-              .length(FIXED_OCTETS)
+              .length(FIXED_BYTES)
               .as(meaning)
               .named(name),
-          (v, out) -> out.addBinary(Binary.fromConstantByteArray(octets.of(v))));
+          (v, out) -> out.addBinary(Binary.fromConstantByteArray(bytes.of(v))));
     }
 
     Column decimal(DecimalForm form) {
@@ -251,10 +251,10 @@ record ParquetOutput(RecordMapping<?> mapping) {
             BigDecimal number =
                 v instanceof BigInteger whole ? new BigDecimal(whole) : (BigDecimal) v;
             byte[] unscaled = form.unscaled(number).toByteArray();
-            byte[] octets = new byte[FIXED_OCTETS];
-            Arrays.fill(octets, (byte) (unscaled[0] < 0 ? -1 : 0));
-            System.arraycopy(unscaled, 0, octets, FIXED_OCTETS - unscaled.length, unscaled.length);
-            return octets;
+            byte[] bytes = new byte[FIXED_BYTES];
+            Arrays.fill(bytes, (byte) (unscaled[0] < 0 ? -1 : 0));
+            System.arraycopy(unscaled, 0, bytes, FIXED_BYTES - unscaled.length, unscaled.length);
+            return bytes;
           });
     }
   }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ParquetRows<T extends Record> implements RecordWriter<T> {
 
-  /** A group of so many octets is written: so much waits in memory. */
-  static final long GROUP_OCTETS = 16 << 20;
+  /** A group of so many bytes is written: so much waits in memory. */
+  static final long GROUP_BYTES = 16 << 20;
 
   /** So many rows are written at most before it is looked how long the group is. */
   private static final long MOST_UNSEEN_ROWS = 10_000;
@@ -36,17 +36,17 @@ final class ParquetRows<T extends Record> implements RecordWriter<T> {
   /**
    * @param groupRows how many rows a group has at most
    */
-  ParquetRows(RecordMapping<T> mapping, OutputStream octets, int groupRows) throws IOException {
+  ParquetRows(RecordMapping<T> mapping, OutputStream bytes, int groupRows) throws IOException {
     this.record = new ParquetOutput(mapping).record();
     this.schema =
         new MessageType(mapping.type().getSimpleName(), record.type().asGroupType().getFields());
     this.groupRows = groupRows;
     this.file =
         new ParquetFileWriter(
-            new ParquetOctets.Out(octets),
+            new ParquetBytes.Out(bytes),
             schema,
             ParquetFileWriter.Mode.CREATE,
-            GROUP_OCTETS,
+            GROUP_BYTES,
             0,
             null,
             properties);
@@ -102,10 +102,10 @@ final class ParquetRows<T extends Record> implements RecordWriter<T> {
       if (rows < lookAt) {
         return rows >= groupRows;
       }
-      long octets = columns.getBufferedSize();
-      long left = (GROUP_OCTETS - octets) / Math.max(1, octets / rows);
+      long bytes = columns.getBufferedSize();
+      long left = (GROUP_BYTES - bytes) / Math.max(1, bytes / rows);
       lookAt = rows + Math.max(1, Math.min(left / 2, MOST_UNSEEN_ROWS));
-      return octets >= GROUP_OCTETS || rows >= groupRows;
+      return bytes >= GROUP_BYTES || rows >= groupRows;
     }
 
     void end() throws IOException {

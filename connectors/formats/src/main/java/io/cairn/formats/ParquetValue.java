@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Takes the values of a column without parts. Of one thread. */
 final class ParquetValue extends PrimitiveConverter {
   private final ParquetMeaning meaning;
-  private final boolean ofOctets;
+  private final boolean ofBytes;
   private final ParquetInput.Slot slot;
 
   /** What the file has once and refers to; made a value only once, too. */
@@ -19,15 +19,15 @@ final class ParquetValue extends PrimitiveConverter {
   /**
    * @param ofOctets whether the column holds bytes, not numbers or truths
    */
-  ParquetValue(ParquetMeaning meaning, boolean ofOctets, ParquetInput.Slot slot) {
+  ParquetValue(ParquetMeaning meaning, boolean ofBytes, ParquetInput.Slot slot) {
     this.meaning = meaning;
-    this.ofOctets = ofOctets;
+    this.ofBytes = ofBytes;
     this.slot = slot;
   }
 
   @Override
   public boolean hasDictionarySupport() {
-    return ofOctets;
+    return ofBytes;
   }
 
   @Override
@@ -40,15 +40,15 @@ final class ParquetValue extends PrimitiveConverter {
   public void addValueFromDictionary(int id) {
     Object value = made[id];
     if (value == null && dictionary != null) {
-      value = meaning.octets().apply(dictionary.decodeToBinary(id));
+      value = meaning.bytes().apply(dictionary.decodeToBinary(id));
       made[id] = value;
     }
-    slot.put(value instanceof byte[] octets ? octets.clone() : value);
+    slot.put(value instanceof byte[] bytes ? bytes.clone() : value);
   }
 
   @Override
   public void addBinary(Binary value) {
-    slot.put(meaning.octets().apply(value));
+    slot.put(meaning.bytes().apply(value));
   }
 
   @Override

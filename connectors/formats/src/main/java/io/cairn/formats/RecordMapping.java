@@ -26,7 +26,7 @@ record RecordMapping<T extends Record>(
     return new RecordMapping<>(type, ValueTypes.of(type), Map.of(), Map.of(), Spelling.standard());
   }
 
-  RecordMapping<T> title(String component, String title) {
+  RecordMapping<T> columnName(String component, String title) {
     return new RecordMapping<>(type, record, with(titles, component, title), decimals, spelling);
   }
 

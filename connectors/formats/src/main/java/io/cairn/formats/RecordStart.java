@@ -7,10 +7,10 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Finds the first record that begins at an octet or later, without reading the file up to there.
+ * Finds the first record that begins at a byte or later, without reading the file up to there.
  *
- * <p>Whether an octet is within quotes depends on all before it. So all cases are followed from
- * there on at once. The wrong ones end soon: behind what they take for the end of quotes there is a
+ * <p>Whether a byte is within quotes depends on all before it. So all cases are followed from there
+ * on at once. The wrong ones end soon: behind what they take for the end of quotes there is a
  * character that cannot be there, or a field is longer than any may be. When those that are left
  * agree on where a record begins, and go on without a contradiction for a while, that is where. If
  * none is left, or if they never will agree, the file is read from its beginning: this takes time,
@@ -27,12 +27,12 @@ final class RecordStart {
     Syntax.QUOTED_ESCAPED
   };
   private static final int OVER = -1;
-  private static final int BUFFER_OCTETS = 1 << 16;
+  private static final int BUFFER_BYTES = 1 << 16;
 
   /**
    * Who is left may be wrong where a broken row has ended the right one: it would soon end, too.
    */
-  private static final int PROOF_OCTETS = 1 << 14;
+  private static final int PROOF_BYTES = 1 << 14;
 
   private final TextForm form;
   private final Syntax syntax;
@@ -67,21 +67,21 @@ final class RecordStart {
    * @param begin of the first record
    * @return the file's length if there is none
    */
-  static long atOrAfter(BlobInput octets, TextForm form, Syntax syntax, long begin, long octet)
+  static long atOrAfter(BlobInput bytes, TextForm form, Syntax syntax, long begin, long octet)
       throws IOException {
     if (octet <= begin) {
       return begin;
     }
     // From one character before: if that one ends a record, the next begins exactly here.
     long from = form.aligned(octet) - form.unit();
-    long found = new RecordStart(form, syntax, from).follow(octets, from);
-    return found >= 0 ? found : afterAll(octets, form, syntax, begin, octet);
+    long found = new RecordStart(form, syntax, from).follow(bytes, from);
+    return found >= 0 ? found : afterAll(bytes, form, syntax, begin, octet);
   }
 
   private static long afterAll(
-      BlobInput octets, TextForm form, Syntax syntax, long begin, long octet) throws IOException {
-    try (TextRecords records = new TextRecords(octets, form, syntax, begin)) {
-      while (records.position() < octet && records.position() < octets.length()) {
+      BlobInput bytes, TextForm form, Syntax syntax, long begin, long octet) throws IOException {
+    try (TextRecords records = new TextRecords(bytes, form, syntax, begin)) {
+      while (records.position() < octet && records.position() < bytes.length()) {
         leaveOut(records);
       }
       return records.position();
@@ -97,15 +97,15 @@ final class RecordStart {
   }
 
   /** Answers -1 if they do not agree. */
-  private long follow(BlobInput octets, long from) throws IOException {
-    byte[] buffer = new byte[BUFFER_OCTETS];
+  private long follow(BlobInput bytes, long from) throws IOException {
+    byte[] buffer = new byte[BUFFER_BYTES];
     long position = from;
     long proven = Long.MAX_VALUE;
-    try (InputStream in = octets.stream(from)) {
+    try (InputStream in = bytes.stream(from)) {
       while (true) {
         int read = in.readNBytes(buffer, 0, buffer.length);
         if (read < form.unit()) {
-          return atTheEnd(octets.length());
+          return atTheEnd(bytes.length());
         }
         for (int i = 0; i + form.unit() <= read; i += form.unit()) {
           position += form.unit();
@@ -113,7 +113,7 @@ final class RecordStart {
             if (answer() < 0 || !contradicted) {
               return answer();
             }
-            proven = Math.min(proven, position + PROOF_OCTETS);
+            proven = Math.min(proven, position + PROOF_BYTES);
           }
           if (position >= proven) {
             return answer();
@@ -136,7 +136,7 @@ final class RecordStart {
         begun[i] = after;
         state = Syntax.BEGIN;
         changed = true;
-      } else if (state == Syntax.BROKEN || after - begun[i] > TextRecords.MAX_OCTETS) {
+      } else if (state == Syntax.BROKEN || after - begun[i] > TextRecords.MAX_BYTES) {
         contradicted = true;
         state = OVER;
         changed = true;

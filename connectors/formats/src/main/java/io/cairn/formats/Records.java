@@ -50,8 +50,8 @@ public final class Records {
       BlobInput octets = new Local(channel, file, channel.size());
       RecordFile<T> records = format.open(octets);
       try (RecordReader<T> reader = records.at(records.begin(), 0)) {
-        while (reader.octet() < octets.length()) {
-          long octet = reader.octet();
+        while (reader.position() < octets.length()) {
+          long octet = reader.position();
           try {
             T record = reader.next();
             if (record != null) {

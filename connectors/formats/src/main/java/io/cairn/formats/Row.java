@@ -71,8 +71,8 @@ record Row(List<@Nullable Object> values) {
           .map(one -> shown(one.getKey()) + ": " + shown(one.getValue()))
           .collect(Collectors.joining(", ", "{", "}"));
     }
-    return value instanceof byte[] octets
-        ? octets.length + " bytes"
+    return value instanceof byte[] bytes
+        ? bytes.length + " bytes"
         : value == null ? "null" : Spelling.standard().text(value);
   }
 

@@ -55,7 +55,7 @@ final class ScalarTypes {
     put(ScalarType.Kind.BIG_INTEGER, WHOLE, Numbers::bigInteger, BigInteger.class);
     put(ScalarType.Kind.TEXT, "a text", Texts::text, String.class);
     put(ScalarType.Kind.TEXT, "a character", Texts::character, char.class, Character.class);
-    put(ScalarType.Kind.BYTES, "bytes in Base64", Texts::octets, byte[].class);
+    put(ScalarType.Kind.BYTES, "bytes in Base64", Texts::bytes, byte[].class);
     put(ScalarType.Kind.UUID, "a UUID", Texts::uuid, UUID.class);
     time(ScalarType.Kind.DAY, "a day", TIME.toLocalDate(), Times::day, LocalDate.class);
     time(ScalarType.Kind.TIME, "a time", TIME.toLocalTime(), Times::time, LocalTime.class);

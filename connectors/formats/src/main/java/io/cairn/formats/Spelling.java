@@ -156,8 +156,8 @@ public final class Spelling {
     if (value instanceof Temporal) {
       return times.written(value);
     }
-    if (value instanceof byte[] octets) {
-      return Base64.getEncoder().encodeToString(octets);
+    if (value instanceof byte[] bytes) {
+      return Base64.getEncoder().encodeToString(bytes);
     }
     return value instanceof Enum<?> constant ? constant.name() : value.toString();
   }

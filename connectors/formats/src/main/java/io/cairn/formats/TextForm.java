@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a file of text is written.
  *
- * @param unit octets of a character unit: 2 for UTF-16, else 1
- * @param little whether the first of two octets is the lower one
+ * @param unit bytes of a character unit: 2 for UTF-16, else 1
+ * @param little whether the first of two bytes is the lower one
  * @param begin where the text begins, after a byte-order mark
  * @param lineEnd the last character of each line
  */
 record TextForm(Charset charset, int unit, boolean little, int begin, char lineEnd) {
 
   /** From so much of a file its form is told. */
-  private static final int HEAD_OCTETS = 1 << 16;
+  private static final int HEAD_BYTES = 1 << 16;
 
   /**
    * Tells it from a byte-order mark, from the zeros that UTF-16 has between letters, and from the
@@ -27,10 +27,10 @@ record TextForm(Charset charset, int unit, boolean little, int begin, char lineE
    * @param given the encoding of files without a mark; null: UTF-8 or UTF-16
    * @throws IOException if it is no text; the message says what it is, or what to do
    */
-  static TextForm of(BlobInput octets, @Nullable Charset given) throws IOException {
+  static TextForm of(BlobInput bytes, @Nullable Charset given) throws IOException {
     byte[] head;
-    try (InputStream in = octets.stream(0)) {
-      head = in.readNBytes(HEAD_OCTETS);
+    try (InputStream in = bytes.stream(0)) {
+      head = in.readNBytes(HEAD_BYTES);
     }
     refuseOthers(head);
     if (begins(head, 0xEF, 0xBB, 0xBF)) {
@@ -60,10 +60,10 @@ record TextForm(Charset charset, int unit, boolean little, int begin, char lineE
     }
   }
 
-  private static boolean begins(byte[] head, int... octets) {
-    boolean same = head.length >= octets.length;
-    for (int i = 0; same && i < octets.length; i++) {
-      same = (head[i] & 0xFF) == octets[i];
+  private static boolean begins(byte[] head, int... bytes) {
+    boolean same = head.length >= bytes.length;
+    for (int i = 0; same && i < bytes.length; i++) {
+      same = (head[i] & 0xFF) == bytes[i];
     }
     return same;
   }
@@ -102,16 +102,16 @@ record TextForm(Charset charset, int unit, boolean little, int begin, char lineE
   }
 
   /** The unit of a character that begins at an index. */
-  char at(byte[] octets, int index) {
+  char at(byte[] bytes, int index) {
     if (unit == 1) {
-      return (char) (octets[index] & 0xFF);
+      return (char) (bytes[index] & 0xFF);
     }
-    int first = octets[index] & 0xFF;
-    int second = octets[index + 1] & 0xFF;
+    int first = bytes[index] & 0xFF;
+    int second = bytes[index + 1] & 0xFF;
     return (char) (little ? second << 8 | first : first << 8 | second);
   }
 
-  /** The first octet at or after this one at which a character can begin. */
+  /** The first byte at or after this one at which a character can begin. */
   long aligned(long octet) {
     return unit == 1 || (octet - begin) % 2 == 0 ? octet : octet + 1;
   }

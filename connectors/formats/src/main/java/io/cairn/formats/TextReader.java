@@ -18,7 +18,7 @@ record TextReader<T>(TextRecords texts, Parser<T> parser) implements RecordReade
   }
 
   @Override
-  public long octet() {
+  public long position() {
     return texts.position();
   }
 
@@ -37,11 +37,11 @@ record TextReader<T>(TextRecords texts, Parser<T> parser) implements RecordReade
     texts.close();
   }
 
-  /** The number of the line that begins at an octet. */
-  static long lineOf(BlobInput octets, TextForm form, long octet) throws IOException {
+  /** The number of the line that begins at a byte. */
+  static long lineOf(BlobInput bytes, TextForm form, long octet) throws IOException {
     long lines = 1;
     byte[] unit = new byte[form.unit()];
-    try (InputStream in = new BufferedInputStream(octets.stream(form.begin()), 1 << 16)) {
+    try (InputStream in = new BufferedInputStream(bytes.stream(form.begin()), 1 << 16)) {
       for (long at = form.begin(); at < octet; at += form.unit()) {
         if (in.readNBytes(unit, 0, unit.length) < unit.length) {
           break;

@@ -11,30 +11,30 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 
 /**
- * Reads the records of a text one after the other, and knows at which octet each begins. One whose
+ * Reads the records of a text one after the other, and knows at which byte each begins. One whose
  * quotes do not match is broken and ends with its first line, so that it takes no other along. Not
  * thread-safe.
  */
 final class TextRecords implements Closeable {
 
   /** A longer one is surely none; so much waits in memory. */
-  static final int MAX_OCTETS = 16 << 20;
+  static final int MAX_BYTES = 16 << 20;
 
   static final String STRAY_QUOTE =
       "a quote in it is neither the end of its field nor one of two;"
           + " see Csv.backslashes() and withoutQuotes()";
 
-  private static final int BUFFER_OCTETS = 1 << 16;
+  private static final int BUFFER_BYTES = 1 << 16;
   private static final char REPLACEMENT = '\uFFFD';
 
-  private final BlobInput octets;
+  private final BlobInput bytes;
   private final TextForm form;
   private final Syntax syntax;
 
   /** Within a field without quotes, the characters that change nothing: most of a file. */
   private final boolean[] plain = new boolean[1 << Byte.SIZE];
 
-  private final byte[] buffer = new byte[BUFFER_OCTETS];
+  private final byte[] buffer = new byte[BUFFER_BYTES];
   private final ByteArrayOutputStream carried = new ByteArrayOutputStream();
   private InputStream in;
   private int next;
@@ -44,25 +44,25 @@ final class TextRecords implements Closeable {
   /**
    * @param begin where a record begins
    */
-  TextRecords(BlobInput octets, TextForm form, Syntax syntax, long begin) throws IOException {
-    this.octets = octets;
+  TextRecords(BlobInput bytes, TextForm form, Syntax syntax, long begin) throws IOException {
+    this.bytes = bytes;
     this.form = form;
     this.syntax = syntax;
-    this.in = octets.stream(begin);
+    this.in = bytes.stream(begin);
     this.position = begin;
     for (int c = 0; c < plain.length; c++) {
       plain[c] = form.unit() == 1 && syntax.after(Syntax.BARE, (char) c) == Syntax.BARE;
     }
   }
 
-  /** The octet at which the next record begins; the file's length at its end. */
+  /** The byte at which the next record begins; the file's length at its end. */
   long position() {
     return position;
   }
 
   /** Whether there is none; it may be that the last one turns out to be empty. */
   boolean isAtEnd() {
-    return position >= octets.length();
+    return position >= bytes.length();
   }
 
   /**
@@ -72,7 +72,7 @@ final class TextRecords implements Closeable {
    */
   String next() throws IOException, BrokenRecordException {
     long from = position;
-    if (from >= octets.length()) {
+    if (from >= bytes.length()) {
       throw new EOFException("it ends at byte " + from + ", too early");
     }
     carried.reset();
@@ -81,7 +81,7 @@ final class TextRecords implements Closeable {
     while (true) {
       if (next == limit) {
         carried.write(buffer, start, limit - start);
-        if (carried.size() > MAX_OCTETS) {
+        if (carried.size() > MAX_BYTES) {
           throw tooLong(from);
         }
         start = 0;
@@ -109,7 +109,7 @@ final class TextRecords implements Closeable {
 
   private String ended(long from, int start) throws IOException, BrokenRecordException {
     int length = next - form.unit() - start;
-    if (carried.size() + length > MAX_OCTETS) {
+    if (carried.size() + length > MAX_BYTES) {
       throw tooLong(from);
     }
     position = from + carried.size() + length + form.unit();
@@ -122,13 +122,13 @@ final class TextRecords implements Closeable {
 
   private BrokenRecordException tooLong(long from) throws IOException {
     String quote = syntax.hasQuotes() ? "; perhaps a quote in it is never closed" : "";
-    return broken(from, "it is longer than " + MAX_OCTETS + " bytes" + quote);
+    return broken(from, "it is longer than " + MAX_BYTES + " bytes" + quote);
   }
 
   /** Goes on after the first line of the record that began here. */
   private BrokenRecordException broken(long from, String why) throws IOException {
     in.close();
-    in = octets.stream(from);
+    in = bytes.stream(from);
     position = from;
     next = 0;
     limit = 0;

@@ -17,9 +17,9 @@ final class Texts {
     if (found instanceof String text) {
       return text;
     }
-    if (found instanceof byte[] octets) {
+    if (found instanceof byte[] bytes) {
       try {
-        return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(octets)).toString();
+        return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
       } catch (CharacterCodingException e) {
         throw new IllegalArgumentException("no UTF-8", e);
       }
@@ -38,9 +38,9 @@ final class Texts {
     return text.charAt(0);
   }
 
-  static byte[] octets(Object found, Spelling spelling) {
-    return found instanceof byte[] octets
-        ? octets
+  static byte[] bytes(Object found, Spelling spelling) {
+    return found instanceof byte[] bytes
+        ? bytes
         : Base64.getDecoder().decode(text(found, spelling));
   }
 
@@ -55,8 +55,8 @@ final class Texts {
     if (found instanceof UUID id) {
       return id;
     }
-    if (found instanceof byte[] octets && octets.length == 2 * Long.BYTES) {
-      ByteBuffer both = ByteBuffer.wrap(octets);
+    if (found instanceof byte[] bytes && bytes.length == 2 * Long.BYTES) {
+      ByteBuffer both = ByteBuffer.wrap(bytes);
       return new UUID(both.getLong(), both.getLong());
     }
     String text = text(found, spelling);

@@ -42,8 +42,8 @@ final class UnfitValueException extends IllegalArgumentException {
 
   /** A value for a message: not longer than a person wants to read. */
   static String shown(Object value) {
-    if (value instanceof byte[] octets) {
-      return octets.length + " bytes";
+    if (value instanceof byte[] bytes) {
+      return bytes.length + " bytes";
     }
     if (value instanceof Object[]) {
       return "a record";

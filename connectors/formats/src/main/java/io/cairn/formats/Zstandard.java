@@ -18,7 +18,7 @@ public final class Zstandard implements Compression {
   }
 
   @Override
-  public boolean packs(byte[] head) {
+  public boolean matches(byte[] head) {
     return head.length == HEAD_BYTES
         && head[0] == 0x28
         && head[1] == (byte) 0xB5
@@ -27,7 +27,7 @@ public final class Zstandard implements Compression {
   }
 
   @Override
-  public InputStream unpack(InputStream packed) throws IOException {
+  public InputStream decompress(InputStream packed) throws IOException {
     return new FilterInputStream(new ZstdInputStream(packed)) {
       @Override
       public int read(byte[] bytes, int offset, int count) throws IOException {

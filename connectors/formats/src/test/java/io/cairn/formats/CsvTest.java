@@ -47,26 +47,28 @@ class CsvTest {
   void tablesAreReadHoweverTheyWereSaved(String text) throws Exception {
     assertEquals(TRIPS, Octets.read(Csv.of(Trip.class), Octets.of(text)));
     for (Charset charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-      BlobInput octets = Octets.of(text.getBytes(charset));
-      assertEquals(TRIPS, Octets.read(Csv.of(Trip.class), octets), charset.name());
+      BlobInput bytes = Octets.of(text.getBytes(charset));
+      assertEquals(TRIPS, Octets.read(Csv.of(Trip.class), bytes), charset.name());
     }
-    BlobInput octets = Octets.of(text.replace("\uFEFF", "").getBytes(WINDOWS));
-    assertEquals(TRIPS, Octets.read(Csv.of(Trip.class).encoding(WINDOWS), octets));
+    BlobInput bytes = Octets.of(text.replace("\uFEFF", "").getBytes(WINDOWS));
+    assertEquals(TRIPS, Octets.read(Csv.of(Trip.class).encoding(WINDOWS), bytes));
   }
 
   @Test
   void columnsMayHaveOtherTitlesOrNone() throws Exception {
-    Csv<Trip> named = Csv.of(Trip.class).title("city", "Wohin?").title("delayMinutes", "+/-");
+    Csv<Trip> named =
+        Csv.of(Trip.class).columnName("city", "Wohin?").columnName("delayMinutes", "+/-");
     assertEquals(
         "it has no column 'Min'; it has Wohin, Minuten",
-        refusal(named.title("delayMinutes", "Min"), "Wohin,Minuten\nKöln,5"));
+        refusal(named.columnName("delayMinutes", "Min"), "Wohin,Minuten\nKöln,5"));
     assertEquals(
         TRIPS,
         Octets.read(
-            named.title("delayMinutes", "Minuten"), Octets.of("wohin,minuten\nKöln,5\nUlm,-3")));
+            named.columnName("delayMinutes", "Minuten"),
+            Octets.of("wohin,minuten\nKöln,5\nUlm,-3")));
     assertEquals(
-        TRIPS, Octets.read(Csv.of(Trip.class).withoutTitles(), Octets.of("Köln;5\nUlm;-3")));
-    assertThrows(IllegalArgumentException.class, () -> named.title("town", "Stadt"));
+        TRIPS, Octets.read(Csv.of(Trip.class).withoutHeader(), Octets.of("Köln;5\nUlm;-3")));
+    assertThrows(IllegalArgumentException.class, () -> named.columnName("town", "Stadt"));
   }
 
   @Test
@@ -80,15 +82,15 @@ class CsvTest {
             Colour.RED);
     Everything empty = new Everything(null, null, null, Optional.empty(), null);
     Csv<Everything> csv = Csv.of(Everything.class);
-    byte[] octets = Octets.written(csv, List.of(full, empty, full));
+    byte[] bytes = Octets.written(csv, List.of(full, empty, full));
     assertEquals(
         List.of(
             "price,at,paid,points,colour",
             "1234567.50,2001-01-31T23:59,true,7,RED",
             "\"\",,,,",
             "1234567.50,2001-01-31T23:59,true,7,RED"),
-        new String(octets, StandardCharsets.UTF_8).lines().toList());
-    assertEquals(List.of(full, empty, full), Octets.read(csv, Octets.of(octets)));
+        new String(bytes, StandardCharsets.UTF_8).lines().toList());
+    assertEquals(List.of(full, empty, full), Octets.read(csv, Octets.of(bytes)));
     String german = "Price;At;Paid;Colour\n1.234.567,50;2001-01-31 23:59;TRUE;red\n";
     Everything read = Octets.read(csv.decimalComma(), Octets.of(german)).get(0);
     assertEquals(new Everything(full.price, full.at, true, Optional.empty(), Colour.RED), read);
@@ -108,7 +110,7 @@ class CsvTest {
     assertEquals("it has several columns called 'city'", refusal(csv, "CITY,delayMinutes,City\n"));
     assertEquals(
         "its first line has not the 2 columns of Trip: 'Köln'",
-        refusal(csv.withoutTitles(), "Köln\n"));
+        refusal(csv.withoutHeader(), "Köln\n"));
     byte[] workbook = {'P', 'K', 3, 4, 0, 0};
     IOException zip = assertThrows(IOException.class, () -> csv.open(Octets.of(workbook)));
     assertEquals("it is a workbook or an archive (zip); save it as text first", zip.getMessage());
@@ -151,12 +153,12 @@ class CsvTest {
         told(Octets.of("city,delayMinutes\nKöln,1\n".getBytes(WINDOWS))));
   }
 
-  private static List<String> told(BlobInput octets) throws IOException {
-    RecordFile<Trip> file = Csv.of(Trip.class).open(octets);
+  private static List<String> told(BlobInput bytes) throws IOException {
+    RecordFile<Trip> file = Csv.of(Trip.class).open(bytes);
     List<String> told = new ArrayList<>();
     try (RecordReader<Trip> reader = file.at(file.begin(), 0)) {
-      while (reader.octet() < octets.length()) {
-        long line = file.lineOf(reader.octet());
+      while (reader.position() < bytes.length()) {
+        long line = file.lineOf(reader.position());
         try {
           told.add(String.valueOf(reader.next()));
         } catch (BrokenRecordException e) {

@@ -54,7 +54,7 @@ class EarlierFilesTest {
       OffsetDateTime offset,
       UUID id,
       Colour colour,
-      byte[] octets,
+      byte[] bytes,
       List<Part> parts,
       Map<String, Long> counts,
       Part part) {}
@@ -105,11 +105,11 @@ class EarlierFilesTest {
   @ParameterizedTest
   @EnumSource
   void whoGoesOnWritesTheSameColumns(Kind kind) throws Exception {
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
-    RecordWriter<Typed> writer = kind.format().ofVersion(1).begin(octets);
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    RecordWriter<Typed> writer = kind.format().ofVersion(1).begin(bytes);
     writer.write(FULL);
     writer.finish();
-    BlobInput written = Octets.of(octets.toByteArray());
+    BlobInput written = Octets.of(bytes.toByteArray());
     assertWritten(Octets.read(kind.format(), written));
     assertEquals(schema(kind, golden(kind)), schema(kind, written));
   }
@@ -117,20 +117,20 @@ class EarlierFilesTest {
   /** Two arrays with the same bytes are not equal within a record. */
   private static void assertWritten(List<Typed> read) {
     Typed first = read.get(0);
-    assertArrayEquals(FULL.octets, first.octets);
+    assertArrayEquals(FULL.bytes, first.bytes);
     assertEquals(
         FULL.toString().replaceAll("\\[B@\\w+", ""), first.toString().replaceAll("\\[B@\\w+", ""));
   }
 
   /** But for the name of the class in which this record is. */
-  private static String schema(Kind kind, BlobInput octets) throws IOException {
-    return schemaOf(kind, octets).toString().replace("EarlierFilesTest", "Earlier");
+  private static String schema(Kind kind, BlobInput bytes) throws IOException {
+    return schemaOf(kind, bytes).toString().replace("EarlierFilesTest", "Earlier");
   }
 
-  private static Object schemaOf(Kind kind, BlobInput octets) throws IOException {
+  private static Object schemaOf(Kind kind, BlobInput bytes) throws IOException {
     return switch (kind) {
       case JSON_LINES -> {
-        try (InputStream in = octets.stream(0)) {
+        try (InputStream in = bytes.stream(0)) {
           yield new String(in.readAllBytes(), StandardCharsets.UTF_8)
               .lines()
               .findFirst()
@@ -138,12 +138,12 @@ class EarlierFilesTest {
         }
       }
       case AVRO -> {
-        try (var file = new DataFileReader<>(new AvroOctets(octets), new GenericDatumReader<>())) {
+        try (var file = new DataFileReader<>(new AvroBytes(bytes), new GenericDatumReader<>())) {
           yield file.getSchema();
         }
       }
       case PARQUET -> {
-        try (ParquetFileReader file = ParquetFileReader.open(new ParquetOctets.In(octets))) {
+        try (ParquetFileReader file = ParquetFileReader.open(new ParquetBytes.In(bytes))) {
           yield file.getFileMetaData().getSchema();
         }
       }

@@ -29,8 +29,8 @@ class FileContentTest {
       List<Part> parts,
       Map<String, Long> sums) {}
 
-  private static FileContent shown(BlobInput octets) throws IOException {
-    return FileContent.of(octets, "sales.v2", 2, null);
+  private static FileContent shown(BlobInput bytes) throws IOException {
+    return FileContent.of(bytes, "sales.v2", 2, null);
   }
 
   @ParameterizedTest
@@ -73,7 +73,7 @@ class FileContentTest {
         record Sales(LocalDate day, BigDecimal column2, String class_) {}
 
         Csv.of(Sales.class)
-            .title("column2", "+/-")\
+            .columnName("column2", "+/-")\
         """,
         table.source());
     FileContent json =
@@ -129,7 +129,7 @@ class FileContentTest {
     Csv<Pair> csv = Csv.of(Pair.class);
     List<Pair> one = List.of(new Pair(1, 2));
     assertEquals(one, Octets.read(csv, Octets.of("\n".repeat(12) + "a,b\n1,2\n")));
-    assertEquals(one, Octets.read(csv.withoutTitles(), Octets.of("\n1,2\n")));
+    assertEquals(one, Octets.read(csv.withoutHeader(), Octets.of("\n1,2\n")));
     assertThrows(IOException.class, () -> csv.open(Octets.of("\"a\"x,b\n")));
   }
 

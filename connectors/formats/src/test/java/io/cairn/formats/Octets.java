@@ -20,10 +20,10 @@ final class Octets {
 
   private Octets() {}
 
-  static BlobInput of(byte[] octets) throws IOException {
+  static BlobInput of(byte[] bytes) throws IOException {
     InMemoryBlobStore store = new InMemoryBlobStore();
     try (BlobOutput out = store.create("file")) {
-      out.write(octets);
+      out.write(bytes);
     }
     return store.open("file");
   }
@@ -33,20 +33,20 @@ final class Octets {
   }
 
   static <T> byte[] written(FileFormat<T> format, List<T> records) throws IOException {
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
-    RecordWriter<T> writer = format.begin(octets);
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    RecordWriter<T> writer = format.begin(bytes);
     for (T record : records) {
       writer.write(record);
     }
     writer.finish();
-    return octets.toByteArray();
+    return bytes.toByteArray();
   }
 
   /** All records; a broken one ends the test. */
-  static <T> List<T> read(ReadFormat<T> format, BlobInput octets)
+  static <T> List<T> read(ReadFormat<T> format, BlobInput bytes)
       throws IOException, BrokenRecordException {
-    RecordFile<T> file = format.open(octets);
-    return read(file, file.begin(), octets.length());
+    RecordFile<T> file = format.open(bytes);
+    return read(file, file.begin(), bytes.length());
   }
 
   /** The records that begin in {@code [from, to)}. */
@@ -54,7 +54,7 @@ final class Octets {
       throws IOException, BrokenRecordException {
     List<T> records = new ArrayList<>();
     try (RecordReader<T> reader = file.from(from)) {
-      while (reader.octet() < to) {
+      while (reader.position() < to) {
         T record = reader.next();
         if (record != null) {
           records.add(record);

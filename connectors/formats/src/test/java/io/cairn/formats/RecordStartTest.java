@@ -42,21 +42,21 @@ class RecordStartTest {
   }
 
   private static void assertFound(String text, long seed) throws Exception {
-    BlobInput octets = Octets.of(text);
-    TextForm form = TextForm.of(octets, null);
-    NavigableSet<Long> starts = starts(octets);
+    BlobInput bytes = Octets.of(text);
+    TextForm form = TextForm.of(bytes, null);
+    NavigableSet<Long> starts = starts(bytes);
     for (long octet = 0; octet <= text.length(); octet++) {
       assertEquals(
           starts.ceiling(octet),
-          RecordStart.atOrAfter(octets, form, CSV, 0, octet),
+          RecordStart.atOrAfter(bytes, form, CSV, 0, octet),
           "seed " + seed + " at " + octet + " of " + text);
     }
   }
 
-  private static NavigableSet<Long> starts(BlobInput octets) throws Exception {
+  private static NavigableSet<Long> starts(BlobInput bytes) throws Exception {
     NavigableSet<Long> starts = new TreeSet<>();
-    try (TextRecords records = new TextRecords(octets, TextForm.of(octets, null), CSV, 0)) {
-      while (records.position() < octets.length()) {
+    try (TextRecords records = new TextRecords(bytes, TextForm.of(bytes, null), CSV, 0)) {
+      while (records.position() < bytes.length()) {
         starts.add(records.position());
         try {
           var unused = records.next();

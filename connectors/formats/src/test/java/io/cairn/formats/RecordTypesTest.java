@@ -79,12 +79,12 @@ class RecordTypesTest {
   @ParameterizedTest
   @EnumSource
   void whoWantsLessReadsLessAndWhoWantsMoreIsTold(Kind kind) throws Exception {
-    byte[] octets = Octets.written(kind.of(Order.class), ORDERS);
+    byte[] bytes = Octets.written(kind.of(Order.class), ORDERS);
     assertEquals(
         List.of(new Less(true, 1), new Less(false, 2)),
-        Octets.read(kind.of(Less.class), Octets.of(octets)));
+        Octets.read(kind.of(Less.class), Octets.of(bytes)));
     Exception refused =
-        assertThrows(Exception.class, () -> Octets.read(kind.of(More.class), Octets.of(octets)));
+        assertThrows(Exception.class, () -> Octets.read(kind.of(More.class), Octets.of(bytes)));
     assertTrue(refused instanceof IOException || refused instanceof BrokenRecordException);
     assertTrue(refused.getMessage().contains("missing"), refused.getMessage());
   }

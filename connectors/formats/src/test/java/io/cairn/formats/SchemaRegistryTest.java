@@ -81,11 +81,11 @@ class SchemaRegistryTest {
       answers.putIfAbsent(path, "{\"id\": 7}");
     }
     String found = answers.get(path);
-    byte[] octets =
+    byte[] bytes =
         (found == null ? "{\"error_code\": 40403, \"message\": \"Schema not found\"}" : found)
             .getBytes(UTF_8);
-    exchange.sendResponseHeaders(found == null ? 404 : 200, octets.length);
-    exchange.getResponseBody().write(octets);
+    exchange.sendResponseHeaders(found == null ? 404 : 200, bytes.length);
+    exchange.getResponseBody().write(bytes);
     exchange.close();
   }
 

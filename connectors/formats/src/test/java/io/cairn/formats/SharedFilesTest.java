@@ -44,12 +44,12 @@ class SharedFilesTest {
     for (long seed = 1; seed <= ROUNDS; seed++) {
       Random random = new Random(seed);
       List<Row> rows = rows(random);
-      BlobInput octets = Octets.of(written(kind, rows));
-      RecordFile<Row> file = format(kind).open(octets);
+      BlobInput bytes = Octets.of(written(kind, rows));
+      RecordFile<Row> file = format(kind).open(bytes);
       List<Row> read = new ArrayList<>();
       long from = file.begin();
-      while (from < octets.length()) {
-        long to = Math.min(octets.length(), from + 1 + random.nextInt((int) octets.length()));
+      while (from < bytes.length()) {
+        long to = Math.min(bytes.length(), from + 1 + random.nextInt((int) bytes.length()));
         read.addAll(Octets.read(file, from, to));
         from = to;
       }
@@ -63,17 +63,17 @@ class SharedFilesTest {
     for (long seed = 1; seed <= ROUNDS; seed++) {
       Random random = new Random(seed);
       List<Row> rows = rows(random);
-      BlobInput octets = Octets.of(written(kind, rows));
-      RecordFile<Row> file = format(kind).open(octets);
+      BlobInput bytes = Octets.of(written(kind, rows));
+      RecordFile<Row> file = format(kind).open(bytes);
       List<Row> read = new ArrayList<>();
       long octet = file.begin();
       long index = 0;
-      while (octet < octets.length()) {
+      while (octet < bytes.length()) {
         try (RecordReader<Row> reader = file.at(octet, index)) {
-          for (int i = random.nextInt(20); i >= 0 && reader.octet() < octets.length(); i--) {
+          for (int i = random.nextInt(20); i >= 0 && reader.position() < bytes.length(); i--) {
             read.add(reader.next());
           }
-          octet = reader.octet();
+          octet = reader.position();
           index = reader.index();
         }
       }
@@ -136,21 +136,21 @@ class SharedFilesTest {
   }
 
   private static byte[] inSmallBlocks(List<Row> rows) throws IOException {
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
-    return written(Avro.of(Row.class).begin(octets, 128), octets, rows);
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    return written(Avro.of(Row.class).begin(bytes, 128), bytes, rows);
   }
 
   private static byte[] inSmallGroups(List<Row> rows) throws IOException {
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
-    return written(Parquet.of(Row.class).begin(octets, 7), octets, rows);
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    return written(Parquet.of(Row.class).begin(bytes, 7), bytes, rows);
   }
 
   private static byte[] written(
-      RecordWriter<Row> writer, ByteArrayOutputStream octets, List<Row> rows) throws IOException {
+      RecordWriter<Row> writer, ByteArrayOutputStream bytes, List<Row> rows) throws IOException {
     for (Row row : rows) {
       writer.write(row);
     }
     writer.finish();
-    return octets.toByteArray();
+    return bytes.toByteArray();
   }
 }

@@ -42,7 +42,7 @@ class SpellingTest {
         csv.mysql().withoutQuotes().separator('\t'),
         csv.pandas(),
         csv.backslashes().separator('|'),
-        csv.withoutTitles().spelling(Spelling.standard().nulls("")),
+        csv.withoutHeader().spelling(Spelling.standard().nulls("")),
         csv.spelling(GERMAN),
         csv.spelling(Spelling.standard().zone(BERLIN)).excel(Locale.GERMANY),
         csv.excel(Locale.US),
@@ -206,8 +206,8 @@ class SpellingTest {
 
   private static <T extends Record> List<String> lines(Csv<T> csv, List<T> rows)
       throws IOException {
-    byte[] octets = Octets.written(csv, rows);
-    return new String(octets, StandardCharsets.UTF_8).lines().toList();
+    byte[] bytes = Octets.written(csv, rows);
+    return new String(bytes, StandardCharsets.UTF_8).lines().toList();
   }
 
   private static <T extends Record> T one(Class<T> type, Spelling spelling, String text)

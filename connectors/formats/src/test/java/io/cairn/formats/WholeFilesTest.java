@@ -44,13 +44,13 @@ class WholeFilesTest {
 
   @Test
   void aFileOfAvroThatEndsTooEarlyIsRefused() throws Exception {
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
-    RecordWriter<Row> writer = Avro.of(Row.class).begin(octets, 1_000);
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    RecordWriter<Row> writer = Avro.of(Row.class).begin(bytes, 1_000);
     for (Row row : ROWS) {
       writer.write(row);
     }
     writer.finish();
-    byte[] whole = octets.toByteArray();
+    byte[] whole = bytes.toByteArray();
     for (long seed = 1; seed <= 200; seed++) {
       int length = new Random(seed).nextInt(whole.length);
       if (isAfterBlock(whole, length)) {
@@ -96,47 +96,47 @@ class WholeFilesTest {
 
   @Test
   void allPartsOfAGzipAreRead() throws Exception {
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
-    octets.write(
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    bytes.write(
         packed(GZIPOutputStream::new, "number,text\n1,a\n".getBytes(StandardCharsets.UTF_8)));
-    octets.write(packed(GZIPOutputStream::new, "2,b\n".getBytes(StandardCharsets.UTF_8)));
+    bytes.write(packed(GZIPOutputStream::new, "2,b\n".getBytes(StandardCharsets.UTF_8)));
     assertEquals(
         List.of(new Row(1, "a"), new Row(2, "b")),
-        Octets.read(Csv.of(Row.class), Octets.of(octets.toByteArray())));
+        Octets.read(Csv.of(Row.class), Octets.of(bytes.toByteArray())));
   }
 
   private static byte[] packed(Packing packing, byte[] content) throws IOException {
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
-    try (OutputStream out = packing.of(octets)) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (OutputStream out = packing.of(bytes)) {
       out.write(content);
     }
-    return octets.toByteArray();
+    return bytes.toByteArray();
   }
 
   /** As after checkpoints: another reader goes on where one has stood. */
-  private static List<Row> withPauses(FileFormat<Row> format, BlobInput octets) throws Exception {
-    RecordFile<Row> file = format.open(octets);
+  private static List<Row> withPauses(FileFormat<Row> format, BlobInput bytes) throws Exception {
+    RecordFile<Row> file = format.open(bytes);
     List<Row> read = new ArrayList<>();
     long octet = file.begin();
     long index = 0;
-    while (octet < octets.length()) {
+    while (octet < bytes.length()) {
       try (RecordReader<Row> reader = file.at(octet, index)) {
-        for (int i = 0; i < 700 && reader.octet() < octets.length(); i++) {
+        for (int i = 0; i < 700 && reader.position() < bytes.length(); i++) {
           Row row = reader.next();
           if (row != null) {
             read.add(row);
           }
         }
-        octet = reader.octet();
+        octet = reader.position();
         index = reader.index();
       }
     }
     return read;
   }
 
-  private static IOException assertRefused(FileFormat<Row> format, byte[] octets, String what)
+  private static IOException assertRefused(FileFormat<Row> format, byte[] bytes, String what)
       throws IOException {
-    BlobInput file = Octets.of(octets);
+    BlobInput file = Octets.of(bytes);
     return assertThrows(IOException.class, () -> Octets.read(format, file), what);
   }
 }

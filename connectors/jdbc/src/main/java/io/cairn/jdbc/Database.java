@@ -149,7 +149,7 @@ public final class Database {
         this,
         writing,
         keyHash,
-        () -> new Outbox<>(staging, new RowOctets(), new TableStore(this, writing)));
+        () -> new Outbox<>(staging, new RowBytes(), new TableStore(this, writing)));
   }
 
   Login access() {

@@ -28,7 +28,7 @@ final class RowForm<T extends Record> {
   RowForm(Class<T> type, Writing writing) {
     this.writing = writing.id();
     for (RecordComponent component : type.getRecordComponents()) {
-      if (!RowOctets.canWrite(component.getGenericType())) {
+      if (!RowBytes.canWrite(component.getGenericType())) {
         throw new IllegalArgumentException(
             "%s.%s: no column takes a %s; make text or a number of it"
                 .formatted(

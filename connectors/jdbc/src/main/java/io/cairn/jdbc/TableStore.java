@@ -1,9 +1,9 @@
 package io.cairn.jdbc;
 
 import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import io.cairn.api.outbox.DeadLetter;
 import io.cairn.api.outbox.OutboxStore;
 import io.cairn.api.outbox.RefusedRecordsException;
@@ -55,9 +55,11 @@ final class TableStore implements OutboxStore<Row> {
 
   @Override
   public void open(TaskContext context) {
-    TaskList<Writing> kept =
-        context.taskList(
-            "jdbc-writings", Serializers.records(Writing.class), TaskList.Sharing.TO_ALL);
+    OperatorState<Writing> kept =
+        context.operatorState(
+            "jdbc-writings",
+            Serializers.records(Writing.class),
+            OperatorState.Redistribution.UNION);
     List<Writing> all = new ArrayList<>(List.of(writing));
     kept.get().stream().filter(one -> !all.contains(one)).distinct().forEach(all::add);
     kept.set(all.subList(0, Math.min(all.size(), MOST_WRITINGS)));

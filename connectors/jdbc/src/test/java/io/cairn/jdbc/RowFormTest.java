@@ -36,7 +36,7 @@ class RowFormTest {
 
   private String hex(Change<Note> change) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    new RowOctets().write(form.changeRow(change), new DataOutputStream(bytes));
+    new RowBytes().write(form.changeRow(change), new DataOutputStream(bytes));
     return HexFormat.of().formatHex(bytes.toByteArray());
   }
 

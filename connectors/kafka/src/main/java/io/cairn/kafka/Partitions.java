@@ -1,6 +1,6 @@
 package io.cairn.kafka;
 
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
 import io.cairn.api.TaskContext;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ final class Partitions {
   /** The split of an instance without partitions, which is idle only while that is known. */
   private static final String PLACEHOLDER = "no-partition";
 
-  /** From this format level on, every agent knows {@link InputPart#idle(long)}. */
+  /** From this format level on, every agent knows {@link InputSplit#idle(long)}. */
   private static final int AGED_PROOF_LEVEL = 7;
 
   /** A proof counts for so long if the runtime is told its age, and so allows for it. */
@@ -34,17 +34,17 @@ final class Partitions {
   private final boolean tellsAge;
   private final EndOffsets ends;
   private final Map<TopicPartition, Reading> own = new LinkedHashMap<>();
-  private @Nullable InputPart placeholder;
+  private @Nullable InputSplit placeholder;
 
   /** One partition. */
   static final class Reading {
-    private final InputPart part;
+    private final InputSplit part;
     private EndOffsets.Evidence evidence;
     private ReadPosition placed;
     private long next;
     private Optional<Integer> leaderEpoch;
 
-    private Reading(InputPart part, EndOffsets.Evidence evidence, ReadPosition at) {
+    private Reading(InputSplit part, EndOffsets.Evidence evidence, ReadPosition at) {
       this.part = part;
       this.evidence = evidence;
       this.placed = at;
@@ -62,7 +62,7 @@ final class Partitions {
       return placed.at(next, leaderEpoch);
     }
 
-    InputPart part() {
+    InputSplit part() {
       return part;
     }
 
@@ -88,7 +88,7 @@ final class Partitions {
     Reading reading = own.get(at.partition());
     EndOffsets.Evidence evidence = ends.of(at.partition());
     if (reading == null) {
-      InputPart part = context.inputPart(at.partition().toString());
+      InputSplit part = context.inputSplit(at.partition().toString());
       own.put(at.partition(), new Reading(part, evidence, at));
     } else {
       reading.evidence = evidence;
@@ -133,7 +133,7 @@ final class Partitions {
   void reportIdleness(long nowNanos, boolean allAreKnown) {
     if (own.isEmpty()) {
       if (placeholder == null) {
-        placeholder = context.inputPart(PLACEHOLDER);
+        placeholder = context.inputSplit(PLACEHOLDER);
       }
       report(placeholder, allAreKnown ? 0 : Long.MAX_VALUE);
     }
@@ -146,7 +146,7 @@ final class Partitions {
     }
   }
 
-  private void report(InputPart part, long proofAgeNanos) {
+  private void report(InputSplit part, long proofAgeNanos) {
     if (tellsAge && proofAgeNanos < AGED_PROOF_NANOS) {
       part.idle(proofAgeNanos);
     } else if (proofAgeNanos < FRESH_PROOF_NANOS) {

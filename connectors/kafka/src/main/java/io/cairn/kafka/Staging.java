@@ -30,7 +30,7 @@ final class Staging<T> {
   /** Releases that write a lower level would try to send a stand-in. */
   private static final int STAND_INS_SINCE_LEVEL = 7;
 
-  /** {@link MessageOctets} has two bytes for the number of headers and for a name's length. */
+  /** {@link MessageBytes} has two bytes for the number of headers and for a name's length. */
   private static final int MOST_HEADERS = 0xffff;
 
   private static final int MOST_NAME_CHARS = 0xffff / 3;

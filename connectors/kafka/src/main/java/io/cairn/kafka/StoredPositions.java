@@ -1,9 +1,9 @@
 package io.cairn.kafka;
 
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -28,8 +28,8 @@ final class StoredPositions {
 
   private static final int IDENTITIES_LEVEL = 7;
 
-  private final TaskList<PartitionOffset> offsets;
-  private final @Nullable TaskList<PartitionIdentity> identities;
+  private final OperatorState<PartitionOffset> offsets;
+  private final @Nullable OperatorState<PartitionIdentity> identities;
 
   /**
    * What the restored checkpoint has of all instances.
@@ -41,12 +41,14 @@ final class StoredPositions {
 
   StoredPositions(TaskContext context) {
     offsets =
-        context.taskList(
-            OFFSETS, Serializers.records(PartitionOffset.class), TaskList.Sharing.TO_ALL);
+        context.operatorState(
+            OFFSETS,
+            Serializers.records(PartitionOffset.class),
+            OperatorState.Redistribution.UNION);
     identities =
         context.formatLevel() < IDENTITIES_LEVEL
             ? null
-            : context.taskList(IDENTITIES, IDENTITY, TaskList.Sharing.TO_ALL);
+            : context.operatorState(IDENTITIES, IDENTITY, OperatorState.Redistribution.UNION);
   }
 
   /** Call it before the first {@link #store}. */

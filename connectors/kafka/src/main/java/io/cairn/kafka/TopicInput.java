@@ -123,7 +123,7 @@ public record TopicInput<T>(
 
   /**
    * Bad messages go this way as dead letters: any number of them, unless {@link #onBadRecord} says
-   * otherwise. Topic and partition stand in the place of the file, the offset in that of the octet.
+   * otherwise. Topic and partition stand in the place of the file, the offset in that of the byte.
    */
   public TopicInput<T> brokenMessagesTo(SideOutput<BrokenLine> output) {
     return new TopicInput<>(

@@ -75,11 +75,11 @@ public record TopicOutput<T>(
 
   /** Gives messages a key, as text in UTF-8; those of one key stay in their order. */
   public TopicOutput<T> key(Function<? super T, ?> key) {
-    return keyOctets(record -> String.valueOf(key.apply(record)).getBytes(UTF_8));
+    return keyBytes(record -> String.valueOf(key.apply(record)).getBytes(UTF_8));
   }
 
   /** Gives messages a key. */
-  public TopicOutput<T> keyOctets(Function<? super T, byte[]> key) {
+  public TopicOutput<T> keyBytes(Function<? super T, byte[]> key) {
     return changed(
         Optional.of(key),
         (record, m) ->
@@ -193,7 +193,7 @@ public record TopicOutput<T>(
   public Sink<T> get() {
     Staging<T> staging = new Staging<>(writing.get(), badRecordPolicy);
     return exactlyOnce
-        ? new Outbox<>(staging::messageOf, new MessageOctets(), new TopicStore(this, staging::open))
+        ? new Outbox<>(staging::messageOf, new MessageBytes(), new TopicStore(this, staging::open))
         : new DirectSink<>(this, staging);
   }
 
@@ -210,5 +210,15 @@ public record TopicOutput<T>(
   @Override
   public void remove() throws Exception {
     new TrialTopic(kafka, place).remove();
+  }
+
+  /**
+   * The former name of {@link #keyBytes}.
+   *
+   * @deprecated use {@link #keyBytes}
+   */
+  @Deprecated(since = "0.4.0")
+  public TopicOutput<T> keyOctets(Function<? super T, byte[]> key) {
+    return keyBytes(key);
   }
 }

@@ -60,13 +60,13 @@ record TrialTopic(Kafka kafka, String name) {
     return messages;
   }
 
-  /** In hexadecimal digits if it is no text, so that different octets stay different. */
-  private static String text(byte @Nullable [] octets) {
-    if (octets == null) {
+  /** In hexadecimal digits if it is no text, so that different bytes stay different. */
+  private static String text(byte @Nullable [] bytes) {
+    if (bytes == null) {
       return "";
     }
-    String text = new String(octets, UTF_8);
-    return Arrays.equals(text.getBytes(UTF_8), octets) ? text : HexFormat.of().formatHex(octets);
+    String text = new String(bytes, UTF_8);
+    return Arrays.equals(text.getBytes(UTF_8), bytes) ? text : HexFormat.of().formatHex(bytes);
   }
 
   void remove() throws Exception {

@@ -3,11 +3,11 @@ package io.cairn.kafka;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.JobArguments;
 import io.cairn.api.KeyGroupRange;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
 import io.cairn.api.Sink;
 import io.cairn.api.TaskBlocks;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.net.URI;
@@ -162,7 +162,8 @@ final class DrivenSink implements AutoCloseable {
 
     @Override
     @SuppressWarnings("unchecked") // a name is always declared with the same type
-    public <V> TaskList<V> taskList(String name, Serializer<V> form, TaskList.Sharing sharing) {
+    public <V> OperatorState<V> operatorState(
+        String name, Serializer<V> form, OperatorState.Redistribution sharing) {
       return new ListInMemory<>((List<V>) lists.computeIfAbsent(name, any -> new ArrayList<>()));
     }
 
@@ -172,7 +173,7 @@ final class DrivenSink implements AutoCloseable {
     }
   }
 
-  private record ListInMemory<V>(List<V> elements) implements TaskList<V> {
+  private record ListInMemory<V>(List<V> elements) implements OperatorState<V> {
     @Override
     public List<V> get() {
       return List.copyOf(elements);

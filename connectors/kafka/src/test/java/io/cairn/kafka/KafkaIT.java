@@ -146,7 +146,7 @@ class KafkaIT {
     LocalJob.run(
         (job, arguments) ->
             job.source("trips", 1, trips, Serializers.records(Trip.class))
-                .timed(Trip::started, Duration.ZERO)
+                .withWatermarks(Trip::started, Duration.ZERO)
                 .sink("out", 1, kafka.sink("started", Messages.json(Trip.class))),
         Map.of());
   }

@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.BadRecordPolicy;
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
 import io.cairn.api.JobArguments;
 import io.cairn.api.KeyGroupRange;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.Serializer;
 import io.cairn.api.SideOutput;
 import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import io.cairn.api.TaskMetrics;
 import io.cairn.storage.blob.BlobStore;
 import java.net.URI;
@@ -156,8 +156,8 @@ final class SourceRun<T> implements TaskContext, Output<T>, AutoCloseable {
   }
 
   @Override
-  public InputPart inputPart(String id) {
-    return new InputPart() {
+  public InputSplit inputSplit(String id) {
+    return new InputSplit() {
       @Override
       public void begin() {}
 
@@ -181,9 +181,10 @@ final class SourceRun<T> implements TaskContext, Output<T>, AutoCloseable {
 
   @Override
   @SuppressWarnings("unchecked") // a name always has the same type
-  public <V> TaskList<V> taskList(String name, Serializer<V> serializer, TaskList.Sharing sharing) {
+  public <V> OperatorState<V> operatorState(
+      String name, Serializer<V> serializer, OperatorState.Redistribution sharing) {
     lists.putIfAbsent(name, List.of());
-    return new TaskList<>() {
+    return new OperatorState<>() {
       @Override
       public List<V> get() {
         return (List<V>) lists.get(name);

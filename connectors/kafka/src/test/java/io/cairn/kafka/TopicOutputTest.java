@@ -51,7 +51,7 @@ class TopicOutputTest {
   void aStandInOfAnEarlierCheckpointIsRecognized() throws Exception {
     byte[] bytes = HexFormat.of().parseHex(GOLDEN_STAND_IN);
 
-    Message read = new MessageOctets().read(new DataInputStream(new ByteArrayInputStream(bytes)));
+    Message read = new MessageBytes().read(new DataInputStream(new ByteArrayInputStream(bytes)));
 
     assertEquals(new MessageFault("a", "b"), Staging.faultOf(read));
   }

@@ -38,7 +38,7 @@ public final class Rides implements Job {
     URI output = arguments.location("output");
     Stream<Trip> trips = table(job, "trips", arguments, Trip.class);
     Stream<Weather> weather = table(job, "weather", arguments, Weather.class);
-    rides(trips.timed(Trip::started, Duration.ofMinutes(1)), weather)
+    rides(trips.withWatermarks(Trip::started, Duration.ofMinutes(1)), weather)
         .sink("rides", 1, () -> new TransactionalFileSink<>(output, Csv.of(Ride.class)));
   }
 
@@ -51,7 +51,7 @@ public final class Rides implements Job {
 
   static Stream<Ride> rides(Stream<Trip> trips, Stream<Weather> weather) {
     return trips
-        .asOf(weather.timed(Weather::at, Duration.ZERO))
+        .asOf(weather.withWatermarks(Weather::at, Duration.ZERO))
         .map("with-weather", 1, Ride::of, Serializers.records(Ride.class));
   }
 }

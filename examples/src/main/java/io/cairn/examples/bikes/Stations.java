@@ -52,7 +52,7 @@ public final class Stations implements Job {
                 2,
                 () -> FileSource.records(input, Csv.of(Trip.class)).build(),
                 Serializers.records(Trip.class))
-            .timed(Trip::started, Duration.ofMinutes(1));
+            .withWatermarks(Trip::started, Duration.ofMinutes(1));
     hourly(trips)
         .sink("departures", 2, () -> new TransactionalFileSink<>(output, Csv.of(Departures.class)));
     trips
@@ -64,7 +64,7 @@ public final class Stations implements Job {
   static Stream<Departures> hourly(Stream<Trip> trips) {
     return trips
         .keyBy(Trip::station, Serializers.string())
-        .window(Windows.every(Duration.ofHours(1)))
+        .window(Windows.tumbling(Duration.ofHours(1)))
         .aggregate(
             "hourly", 2, Aggregates.count(), Departures::of, Serializers.records(Departures.class));
   }

@@ -30,7 +30,7 @@ final class LogTail implements Source<String> {
   @Override
   public void open(TaskContext context) throws IOException {
     file = FileChannel.open(log);
-    position = context.restored().map(octets -> ByteBuffer.wrap(octets).getLong()).orElse(0L);
+    position = context.restored().map(bytes -> ByteBuffer.wrap(bytes).getLong()).orElse(0L);
   }
 
   @Override

@@ -3,11 +3,11 @@ package io.cairn.examples.nexmark;
 import static io.cairn.api.Serializers.listOf;
 import static io.cairn.api.Serializers.records;
 
-import io.cairn.api.Expiry;
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedPair;
 import io.cairn.api.Output;
 import io.cairn.api.Timer;
+import io.cairn.api.Ttl;
 import io.cairn.api.ValueState;
 import io.cairn.examples.nexmark.JoinQueries.Sold;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class Closing implements KeyedPair<Long, Auction, Bid, Sold> {
     auction = context.value("auction", records(Auction.class));
     best = context.value("best", records(Bid.class));
     // A bid may be read before its auction, and many come for one that is over.
-    early = context.value("early", listOf(records(Bid.class)), Expiry.after(Duration.ofMinutes(1)));
+    early = context.value("early", listOf(records(Bid.class)), Ttl.of(Duration.ofMinutes(1)));
     close = context.eventTimer("close");
   }
 

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
  * The events of the benchmark by their numbers, always the same ones. Of 50 in a row, one is a
  * person, three are auctions and the others are bids. Half of the bids are for an auction that is
  * in fashion, and three of four are of a person who is eager; a hundred auctions are open at a
- * time. A text makes a bid about 100 octets long, a person 200 and an auction 500.
+ * time. A text makes a bid about 100 bytes long, a person 200 and an auction 500.
  */
 public final class Events {
   private static final int IN_A_ROW = 50;

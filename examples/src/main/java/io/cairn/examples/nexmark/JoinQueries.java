@@ -2,7 +2,7 @@ package io.cairn.examples.nexmark;
 
 import static io.cairn.api.Serializers.longs;
 import static io.cairn.api.Serializers.records;
-import static io.cairn.api.Windows.every;
+import static io.cairn.api.Windows.tumbling;
 
 import io.cairn.api.Stream;
 import java.time.Duration;
@@ -79,15 +79,15 @@ public final class JoinQueries {
   }
 
   private Stream<Person> people() {
-    return each("people", Event::person, Person.class).timedMillis(Person::at);
+    return each("people", Event::person, Person.class).withTimestampsMillis(Person::at);
   }
 
   private Stream<Auction> auctions() {
-    return each("auctions", Event::auction, Auction.class).timedMillis(Auction::at);
+    return each("auctions", Event::auction, Auction.class).withTimestampsMillis(Auction::at);
   }
 
   private Stream<Bid> bids() {
-    return each("bids", Event::bid, Bid.class).timedMillis(Bid::at);
+    return each("bids", Event::bid, Bid.class).withTimestampsMillis(Bid::at);
   }
 
   /** Query 3: what people in three states sell in a category. */
@@ -144,16 +144,16 @@ public final class JoinQueries {
   public Stream<Newcomer> q8() {
     Stream<Newcomer> newcomers =
         each("newcomers", event -> event.person().map(Newcomer::of), Newcomer.class)
-            .timedMillis(Newcomer::from);
+            .withTimestampsMillis(Newcomer::from);
     Stream<Listing> listings =
         each(
                 "listings",
                 event -> event.auction().map(a -> new Listing(a.seller(), tenSeconds(a.at()))),
                 Listing.class)
-            .timedMillis(Listing::from);
+            .withTimestampsMillis(Listing::from);
     return newcomers
         .keyBy(Newcomer::id, longs())
-        .join(listings.keyBy(Listing::seller, longs()), every(TEN_SECONDS))
+        .join(listings.keyBy(Listing::seller, longs()), tumbling(TEN_SECONDS))
         .matched("new-sellers", parallelism);
   }
 

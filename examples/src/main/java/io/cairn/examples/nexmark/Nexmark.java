@@ -36,7 +36,7 @@ public final class Nexmark implements Job {
                 PARALLELISM,
                 () -> new GeneratorSource<>(made::event, count, 0),
                 records(Event.class))
-            .timedMillis(Event::at, Duration.ZERO);
+            .withWatermarksMillis(Event::at, Duration.ZERO);
     int query = (int) arguments.integer("query", 0, 23, 5);
     URI output = arguments.location("output");
     if (JOINS.contains(query)) {

@@ -3,9 +3,9 @@ package io.cairn.examples.nexmark;
 import static io.cairn.api.Aggregates.count;
 import static io.cairn.api.Serializers.longs;
 import static io.cairn.api.Serializers.records;
-import static io.cairn.api.Windows.every;
 import static io.cairn.api.Windows.session;
 import static io.cairn.api.Windows.sliding;
+import static io.cairn.api.Windows.tumbling;
 
 import io.cairn.api.Stream;
 import io.cairn.api.Window;
@@ -88,7 +88,7 @@ public final class Queries {
                   }
                 },
             records(Bid.class))
-        .timedMillis(Bid::at);
+        .withTimestampsMillis(Bid::at);
   }
 
   /** Query 0: the bids as they are. */
@@ -131,13 +131,13 @@ public final class Queries {
             parallelism,
             () -> (bid, out) -> out.emit(new Interest(bid.auction(), bid.at())),
             records(Interest.class))
-        .timedMillis(Interest::at)
+        .withTimestampsMillis(Interest::at)
         .keyBy(Interest::auction, longs())
         .window(sliding(TEN_SECONDS, TWO_SECONDS))
         .aggregate("popularity", parallelism, count(), Popularity::of, records(Popularity.class))
-        .timedMillis(popularity -> popularity.until() - 1)
+        .withTimestampsMillis(popularity -> popularity.until() - 1)
         .keyBy(Popularity::until, longs())
-        .window(every(TWO_SECONDS))
+        .window(tumbling(TWO_SECONDS))
         .aggregate(
             "hottest",
             parallelism,
@@ -149,16 +149,16 @@ public final class Queries {
   /** Query 7: the highest bid of each ten seconds. */
   public Stream<Highest> q7(Stream<Bid> bids) {
     return bids.keyBy(bid -> bid.auction() % GROUPS, longs())
-        .window(every(TEN_SECONDS))
+        .window(tumbling(TEN_SECONDS))
         .aggregate(
             "high",
             parallelism,
             new Greatest<>(Bid::price, records(Bid.class)),
             Highest::of,
             records(Highest.class))
-        .timedMillis(highest -> highest.until() - 1)
+        .withTimestampsMillis(highest -> highest.until() - 1)
         .keyBy(Highest::until, longs())
-        .window(every(TEN_SECONDS))
+        .window(tumbling(TEN_SECONDS))
         .aggregate(
             "highest",
             parallelism,
@@ -171,7 +171,7 @@ public final class Queries {
   /** Query 11: how many bids somebody makes until he is silent for ten seconds. */
   public Stream<Activity> q11(Stream<Bid> bids) {
     return visits(bids)
-        .timedMillis(Visit::at)
+        .withTimestampsMillis(Visit::at)
         .keyBy(Visit::bidder, longs())
         .window(session(TEN_SECONDS))
         .aggregate("sessions", parallelism, count(), Activity::of, records(Activity.class));
@@ -181,7 +181,7 @@ public final class Queries {
   public Stream<Activity> q12(Stream<Bid> bids) {
     return visits(bids)
         .keyBy(Visit::bidder, longs())
-        .window(every(TEN_SECONDS).byClock())
+        .window(tumbling(TEN_SECONDS).processingTime())
         .aggregate("by-clock", parallelism, count(), Activity::of, records(Activity.class));
   }
 

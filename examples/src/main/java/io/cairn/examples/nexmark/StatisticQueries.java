@@ -2,7 +2,7 @@ package io.cairn.examples.nexmark;
 
 import static io.cairn.api.Serializers.longs;
 import static io.cairn.api.Serializers.records;
-import static io.cairn.api.Windows.every;
+import static io.cairn.api.Windows.tumbling;
 
 import io.cairn.api.Stream;
 import java.time.Duration;
@@ -58,7 +58,7 @@ public final class StatisticQueries {
   /** Query 17: what was bid for each auction, by days. */
   public Stream<AuctionDay> q17() {
     return bids.keyBy(Bid::auction, longs())
-        .window(every(DAY))
+        .window(tumbling(DAY))
         .early(OFTEN)
         .aggregate(
             "prices",

@@ -1,10 +1,10 @@
 package io.cairn.examples.orders;
 
 import io.cairn.api.Operator;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Output;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,13 +25,15 @@ final class ReceiptNumbers implements Operator<String, String> {
   record Block(String name, long next) {}
 
   @SuppressWarnings("NullAway.Init") // set by open, before all else
-  private TaskList<Block> owned;
+  private OperatorState<Block> owned;
 
   private List<Block> blocks = new ArrayList<>();
 
   @Override
   public void open(TaskContext context) {
-    owned = context.taskList("blocks", Serializers.records(Block.class), TaskList.Sharing.DEALT);
+    owned =
+        context.operatorState(
+            "blocks", Serializers.records(Block.class), OperatorState.Redistribution.SPLIT);
     blocks = new ArrayList<>(owned.get());
     if (blocks.isEmpty()) { // at the first start, or at a greater parallelism than before
       blocks.add(new Block(context.attempt() + "." + context.instance(), 1));

@@ -51,7 +51,7 @@ class StationsTest {
   }
 
   private static Stream<Departures> departures(Stream<Trip> trips) {
-    return Stations.hourly(trips.timed(Trip::started, Duration.ofMinutes(1)));
+    return Stations.hourly(trips.withWatermarks(Trip::started, Duration.ofMinutes(1)));
   }
 
   @Test

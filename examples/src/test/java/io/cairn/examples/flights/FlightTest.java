@@ -70,10 +70,10 @@ class FlightTest {
   @Test
   void whatIsWrittenIsReadBackAndNothingMore() throws IOException {
     Flight flight = new Flight("2001-01-01T00:47", -5, 1750, "DTW", "LAS");
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
-    Flight.SERIALIZER.write(flight, new DataOutputStream(octets));
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    Flight.SERIALIZER.write(flight, new DataOutputStream(bytes));
 
-    DataInputStream in = new DataInputStream(new ByteArrayInputStream(octets.toByteArray()));
+    DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
     assertEquals(flight, Flight.SERIALIZER.read(in));
     assertEquals(0, in.available());
   }

@@ -64,7 +64,7 @@ class JoinQueriesTest {
 
   private static <R> Stream<R> of(
       BiFunction<Integer, Stream<Event>, Stream<R>> query, Stream<Event> events, int parallelism) {
-    return query.apply(parallelism, events.timedMillis(Event::at, LATENESS));
+    return query.apply(parallelism, events.withWatermarksMillis(Event::at, LATENESS));
   }
 
   private static <R> List<R> joined(Function<JoinQueries, Stream<R>> query) throws Exception {

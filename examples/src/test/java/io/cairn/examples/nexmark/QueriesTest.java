@@ -62,7 +62,7 @@ class QueriesTest {
 
   private static <R> Stream<R> of(
       BiFunction<Queries, Stream<Bid>, Stream<R>> query, Stream<Bid> bids, int parallelism) {
-    return query.apply(new Queries(parallelism), bids.timedMillis(Bid::at, LATENESS));
+    return query.apply(new Queries(parallelism), bids.withWatermarksMillis(Bid::at, LATENESS));
   }
 
   private static Bid[] part(int number) {

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Partitioning;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import io.cairn.testing.OperatorRun;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -64,7 +64,7 @@ class OrderReceiptsTest {
     assertEquals(List.of("1.0-1 a", "1.0-2 lost with the attempt", "1.0-2 b", "2.0-1 c"), out);
   }
 
-  private static final class Owned implements TaskList<ReceiptNumbers.Block> {
+  private static final class Owned implements OperatorState<ReceiptNumbers.Block> {
     private List<ReceiptNumbers.Block> blocks = List.of();
 
     @Override
@@ -92,7 +92,7 @@ class OrderReceiptsTest {
                 switch (method.getName()) {
                   case "attempt" -> attempt;
                   case "instance" -> 0;
-                  case "taskList" -> list;
+                  case "operatorState" -> list;
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
   }

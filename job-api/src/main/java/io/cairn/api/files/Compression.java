@@ -26,14 +26,18 @@ public interface Compression {
    *
    * @param head at most {@link #HEAD_BYTES} of it
    */
-  boolean packs(byte[] head);
+  default boolean matches(byte[] head) {
+    return packs(head);
+  }
 
   /**
    * What a file holds. Where its data breaks off, a read throws an {@link java.io.EOFException}.
    *
-   * @param packed the whole file; closed with the result
+   * @param compressed the whole file; closed with the result
    */
-  InputStream unpack(InputStream packed) throws IOException;
+  default InputStream decompress(InputStream compressed) throws IOException {
+    return unpack(compressed);
+  }
 
   /** How a file is packed; empty if it is not, or in a way that nobody here knows. */
   static Optional<Compression> of(BlobInput file) throws IOException {
@@ -43,6 +47,26 @@ public interface Compression {
     }
     List<Compression> known = new ArrayList<>(List.of(new Gzip()));
     ServiceLoader.load(Compression.class, Compression.class.getClassLoader()).forEach(known::add);
-    return known.stream().filter(one -> one.packs(head)).findFirst();
+    return known.stream().filter(one -> one.matches(head)).findFirst();
+  }
+
+  /**
+   * The former name of {@link #matches}.
+   *
+   * @deprecated use {@link #matches}
+   */
+  @Deprecated(since = "0.4.0")
+  default boolean packs(byte[] head) {
+    return matches(head);
+  }
+
+  /**
+   * The former name of {@link #decompress}.
+   *
+   * @deprecated use {@link #decompress}
+   */
+  @Deprecated(since = "0.4.0")
+  default InputStream unpack(InputStream packed) throws IOException {
+    return decompress(packed);
   }
 }

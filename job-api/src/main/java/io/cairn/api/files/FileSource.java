@@ -109,7 +109,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     int parallelism = context.parallelism();
     Optional<List<byte[]>> restored = context.restoredSplits();
     if (restored.isPresent()) {
-      restored.get().forEach(octets -> splits.add(FileSplit.decode(octets)));
+      restored.get().forEach(bytes -> splits.add(FileSplit.decode(bytes)));
     } else if (found.areSeveral()) {
       found
           .of(instance, parallelism)
@@ -120,12 +120,12 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
       OpenInput<T> only = reader.open("");
       long begin = only.records().begin();
       if (restored.isEmpty()) {
-        FileRange range = FileRange.of(only.octets(), begin, instance, parallelism);
-        long print = Fingerprint.upTo(only.octets(), only.octets().length());
+        FileRange range = FileRange.of(only.bytes(), begin, instance, parallelism);
+        long print = Fingerprint.upTo(only.bytes(), only.bytes().length());
         splits.add(
-            FileSplit.fresh(range.from(), range.to(), only.octets().length()).withPrint(print));
+            FileSplit.fresh(range.from(), range.to(), only.bytes().length()).withPrint(print));
       }
-      all = only.octets().length() - begin;
+      all = only.bytes().length() - begin;
     }
     share = all / parallelism * settings.repeat();
     current = splits.take();
@@ -219,7 +219,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
       } catch (IOException | RuntimeException e) {
         throw reader.classified(split, e);
       }
-      if (records.octet() >= split.to()) {
+      if (records.position() >= split.to()) {
         passed(split);
         continue;
       }
@@ -268,7 +268,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
 
   private boolean readOne(FileSplit split, RecordReader<T> records, Output<T> out)
       throws Exception {
-    long octet = records.octet();
+    long octet = records.position();
     boolean emitted = false;
     try {
       T record;
@@ -283,13 +283,13 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
       }
     } catch (BrokenRecordException e) {
       OpenInput<T> file = input().fileOf(split);
-      if (file.octets().isAway()) { // the format has taken the store's error for the record's
+      if (file.bytes().isAway()) { // the format has taken the store's error for the record's
         throw new StoreAwayException(file.called(), e);
       }
       broken().add(file.called(), file.records(), octet, e, out);
     }
     // Only once the record is out: a failure between must not lose it.
-    current = split.readTo(records.octet(), records.index());
+    current = split.readTo(records.position(), records.index());
     return emitted;
   }
 
@@ -298,7 +298,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     if (Fingerprint.isTaken(split.print())) {
       return split;
     }
-    long print = Fingerprint.upTo(input().fileOf(split).octets(), split.fileLength());
+    long print = Fingerprint.upTo(input().fileOf(split).bytes(), split.fileLength());
     FileSplit known = split.withPrint(print);
     current = known;
     return known;

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * A part of a file that one instance of a {@link FileSource} has still to read: the records that
  * begin in {@code [from, to)}. Neither end need be where a record begins: it belongs to the part in
- * which its first byte is. Its octets live in checkpoints.
+ * which its first byte is. Its bytes live in checkpoints.
  *
  * @param pass how often the part has been read to its end
  * @param at the records that begin before this byte have been read in this pass
@@ -85,26 +85,26 @@ record FileSplit(
     return out.put(name).array();
   }
 
-  /** How many octets there are before the name. */
+  /** How many bytes there are before the name. */
   private static int headOf(byte version) {
     int index = version > WITHOUT_INDEX ? Long.BYTES : 0;
     int print = version > WITHOUT_PRINT ? Long.BYTES : 0;
     return BYTES + index + print;
   }
 
-  static FileSplit decode(byte[] octets) {
-    byte version = octets.length == 0 ? 0 : octets[0];
+  static FileSplit decode(byte[] bytes) {
+    byte version = bytes.length == 0 ? 0 : bytes[0];
     if (version > VERSION) {
       throw new IllegalArgumentException(
           "the position of a file source "
               + NewerFormat.of(VERSION, version).orElse("is of version " + version));
     }
-    int name = octets.length - headOf(version);
+    int name = bytes.length - headOf(version);
     if (version < WITHOUT_INDEX || name < 0 || (version <= WITHOUT_NAME && name > 0)) {
       throw new IllegalArgumentException(
-          "not a part of a file source: " + octets.length + " bytes of version " + version);
+          "not a part of a file source: " + bytes.length + " bytes of version " + version);
     }
-    ByteBuffer in = ByteBuffer.wrap(octets, 1, octets.length - 1);
+    ByteBuffer in = ByteBuffer.wrap(bytes, 1, bytes.length - 1);
     long pass = in.getLong();
     long at = in.getLong();
     long from = in.getLong();
@@ -112,7 +112,7 @@ record FileSplit(
     long fileLength = in.getLong();
     long index = version > WITHOUT_INDEX ? in.getLong() : 0;
     long print = version > WITHOUT_PRINT ? in.getLong() : Fingerprint.UNKNOWN;
-    String file = new String(octets, octets.length - name, name, StandardCharsets.UTF_8);
+    String file = new String(bytes, bytes.length - name, name, StandardCharsets.UTF_8);
     FileSplit split = new FileSplit(pass, at, index, from, to, fileLength, print, file);
     if (pass < 0 || from < 0 || at < 0 || to < from || index < 0 || version != split.version()) {
       throw new IllegalArgumentException("not a part of a file source: " + split);

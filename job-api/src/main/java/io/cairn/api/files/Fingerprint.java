@@ -29,20 +29,20 @@ final class Fingerprint {
     return print != UNKNOWN && print != OF_NOTHING;
   }
 
-  /** That of some octets. */
-  static long of(byte[] octets, int from, int count) {
+  /** That of some bytes. */
+  static long of(byte[] bytes, int from, int count) {
     MessageDigest digest;
     try {
       digest = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e); // every JDK has it
     }
-    digest.update(octets, from, count);
+    digest.update(bytes, from, count);
     long print = ByteBuffer.wrap(digest.digest()).getLong();
     return isTaken(print) ? print : ~print;
   }
 
-  /** That of the first so many octets of a file, taken from where they begin and where they end. */
+  /** That of the first so many bytes of a file, taken from where they begin and where they end. */
   static long upTo(BlobInput file, long length) throws IOException {
     return ofEnds(file, length, START_BYTES, END_BYTES);
   }
@@ -56,9 +56,9 @@ final class Fingerprint {
       throws IOException {
     int start = (int) Math.min(length, startBytes);
     int end = (int) Math.min(length - start, endBytes);
-    byte[] octets = new byte[start + end];
-    file.readFully(0, octets, 0, start);
-    file.readFully(length - end, octets, start, end);
-    return of(octets, 0, octets.length);
+    byte[] bytes = new byte[start + end];
+    file.readFully(0, bytes, 0, start);
+    file.readFully(length - end, bytes, start, end);
+    return of(bytes, 0, bytes.length);
   }
 }

@@ -16,12 +16,12 @@ final class Gzip implements Compression {
   }
 
   @Override
-  public boolean packs(byte[] head) {
+  public boolean matches(byte[] head) {
     return head.length > 2 && head[0] == 0x1F && head[1] == (byte) 0x8B && head[2] == 8;
   }
 
   @Override
-  public InputStream unpack(InputStream packed) throws IOException {
+  public InputStream decompress(InputStream packed) throws IOException {
     return new GZIPInputStream(
         new NeverEmpty(new BufferedInputStream(packed, BUFFER_BYTES)), BUFFER_BYTES);
   }

@@ -77,13 +77,13 @@ final class LeadingHole {
     }
 
     @Override
-    public boolean packs(byte[] head) {
-      return compression.packs(head);
+    public boolean matches(byte[] head) {
+      return compression.matches(head);
     }
 
     @Override
-    public InputStream unpack(InputStream packed) throws IOException {
-      InputStream content = compression.unpack(packed);
+    public InputStream decompress(InputStream packed) throws IOException {
+      InputStream content = compression.decompress(packed);
       try {
         content.skipNBytes(hole);
         return content;

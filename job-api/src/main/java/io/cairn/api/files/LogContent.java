@@ -15,7 +15,7 @@ final class LogContent implements Closeable {
   private final ReopenedInput file;
   private final Optional<Compression> packed;
 
-  /** The first octets, taken last: if they are the same, nothing was cut off before. */
+  /** The first bytes, taken last: if they are the same, nothing was cut off before. */
   private byte[] start = new byte[0];
 
   private LogContent(ReopenedInput file, Optional<Compression> packed) {
@@ -44,7 +44,7 @@ final class LogContent implements Closeable {
       return 0;
     }
     try (InputStream raw = file.stream(0);
-        InputStream in = isPacked() ? packed.orElseThrow().unpack(raw) : raw) {
+        InputStream in = isPacked() ? packed.orElseThrow().decompress(raw) : raw) {
       long zeros = LeadingHole.lengthOf(in);
       return isPacked() ? zeros : Math.min(zeros, length());
     } catch (EOFException | ZipException e) { // whoever reads its lines is told of the damage
@@ -56,7 +56,7 @@ final class LogContent implements Closeable {
   <T> RecordFile<T> unpacked(long hole, ReadFormat<T> format) throws IOException {
     return hole == 0
         ? format.open(file)
-        : PackedFile.open(file, LeadingHole.without(hole, packed.orElseThrow()), format);
+        : CompressedFile.open(file, LeadingHole.without(hole, packed.orElseThrow()), format);
   }
 
   boolean isPacked() {
@@ -77,33 +77,33 @@ final class LogContent implements Closeable {
     return isPacked() ? Fingerprint.upTo(file, file.length()) : Fingerprint.UNKNOWN;
   }
 
-  /** The first octets, as many as a fingerprint takes. */
+  /** The first bytes, as many as a fingerprint takes. */
   byte[] start() throws IOException {
     if (start.length < Fingerprint.START_BYTES) {
-      start = octets(0, Fingerprint.START_BYTES);
+      start = bytes(0, Fingerprint.START_BYTES);
     }
     return start;
   }
 
-  /** Fingerprint of the last octets before this one; unknown if there are not so many. */
+  /** Fingerprint of the last bytes before this one; unknown if there are not so many. */
   long endAt(long octet) throws IOException {
     int count = (int) Math.min(octet, Fingerprint.END_BYTES);
-    byte[] octets = octets(octet - count, count);
-    return octets.length < count ? Fingerprint.UNKNOWN : Fingerprint.of(octets, 0, count);
+    byte[] bytes = bytes(octet - count, count);
+    return bytes.length < count ? Fingerprint.UNKNOWN : Fingerprint.of(bytes, 0, count);
   }
 
   /** Fewer than asked for, where it ends. */
-  private byte[] octets(long from, int count) throws IOException {
+  private byte[] bytes(long from, int count) throws IOException {
     if (packed.isEmpty()) {
-      byte[] octets = new byte[(int) Math.max(0, Math.min(count, file.length() - from))];
+      byte[] bytes = new byte[(int) Math.max(0, Math.min(count, file.length() - from))];
       try {
-        file.readFully(from, octets, 0, octets.length);
+        file.readFully(from, bytes, 0, bytes.length);
       } catch (EOFException e) { // it was cut off just now
         return new byte[0];
       }
-      return octets;
+      return bytes;
     }
-    try (InputStream in = packed.get().unpack(file.stream(0))) {
+    try (InputStream in = packed.get().decompress(file.stream(0))) {
       in.skipNBytes(from);
       return in.readNBytes(count);
     } catch (EOFException | ZipException e) { // whoever packs it has not done so yet
@@ -147,7 +147,7 @@ final class LogContent implements Closeable {
     long end = file.length();
     while (end > 0) {
       int count = (int) Math.min(end, BLOCK_BYTES);
-      byte[] block = octets(end - count, count);
+      byte[] block = bytes(end - count, count);
       for (int i = block.length - 1; i >= 0; i--) {
         if (block[i] == '\n') {
           return end - count + i + 1;

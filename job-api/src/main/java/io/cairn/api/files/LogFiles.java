@@ -1,6 +1,6 @@
 package io.cairn.api.files;
 
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
 import io.cairn.api.TaskMetrics;
 import io.cairn.storage.blob.ForeignFile;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class LogFiles {
 
   private final String name;
   private final InputFiles store;
-  private final InputPart part;
+  private final InputSplit part;
   private final TaskMetrics.Counter skipped;
   private final List<LogReading> readings = new ArrayList<>();
 
@@ -56,14 +56,14 @@ final class LogFiles {
 
   private record Waiting(long length, long sinceNanos) {}
 
-  LogFiles(String name, InputFiles store, InputPart part, TaskMetrics metrics) {
+  LogFiles(String name, InputFiles store, InputSplit part, TaskMetrics metrics) {
     this.name = name;
     this.store = store;
     this.part = part;
     this.skipped = metrics.counter("skipped_files");
   }
 
-  InputPart part() {
+  InputSplit part() {
     return part;
   }
 

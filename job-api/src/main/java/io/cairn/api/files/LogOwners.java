@@ -1,8 +1,8 @@
 package io.cairn.api.files;
 
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +29,7 @@ final class LogOwners {
   private static final int MOST_NAMES = 10_000;
 
   private final TaskContext context;
-  private final @Nullable TaskList<String> kept;
+  private final @Nullable OperatorState<String> kept;
   private final boolean fresh;
   private final boolean byFamily;
   private final Set<String> remembered = new TreeSet<>();
@@ -42,7 +42,8 @@ final class LogOwners {
     this.kept =
         context.formatLevel() < FORMAT_LEVEL
             ? null
-            : context.taskList("tailed-logs", Serializers.string(), TaskList.Sharing.TO_ALL);
+            : context.operatorState(
+                "tailed-logs", Serializers.string(), OperatorState.Redistribution.UNION);
     List<String> restored = kept == null ? List.of() : kept.get();
     this.fresh = context.restored().isEmpty() && !hasPositions && restored.isEmpty();
     this.byFamily =

@@ -32,8 +32,8 @@ record MappedFile<T, R>(RecordFile<T> file, ReadFormat.Mapping<? super T, ? exte
       implements RecordReader<R> {
 
     @Override
-    public long octet() {
-      return reader.octet();
+    public long position() {
+      return reader.position();
     }
 
     @Override

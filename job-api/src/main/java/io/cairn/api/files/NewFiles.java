@@ -1,6 +1,6 @@
 package io.cairn.api.files;
 
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
 import io.cairn.api.TaskContext;
 import io.cairn.api.files.FileChanges.Verdict;
 import io.cairn.api.files.TakenFiles.Taken;
@@ -33,7 +33,7 @@ final class NewFiles {
   private final TakenFiles taken;
   private final FileChanges changes;
   private final FormerNames formerNames;
-  private final InputPart part;
+  private final InputSplit part;
 
   /** Keeps track of files that cannot be opened to compare them with earlier ones. */
   private final Outage comparing;
@@ -62,7 +62,7 @@ final class NewFiles {
     this.changes = new FileChanges(context, files);
     this.formerNames = new FormerNames(watch.settled().toNanos());
     this.comparing = new Outage(files.given().toString());
-    this.part = context.inputPart("files");
+    this.part = context.inputSplit("files");
     this.ownsLast = context.instance() == 0;
   }
 

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * @param name as in its parts; empty for the only one
  * @param called in messages
  */
-record OpenInput<T>(String name, String called, ReopenedInput octets, RecordFile<T> records)
+record OpenInput<T>(String name, String called, ReopenedInput bytes, RecordFile<T> records)
     implements Closeable {
 
   private static final Logger log = LoggerFactory.getLogger(OpenInput.class);
@@ -25,9 +25,9 @@ record OpenInput<T>(String name, String called, ReopenedInput octets, RecordFile
   static <T> OpenInput<T> open(InputFiles files, String name, ReadFormat<T> format)
       throws IOException {
     String called = files.called(name);
-    ReopenedInput octets;
+    ReopenedInput bytes;
     try {
-      octets = new ReopenedInput(() -> files.open(name));
+      bytes = new ReopenedInput(() -> files.open(name));
     } catch (NoSuchFileException e) {
       throw e;
     } catch (AccessDeniedException | IllegalArgumentException e) {
@@ -36,10 +36,10 @@ record OpenInput<T>(String name, String called, ReopenedInput octets, RecordFile
       throw new StoreAwayException(called, e);
     }
     try {
-      return new OpenInput<>(name, called, octets, format.open(octets));
+      return new OpenInput<>(name, called, bytes, format.open(bytes));
     } catch (IOException | RuntimeException e) {
-      boolean away = octets.isAway();
-      octets.close();
+      boolean away = bytes.isAway();
+      bytes.close();
       throw away ? new StoreAwayException(called, e) : UnreadableFileException.of(called, e);
     }
   }
@@ -51,7 +51,7 @@ record OpenInput<T>(String name, String called, ReopenedInput octets, RecordFile
    * @param watched whether the source finds out by itself what has become of the file
    */
   void check(FileSplit split, boolean watched) throws IOException {
-    long now = octets.length();
+    long now = bytes.length();
     if (now == split.fileLength() && !Fingerprint.isTaken(split.print())) {
       return;
     }
@@ -76,11 +76,11 @@ record OpenInput<T>(String name, String called, ReopenedInput octets, RecordFile
 
   private boolean isAsItWas(FileSplit split) throws IOException {
     return split.print() == Fingerprint.OF_NOTHING
-        || split.print() == Fingerprint.upTo(octets, split.fileLength());
+        || split.print() == Fingerprint.upTo(bytes, split.fileLength());
   }
 
   @Override
   public void close() throws IOException {
-    octets.close();
+    bytes.close();
   }
 }

@@ -2,110 +2,44 @@ package io.cairn.api.files;
 
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A packed file, read as what it holds. It cannot be entered in the middle, so all its records
- * begin at its first octet, one task reads them, and the octet of what it holds tells them apart.
- * Of the task's thread.
+ * The former name of {@link CompressedFile}.
  *
  * @param <T> the record type
+ * @deprecated use {@link CompressedFile}
  */
+@Deprecated(since = "0.4.0")
 public final class PackedFile<T> implements RecordFile<T> {
-  private final long length;
-  private final RecordFile<T> content;
-  private final UnpackedInput unpacked;
+  private final RecordFile<T> file;
 
-  /** Where the record begins that was read last, in what it holds. */
-  private long last;
-
-  private PackedFile(long length, RecordFile<T> content, UnpackedInput unpacked) {
-    this.length = length;
-    this.content = content;
-    this.unpacked = unpacked;
+  private PackedFile(RecordFile<T> file) {
+    this.file = file;
   }
 
-  /**
-   * Opens what a packed file holds, and any other file as it is.
-   *
-   * @param format of the content; must not need its length before it was read to its end
-   * @throws IOException also if it is compressed in a way for which there is no {@link Compression}
-   */
+  /** Calls {@link CompressedFile#open}. The connectors in jars of earlier releases use it. */
   public static <T> RecordFile<T> open(BlobInput file, ReadFormat<T> format) throws IOException {
-    Optional<Compression> compression = Compression.of(file);
-    if (compression.isPresent()) {
-      return open(file, compression.get(), format);
-    }
-    Optional<String> other = UnsupportedCompression.of(file);
-    if (other.isPresent()) {
-      throw new IOException(
-          "it is compressed with " + other.get() + ", and only gzip and zstd can be read");
-    }
-    return format.open(file);
-  }
-
-  static <T> RecordFile<T> open(BlobInput file, Compression compression, ReadFormat<T> format)
-      throws IOException {
-    UnpackedInput unpacked = new UnpackedInput(file, compression);
-    return new PackedFile<>(file.length(), format.open(unpacked), unpacked);
+    RecordFile<T> opened = CompressedFile.open(file, format);
+    return opened instanceof CompressedFile ? new PackedFile<>(opened) : opened;
   }
 
   @Override
   public long begin() {
-    return 0;
+    return file.begin();
   }
 
   @Override
-  public RecordReader<T> from(long octet) throws IOException {
-    return at(octet, 0);
+  public RecordReader<T> from(long position) throws IOException {
+    return file.from(position);
   }
 
   @Override
-  public RecordReader<T> at(long octet, long index) throws IOException {
-    return new Reader(octet > 0 ? null : content.at(Math.max(index, content.begin()), 0));
+  public RecordReader<T> at(long position, long index) throws IOException {
+    return file.at(position, index);
   }
 
-  /** Of the record that was read last: only that one can be meant. */
   @Override
-  public long lineOf(long octet) throws IOException {
-    return content.lineOf(last);
-  }
-
-  private final class Reader implements RecordReader<T> {
-    private final @Nullable RecordReader<T> records;
-
-    /**
-     * @param records null if there are none
-     */
-    Reader(@Nullable RecordReader<T> records) {
-      this.records = records;
-    }
-
-    @Override
-    public long octet() {
-      return records == null || records.octet() >= unpacked.length() ? length : 0;
-    }
-
-    @Override
-    public long index() {
-      return records == null || octet() > 0 ? 0 : records.octet();
-    }
-
-    @Override
-    public @Nullable T next() throws IOException, BrokenRecordException {
-      if (records == null) {
-        return null;
-      }
-      last = records.octet();
-      return records.next();
-    }
-
-    @Override
-    public void close() throws IOException {
-      if (records != null) {
-        records.close();
-      }
-    }
+  public long lineOf(long position) throws IOException {
+    return file.lineOf(position);
   }
 }

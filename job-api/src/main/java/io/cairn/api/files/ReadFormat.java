@@ -12,11 +12,11 @@ public interface ReadFormat<T> {
 
   /**
    * Reads what says how the file is written: its header, encoding, schema. The caller closes the
-   * octets.
+   * bytes.
    *
    * @throws IOException also if it is no file of this format; the message says so in a line
    */
-  RecordFile<T> open(BlobInput octets) throws IOException;
+  RecordFile<T> open(BlobInput bytes) throws IOException;
 
   /**
    * Makes another record of each.
@@ -24,7 +24,7 @@ public interface ReadFormat<T> {
    * @param mapping what it throws makes the record a broken one, see {@link BrokenLines}
    */
   default <R> ReadFormat<R> as(Mapping<? super T, ? extends R> mapping) {
-    return octets -> new MappedFile<>(open(octets), mapping);
+    return bytes -> new MappedFile<>(open(bytes), mapping);
   }
 
   /**

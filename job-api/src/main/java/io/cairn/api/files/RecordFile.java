@@ -3,20 +3,20 @@ package io.cairn.api.files;
 import java.io.IOException;
 
 /**
- * A file whose records can be read from any octet on, so that several tasks share it. Of the task's
+ * A file whose records can be read from any byte on, so that several tasks share it. Of the task's
  * thread.
  *
- * <p>Each record begins at an octet; those of one block may share theirs, and are told apart by
- * their index. Where a record begins depends on the file alone, not on where reading has begun.
+ * <p>Each record begins at a byte; those of one block may share theirs, and are told apart by their
+ * index. Where a record begins depends on the file alone, not on where reading has begun.
  *
  * @param <T> the record type
  */
 public interface RecordFile<T> {
 
-  /** The octet at which the first record begins, if there is any. */
+  /** The byte at which the first record begins, if there is any. */
   long begin();
 
-  /** Reads from the first record on that begins at this octet or later. */
+  /** Reads from the first record on that begins at this byte or later. */
   RecordReader<T> from(long octet) throws IOException;
 
   /** Reads on from where another reader of the same file has stood. */

@@ -11,10 +11,16 @@ import org.jspecify.annotations.Nullable;
  */
 public interface RecordReader<T> extends Closeable {
 
-  /** The octet at which the next record begins; the file's length when there is none. */
-  long octet();
+  /**
+   * Returns the byte offset at which the next record begins, or the file's length if there is no
+   * next record. Every reader must override this method. The default only serves readers that were
+   * written for an earlier release and override its former name.
+   */
+  default long position() {
+    return octet();
+  }
 
-  /** How many records that begin at the same octet come before the next one. */
+  /** How many records that begin at the same byte come before the next one. */
   default long index() {
     return 0;
   }
@@ -26,4 +32,14 @@ public interface RecordReader<T> extends Closeable {
    * @throws BrokenRecordException if it cannot be understood, but what follows it can be read
    */
   @Nullable T next() throws IOException, BrokenRecordException;
+
+  /**
+   * The former name of {@link #position}.
+   *
+   * @deprecated use {@link #position}
+   */
+  @Deprecated(since = "0.4.0")
+  default long octet() {
+    return position();
+  }
 }

@@ -13,7 +13,7 @@ record SeenFile(long id, long length) {
   static final SeenFile NONE = new SeenFile(Fingerprint.UNKNOWN, 0);
 
   static long idOf(String name) {
-    byte[] octets = name.getBytes(StandardCharsets.UTF_8);
-    return Fingerprint.of(octets, 0, octets.length);
+    byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
+    return Fingerprint.of(bytes, 0, bytes.length);
   }
 }

@@ -41,7 +41,7 @@ final class SplitReader<T> implements Closeable {
       open = open(split.file());
       open.check(split, watched != null);
       if (watched != null) {
-        watched.opened(split, open.octets());
+        watched.opened(split, open.bytes());
       }
     }
     return open;
@@ -73,7 +73,7 @@ final class SplitReader<T> implements Closeable {
       return failure;
     }
     String called = called(split);
-    if (file != null && file.octets().isAway()) {
+    if (file != null && file.bytes().isAway()) {
       return new StoreAwayException(called, failure);
     }
     if (failure instanceof NoSuchFileException

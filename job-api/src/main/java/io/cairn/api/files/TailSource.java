@@ -144,7 +144,7 @@ final class TailSource<T> implements Source<T> {
   private void emitOne(TailedLines<T> next, RecordReader<T> reader, String called, Output<T> out)
       throws Exception {
     BrokenRecords broken = opened().broken();
-    long octet = reader.octet();
+    long octet = reader.position();
     try {
       T record;
       try {

@@ -6,9 +6,9 @@ package io.cairn.api.files;
  *
  * @param log the name of the log, by which instances share them
  * @param name of the file when it was seen last
- * @param startBytes so many octets at its start have the fingerprint {@code start}
- * @param read octets of its content; {@link #ALL}: those of a packed file
- * @param end fingerprint of the last octets that were read; unknown in the middle of a packed file
+ * @param startBytes so many bytes at its start have the fingerprint {@code start}
+ * @param read bytes of its content; {@link #ALL}: those of a packed file
+ * @param end fingerprint of the last bytes that were read; unknown in the middle of a packed file
  * @param packed fingerprint of the packed file; unknown if it is not packed
  */
 record TailedFile(
@@ -18,7 +18,7 @@ record TailedFile(
   /**
    * One of which nothing is read.
    *
-   * @param begin its first octets
+   * @param begin its first bytes
    */
   static TailedFile fresh(String log, String name, byte[] begin, long packed) {
     long start = Fingerprint.of(begin, 0, begin.length);

@@ -115,7 +115,9 @@ final class TailedLines<T> implements Closeable {
   }
 
   boolean areOver(RecordReader<T> at) {
-    return whole == null ? at.octet() >= content.length() : hole + at.octet() >= whole.length();
+    return whole == null
+        ? at.position() >= content.length()
+        : hole + at.position() >= whole.length();
   }
 
   /** Notes that all before the reader's position is emitted. */
@@ -124,7 +126,7 @@ final class TailedLines<T> implements Closeable {
     file.set(
         whole == null
             ? known.readTo(areOver(at) ? TailedFile.ALL : hole + at.index(), known.end())
-            : whole.readTo(known, Math.max(known.read(), hole + at.octet())));
+            : whole.readTo(known, Math.max(known.read(), hole + at.position())));
   }
 
   /** Counts all of them as read. */

@@ -1,9 +1,9 @@
 package io.cairn.api.files;
 
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import io.cairn.storage.blob.ForeignFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class TailedLogs {
 
   private final TaskContext context;
   private final WatchedLogs directory;
-  private final TaskList<TailedFile> kept;
+  private final OperatorState<TailedFile> kept;
   private final LogOwners owners;
   private final NavigableMap<String, LogFiles> logs = new TreeMap<>();
 
@@ -32,15 +32,17 @@ final class TailedLogs {
   private String lastRead = "";
 
   /** Holds the watermark while nobody knows which logs there are. */
-  private @Nullable InputPart unknownLogs;
+  private @Nullable InputSplit unknownLogs;
 
   /** Goes on from what the checkpoint knows. */
   TailedLogs(TaskContext context, WatchedLogs directory) {
     this.context = context;
     this.directory = directory;
     this.kept =
-        context.taskList(
-            "tailed-files", Serializers.records(TailedFile.class), TaskList.Sharing.TO_ALL);
+        context.operatorState(
+            "tailed-files",
+            Serializers.records(TailedFile.class),
+            OperatorState.Redistribution.UNION);
     List<TailedFile> restored = kept.get();
     this.owners = new LogOwners(context, !restored.isEmpty());
     owners.remember(restored.stream().map(TailedFile::log).toList());
@@ -55,7 +57,7 @@ final class TailedLogs {
     return logs.computeIfAbsent(
         name,
         unused ->
-            new LogFiles(name, directory.files(), context.inputPart(name), context.metrics()));
+            new LogFiles(name, directory.files(), context.inputSplit(name), context.metrics()));
   }
 
   /**
@@ -153,7 +155,7 @@ final class TailedLogs {
   void tellIdleness(long proofAgeNanos) {
     boolean proved = proofAgeNanos >= 0;
     if (!proved && logs.isEmpty() && unknownLogs == null) {
-      unknownLogs = context.inputPart("/");
+      unknownLogs = context.inputSplit("/");
     }
     if (unknownLogs != null) {
       tell(unknownLogs, proved, proofAgeNanos);
@@ -163,7 +165,7 @@ final class TailedLogs {
     }
   }
 
-  private static void tell(InputPart part, boolean idle, long proofAgeNanos) {
+  private static void tell(InputSplit part, boolean idle, long proofAgeNanos) {
     if (idle) {
       part.idle(proofAgeNanos);
     } else {

@@ -1,8 +1,8 @@
 package io.cairn.api.files;
 
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,8 +27,8 @@ final class TakenFiles {
   static final int LATER_FILES = 1_000;
 
   private final TaskContext context;
-  private final TaskList<SeenFile> keptFiles;
-  private final @Nullable TaskList<FileVersion> keptVersions;
+  private final OperatorState<SeenFile> keptFiles;
+  private final @Nullable OperatorState<FileVersion> keptVersions;
   private final Map<Long, Taken> taken = new HashMap<>();
 
   /** What is known of one file. */
@@ -59,15 +59,17 @@ final class TakenFiles {
   TakenFiles(TaskContext context, String called) {
     this.context = context;
     this.keptFiles =
-        context.taskList(
-            "watched-files", Serializers.records(SeenFile.class), TaskList.Sharing.TO_ALL);
+        context.operatorState(
+            "watched-files",
+            Serializers.records(SeenFile.class),
+            OperatorState.Redistribution.UNION);
     this.keptVersions =
         context.formatLevel() < FileVersion.FORMAT_LEVEL
             ? null
-            : context.taskList(
+            : context.operatorState(
                 "watched-versions",
                 Serializers.records(FileVersion.class),
-                TaskList.Sharing.TO_ALL);
+                OperatorState.Redistribution.UNION);
     List<SeenFile> restored = keptFiles.get();
     if (restored.isEmpty() && context.restoredSplits().isPresent()) {
       throw new IllegalStateException(

@@ -18,24 +18,24 @@ record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat
   private static final int MARK_BYTES = 3;
 
   @Override
-  public RecordFile<T> open(BlobInput octets) throws IOException {
-    return PackedFile.open(octets, this::openText);
+  public RecordFile<T> open(BlobInput bytes) throws IOException {
+    return CompressedFile.open(bytes, this::openText);
   }
 
-  private RecordFile<T> openText(BlobInput octets) throws IOException {
-    long begin = afterMark(octets);
-    try (LineReader lines = new LineReader(octets.stream(begin), begin)) {
+  private RecordFile<T> openText(BlobInput bytes) throws IOException {
+    long begin = afterMark(bytes);
+    try (LineReader lines = new LineReader(bytes.stream(begin), begin)) {
       for (int i = 0; i < headerLines; i++) {
         var unused = lines.skipLine();
       }
-      return new Opened<>(octets, parser, lines.position());
+      return new Opened<>(bytes, parser, lines.position());
     }
   }
 
   /** Where the text begins: a byte-order mark is no part of the first line. */
-  private static long afterMark(BlobInput octets) throws IOException {
+  private static long afterMark(BlobInput bytes) throws IOException {
     byte[] head;
-    try (InputStream in = octets.stream(0)) {
+    try (InputStream in = bytes.stream(0)) {
       head = in.readNBytes(MARK_BYTES);
     }
     String mark = HexFormat.of().formatHex(head);
@@ -45,7 +45,7 @@ record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat
     return mark.equals("efbbbf") ? MARK_BYTES : 0;
   }
 
-  private record Opened<T>(BlobInput octets, LineParser<T> parser, long begin)
+  private record Opened<T>(BlobInput bytes, LineParser<T> parser, long begin)
       implements RecordFile<T> {
 
     @Override
@@ -53,8 +53,8 @@ record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat
       if (octet <= begin) {
         return at(begin, 0);
       }
-      // From one octet before: if that one ends a line, the next begins exactly here.
-      try (LineReader lines = new LineReader(octets.stream(octet - 1), octet - 1)) {
+      // From one byte before: if that one ends a line, the next begins exactly here.
+      try (LineReader lines = new LineReader(bytes.stream(octet - 1), octet - 1)) {
         var unused = lines.skipLine();
         return at(lines.position(), 0);
       }
@@ -62,12 +62,12 @@ record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat
 
     @Override
     public RecordReader<T> at(long octet, long index) throws IOException {
-      return new Reader<>(octets, new LineReader(octets.stream(octet), octet), parser);
+      return new Reader<>(bytes, new LineReader(bytes.stream(octet), octet), parser);
     }
 
     @Override
     public long lineOf(long octet) throws IOException {
-      try (LineReader lines = new LineReader(octets.stream(0), 0)) {
+      try (LineReader lines = new LineReader(bytes.stream(0), 0)) {
         long number = 1;
         while (lines.position() < octet && lines.skipLine()) {
           number++;
@@ -77,11 +77,11 @@ record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat
     }
   }
 
-  private record Reader<T>(BlobInput octets, LineReader lines, LineParser<T> parser)
+  private record Reader<T>(BlobInput bytes, LineReader lines, LineParser<T> parser)
       implements RecordReader<T> {
 
     @Override
-    public long octet() {
+    public long position() {
       return lines.position();
     }
 
@@ -94,7 +94,7 @@ record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat
         throw new BrokenRecordException(
             "it is not written in UTF-8; convert the file first, as with iconv");
       }
-      if (line == null && lines.position() < octets.length()) {
+      if (line == null && lines.position() < bytes.length()) {
         throw new EOFException("it ends at byte " + lines.position() + ", too early");
       }
       if (line == null || line.isEmpty()) {

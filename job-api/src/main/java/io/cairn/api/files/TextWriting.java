@@ -14,11 +14,11 @@ record TextWriting<T>(Function<? super T, String> format) implements WriteFormat
   }
 
   @Override
-  public RecordWriter<T> begin(OutputStream octets) {
-    return new Writer<>(format, octets);
+  public RecordWriter<T> begin(OutputStream bytes) {
+    return new Writer<>(format, bytes);
   }
 
-  private record Writer<T>(Function<? super T, String> format, OutputStream octets)
+  private record Writer<T>(Function<? super T, String> format, OutputStream bytes)
       implements RecordWriter<T> {
 
     @Override
@@ -27,7 +27,7 @@ record TextWriting<T>(Function<? super T, String> format) implements WriteFormat
       if (line.indexOf('\n') >= 0 || line.indexOf('\r') >= 0) {
         throw new IllegalArgumentException("a record holds a line end: \"" + line + "\"");
       }
-      octets.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+      bytes.write((line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

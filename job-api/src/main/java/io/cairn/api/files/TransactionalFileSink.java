@@ -1,10 +1,10 @@
 package io.cairn.api.files;
 
 import io.cairn.api.DeliveryProgress;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
 import io.cairn.api.SpoolingSink;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>In a task, files are written on the agent's disk and sent when they are whole. So the task
  * goes on while the store is slow or away; when the disk is nearly full, it waits.
  *
- * <p>In the octets that describe a transaction, a line break is between the names of its files.
+ * <p>In the bytes that describe a transaction, a line break is between the names of its files.
  *
  * @param <T> the record type
  */
@@ -113,12 +113,13 @@ public final class TransactionalFileSink<T> implements SpoolingSink<T>, AutoClos
     standsFor = context::standsFor;
     store = context.openBlobStore(directory);
     try {
-      TaskList<String> directories =
-          context.taskList(DIRECTORIES, Serializers.string(), TaskList.Sharing.TO_ALL);
+      OperatorState<String> directories =
+          context.operatorState(
+              DIRECTORIES, Serializers.string(), OperatorState.Redistribution.UNION);
       older = directories.get().stream().distinct().toList();
       directories.set(List.of(directory.toString()));
-      TaskList<String> versions =
-          context.taskList(VERSIONS, Serializers.string(), TaskList.Sharing.TO_ALL);
+      OperatorState<String> versions =
+          context.operatorState(VERSIONS, Serializers.string(), OperatorState.Redistribution.UNION);
       if (older.contains(directory.toString())) {
         format = format.ofVersion(versionBefore(versions.get()));
       }

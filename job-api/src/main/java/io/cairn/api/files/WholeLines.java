@@ -21,7 +21,7 @@ final class WholeLines implements BlobInput {
 
   private final LogContent content;
 
-  /** Where the octets in memory begin: a bit before the lines, for the next fingerprint. */
+  /** Where the bytes in memory begin: a bit before the lines, for the next fingerprint. */
   private final long from;
 
   private final byte[] octets;

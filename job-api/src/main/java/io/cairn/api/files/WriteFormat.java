@@ -30,7 +30,7 @@ public interface WriteFormat<T> {
   /**
    * Begins a file.
    *
-   * @param octets closed by the caller
+   * @param bytes closed by the caller
    */
-  RecordWriter<T> begin(OutputStream octets) throws IOException;
+  RecordWriter<T> begin(OutputStream bytes) throws IOException;
 }

@@ -29,7 +29,7 @@ public final class GeneratorSource<T> implements SplitSource<T> {
   private final long count;
   private final double perSecond;
   private Rate rate;
-  private final List<NumberPart> parts = new ArrayList<>();
+  private final List<NumberSplit> parts = new ArrayList<>();
   private int turn;
   private int parallelism = 1;
 
@@ -54,13 +54,13 @@ public final class GeneratorSource<T> implements SplitSource<T> {
     parallelism = context.parallelism();
     Optional<List<byte[]>> restored = context.restoredSplits();
     if (restored.isPresent()) {
-      restored.get().forEach(octets -> parts.add(NumberPart.decode(octets)));
-      NumberPart.join(parts);
+      restored.get().forEach(bytes -> parts.add(NumberSplit.decode(bytes)));
+      NumberSplit.join(parts);
     } else {
-      parts.add(new NumberPart(context.instance(), parallelism));
+      parts.add(new NumberSplit(context.instance(), parallelism));
     }
     parts.removeIf(part -> part.next() >= count);
-    parts.forEach(part -> part.of(context.inputPart(part.name())));
+    parts.forEach(part -> part.of(context.inputSplit(part.name())));
     rate = new Rate(perSecond / parallelism);
   }
 
@@ -71,7 +71,7 @@ public final class GeneratorSource<T> implements SplitSource<T> {
         emitted < due && !parts.isEmpty() && (emitted == 0 || out.takesMore());
         emitted++) {
       turn = turn < parts.size() ? turn : 0;
-      NumberPart part = parts.get(turn);
+      NumberSplit part = parts.get(turn);
       part.input().begin();
       out.emit(records.apply(part.next()));
       if (part.advance() < count) {
@@ -97,9 +97,9 @@ public final class GeneratorSource<T> implements SplitSource<T> {
     return Optional.of(new InputProgress(Math.max(0, count / parallelism - left), left));
   }
 
-  /** The numbers that are left, in up to {@value NumberPart#PARTS} parts of 16 octets. */
+  /** The numbers that are left, in up to {@value NumberSplit#PARTS} parts of 16 bytes. */
   @Override
   public List<byte[]> splits() {
-    return NumberPart.divided(parts).stream().map(NumberPart::encode).toList();
+    return NumberSplit.divided(parts).stream().map(NumberSplit::encode).toList();
   }
 }

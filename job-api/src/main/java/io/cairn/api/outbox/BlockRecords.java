@@ -1,7 +1,7 @@
 package io.cairn.api.outbox;
 
 import io.cairn.api.Serializer;
-import io.cairn.encoding.octets.OctetReader;
+import io.cairn.encoding.bytes.ByteReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -27,7 +27,7 @@ record BlockRecords<R>(List<byte[]> blocks, Serializer<R> form) implements Itera
     return new Iterator<>() {
       private final Iterator<byte[]> rest = blocks.iterator();
       private byte[] block = new byte[0];
-      private final OctetReader in = new OctetReader(block, 0, 0);
+      private final ByteReader in = new ByteReader(block, 0, 0);
       private int at;
 
       @Override

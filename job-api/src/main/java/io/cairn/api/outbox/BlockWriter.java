@@ -1,13 +1,13 @@
 package io.cairn.api.outbox;
 
 import io.cairn.api.Serializer;
-import io.cairn.encoding.octets.OctetWriter;
+import io.cairn.encoding.bytes.ByteWriter;
 import java.io.IOException;
 
-/** Collects records: each is its length (4 bytes, big-endian) and its octets. Of one thread. */
+/** Collects records: each is its length (4 bytes, big-endian) and its bytes. Of one thread. */
 final class BlockWriter<R> {
   private final Serializer<R> form;
-  private final OctetWriter octets = new OctetWriter();
+  private final ByteWriter bytes = new ByteWriter();
   private int records;
 
   BlockWriter(Serializer<R> form) {
@@ -15,10 +15,10 @@ final class BlockWriter<R> {
   }
 
   void add(R record) throws IOException {
-    int begin = octets.length();
-    octets.writeInt(0);
-    form.write(record, octets);
-    octets.setInt(begin, octets.length() - begin - Integer.BYTES);
+    int begin = bytes.length();
+    bytes.writeInt(0);
+    form.write(record, bytes);
+    bytes.setInt(begin, bytes.length() - begin - Integer.BYTES);
     records++;
   }
 
@@ -27,17 +27,17 @@ final class BlockWriter<R> {
   }
 
   int length() {
-    return octets.length();
+    return bytes.length();
   }
 
   boolean isEmpty() {
-    return octets.length() == 0;
+    return bytes.length() == 0;
   }
 
   /** The block, and begins the next. */
   byte[] take() {
-    byte[] block = octets.copy();
-    octets.clear();
+    byte[] block = bytes.copy();
+    bytes.clear();
     records = 0;
     return block;
   }

@@ -2,12 +2,12 @@ package io.cairn.api.outbox;
 
 import io.cairn.api.BadRecords;
 import io.cairn.api.DeliveryProgress;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.SpoolingSink;
 import io.cairn.api.TaskBlocks;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -132,8 +132,8 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
       String name,
       TaskBlocks blocks,
       Map<String, Long> removed,
-      TaskList<Map.Entry<String, Long>> kept,
-      TaskList<Succession.Entry> order,
+      OperatorState<Map.Entry<String, Long>> kept,
+      OperatorState<Succession.Entry> order,
       Succession succession,
       Delivery<?> delivery) {}
 
@@ -181,11 +181,11 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
   @Override
   public void open(TaskContext context) throws Exception {
     TaskBlocks blocks = context.blocks(STATE, form.schema());
-    TaskList<Map.Entry<String, Long>> kept =
-        context.taskList(
+    OperatorState<Map.Entry<String, Long>> kept =
+        context.operatorState(
             STATE,
             Serializers.pairOf(Serializers.string(), Serializers.longs()),
-            TaskList.Sharing.TO_ALL);
+            OperatorState.Redistribution.UNION);
     Map<String, Long> removed = new ConcurrentHashMap<>();
     store.open(context);
     Delivery<R> delivery =
@@ -204,8 +204,8 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
         delivery.expect(mark.getKey(), mark.getValue());
       }
     }
-    TaskList<Succession.Entry> order =
-        context.taskList(ORDER, Succession.SERIALIZER, TaskList.Sharing.TO_ALL);
+    OperatorState<Succession.Entry> order =
+        context.operatorState(ORDER, Succession.SERIALIZER, OperatorState.Redistribution.UNION);
     String name = OutboxName.draw(context);
     // Nobody waits for blocks that were dropped.
     List<Succession.Entry> before = kept.get().isEmpty() ? List.of() : order.get();

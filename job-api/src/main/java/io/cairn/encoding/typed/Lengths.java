@@ -1,6 +1,6 @@
 package io.cairn.encoding.typed;
 
-import io.cairn.encoding.octets.DeclaredOctets;
+import io.cairn.encoding.bytes.DeclaredBytes;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -40,6 +40,6 @@ final class Lengths {
   }
 
   static byte[] readBytes(DataInput in) throws IOException {
-    return DeclaredOctets.read(in, read(in));
+    return DeclaredBytes.read(in, read(in));
   }
 }

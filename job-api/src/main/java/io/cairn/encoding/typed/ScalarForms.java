@@ -1,6 +1,6 @@
 package io.cairn.encoding.typed;
 
-import io.cairn.encoding.octets.DeclaredOctets;
+import io.cairn.encoding.bytes.DeclaredBytes;
 import java.io.DataInput;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -42,7 +42,7 @@ final class ScalarForms {
         String.class,
         "string",
         (value, out) -> Lengths.writeBytes(value.getBytes(StandardCharsets.UTF_8), out),
-        in -> DeclaredOctets.readText(in, Lengths.read(in)));
+        in -> DeclaredBytes.readText(in, Lengths.read(in)));
     add(byte[].class, "bytes", (v, out) -> Lengths.writeBytes(v, out), Lengths::readBytes);
     add(
         UUID.class,

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 
-/** Whether two files of a store hold the same, octet by octet. */
+/** Whether two files of a store hold the same, byte by byte. */
 final class SameContent {
 
   private static final int BUFFER_BYTES = 1 << 18;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.api.InputPart;
 import io.cairn.api.InputProgress;
+import io.cairn.api.InputSplit;
 import io.cairn.api.Poll;
 import io.cairn.api.TaskContext;
 import java.lang.reflect.Proxy;
@@ -132,7 +132,7 @@ class GeneratorSourceTest {
                   case "instance" -> instance;
                   case "parallelism" -> parallelism;
                   case "restoredSplits" -> restored;
-                  case "inputPart" -> InputPart.untimed();
+                  case "inputSplit" -> InputSplit.untimed();
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
   }

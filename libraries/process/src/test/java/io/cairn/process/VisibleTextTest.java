@@ -61,9 +61,9 @@ class VisibleTextTest {
     assertEquals(data, mapper.readValue(json, Map.class));
     assertEquals(json, VisibleText.lines(json));
     assertTrue(json.contains("ü日"), json);
-    byte[] octets = "{\"a\":\"\u009b\"}".getBytes(StandardCharsets.UTF_8);
+    byte[] bytes = "{\"a\":\"\u009b\"}".getBytes(StandardCharsets.UTF_8);
     assertArrayEquals(
-        "{\"a\":\"\\u009b\"}".getBytes(StandardCharsets.UTF_8), VisibleText.json(octets));
+        "{\"a\":\"\\u009b\"}".getBytes(StandardCharsets.UTF_8), VisibleText.json(bytes));
   }
 
   @Test

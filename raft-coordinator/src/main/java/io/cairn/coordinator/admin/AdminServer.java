@@ -98,8 +98,8 @@ public final class AdminServer implements AutoCloseable {
     Forwarding forwarding = new Forwarding(cluster.members().selfId(), peers);
     LeaderRoute toLeader =
         new LeaderRoute(cluster.replica(), cluster.members(), forwarding, routeThreads);
-    Movements movements =
-        new Movements(cluster.replica(), live.movement(), toLeader, System::nanoTime);
+    ProgressQueries movements =
+        new ProgressQueries(cluster.replica(), live.movement(), toLeader, System::nanoTime);
     HealthMeters.register(observation.metrics(), movements);
     this.paces =
         new JobPaces(
@@ -227,7 +227,7 @@ public final class AdminServer implements AutoCloseable {
 
   /** What only this coordinator can see, by its name in the answer to the others. */
   private Map<String, Supplier<@Nullable Object>> sights(
-      Entrance entrance, LiveProgress live, Movements movements) {
+      Entrance entrance, LiveProgress live, ProgressQueries movements) {
     Links links = new Links(cluster.replica(), live.links());
     Map<String, Supplier<@Nullable Object>> sights = new LinkedHashMap<>();
     sights.put("storeTrouble", store::trouble);

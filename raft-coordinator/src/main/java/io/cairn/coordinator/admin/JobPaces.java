@@ -5,14 +5,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.movement.JobMovement;
-import io.cairn.coordinator.movement.MovementWords;
-import io.cairn.coordinator.movement.RecentPaces;
-import io.cairn.coordinator.movement.TaskFigures;
-import io.cairn.coordinator.movement.TaskPace;
-import io.cairn.coordinator.movement.TimeWords;
-import io.cairn.coordinator.movement.Trouble;
-import io.cairn.coordinator.movement.Watermarks;
+import io.cairn.coordinator.progress.JobProgress;
+import io.cairn.coordinator.progress.ProgressText;
+import io.cairn.coordinator.progress.RecentPaces;
+import io.cairn.coordinator.progress.TaskCounters;
+import io.cairn.coordinator.progress.TaskPace;
+import io.cairn.coordinator.progress.Trouble;
+import io.cairn.coordinator.progress.WatermarkText;
+import io.cairn.coordinator.progress.Watermarks;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.ReplicatedState;
@@ -43,7 +43,7 @@ final class JobPaces {
   private static final Duration LEADER_ANSWERS = Duration.ofSeconds(2);
 
   private final ReplicatedState replica;
-  private final Movements movements;
+  private final ProgressQueries movements;
   private final LeaderRoute route;
   private final Leading leader;
   private final LongSupplier nanoClock;
@@ -54,7 +54,7 @@ final class JobPaces {
   /**
    * A job.
    *
-   * @param told as in {@link MovementJson}
+   * @param told as in {@link ProgressJson}
    * @param recordsPerSecond that its sources emit; absent while not known
    * @param busiest the task that has the least time left, and how busy it is; absent while unknown
    * @param left of its input, in a unit of the sources' own; absent where they do not say it
@@ -106,7 +106,7 @@ final class JobPaces {
 
   JobPaces(
       ReplicatedState replica,
-      Movements movements,
+      ProgressQueries movements,
       RecentPaces recent,
       LeaderRoute route,
       Leading leader,
@@ -170,8 +170,8 @@ final class JobPaces {
   }
 
   private RecentPaces.Point point(JobState job) {
-    JobMovement movement = movements.of(job);
-    TaskFigures.Input input = movement.input();
+    JobProgress movement = movements.of(job);
+    TaskCounters.Input input = movement.input();
     // Of a job that runs nothing may have been heard yet; one that does not run does nothing.
     double otherwise = job.status() == JobStatus.RUNNING ? -1 : 0;
     return new RecentPaces.Point(
@@ -201,17 +201,17 @@ final class JobPaces {
   }
 
   private static JobPaceJson view(
-      JobId id, JobMovement job, List<Trouble> troubles, @Nullable RecentJson past) {
+      JobId id, JobProgress job, List<Trouble> troubles, @Nullable RecentJson past) {
     int busiest = job.busiest();
     TaskPace pace = job.tasks().get(busiest);
-    TaskFigures.Input input = job.input();
+    TaskCounters.Input input = job.input();
     OptionalDouble rate = job.recordsPerSecond();
     OptionalLong caughtUp = job.caughtUpInMillis();
-    OptionalLong time = TimeWords.millis(job);
+    OptionalLong time = WatermarkText.millis(job);
     long ahead = Watermarks.aheadMillis(job, System.currentTimeMillis());
     return new JobPaceJson(
         id.value(),
-        MovementWords.of(job, troubles),
+        ProgressText.of(job, troubles),
         rate.isPresent() ? TaskPace.rounded(rate.getAsDouble()) : null,
         pace == null ? null : job.graph().taskName(busiest),
         pace == null ? null : busyPercent(pace),

@@ -8,10 +8,10 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Pace;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.movement.JobMovement;
-import io.cairn.coordinator.movement.Trouble;
-import io.cairn.coordinator.movement.TroubleMemory;
-import io.cairn.coordinator.movement.TroubleRules;
+import io.cairn.coordinator.progress.JobProgress;
+import io.cairn.coordinator.progress.Trouble;
+import io.cairn.coordinator.progress.TroubleMemory;
+import io.cairn.coordinator.progress.TroubleRules;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -68,14 +68,14 @@ final class JobTroubles {
    * @param wallMillis since 1970
    */
   void judge(
-      ClusterState state, Function<JobState, JobMovement> heard, long nowMillis, long wallMillis) {
+      ClusterState state, Function<JobState, JobProgress> heard, long nowMillis, long wallMillis) {
     Map<JobId, TroubleMemory> next = new HashMap<>();
     for (JobState job : state.jobs().values()) {
       if (job.status().isEnded()) {
         continue;
       }
       TroubleMemory memory = jobs.getOrDefault(job.id(), TroubleMemory.EMPTY);
-      JobMovement movement = heard.apply(job);
+      JobProgress movement = heard.apply(job);
       if (movement.tasks().isEmpty()) {
         next.put(job.id(), memory.unchanged(nowMillis));
       } else {

@@ -14,8 +14,8 @@ import com.fasterxml.jackson.databind.cfg.MutableConfigOverride;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
-import io.cairn.coordinator.movement.JobFlow;
-import io.cairn.coordinator.movement.JobHealth;
+import io.cairn.coordinator.progress.JobFlow;
+import io.cairn.coordinator.progress.JobHealth;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
@@ -32,13 +32,13 @@ final class Json implements JsonSerializable {
           .withConfigOverride(JobHealth.Sink.class, without(Include.NON_NULL))
           .build();
 
-  private final byte[] octets;
+  private final byte[] bytes;
 
   /** Made when it is first part of another. */
   private volatile @Nullable SerializedString part;
 
-  private Json(byte[] octets) {
-    this.octets = octets;
+  private Json(byte[] bytes) {
+    this.bytes = bytes;
   }
 
   private static Consumer<MutableConfigOverride> without(Include what) {
@@ -54,12 +54,12 @@ final class Json implements JsonSerializable {
   }
 
   /** In UTF-8. */
-  ByteBuffer octets() {
-    return ByteBuffer.wrap(octets).asReadOnlyBuffer();
+  ByteBuffer bytes() {
+    return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
   }
 
   int length() {
-    return octets.length;
+    return bytes.length;
   }
 
   @Override
@@ -80,6 +80,6 @@ final class Json implements JsonSerializable {
 
   @Override
   public String toString() {
-    return new String(octets, UTF_8);
+    return new String(bytes, UTF_8);
   }
 }

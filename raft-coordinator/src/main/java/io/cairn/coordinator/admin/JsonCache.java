@@ -25,10 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. Bounded: what was not asked for longest goes first. Does not keep the parts.
  */
 final class JsonCache {
-  /**
-   * Some answers of 10,000 rows, or hundreds of 1,000. Twice that in memory, as text and octets.
-   */
-  static final long MAX_OCTETS = 8L << 20;
+  /** Some answers of 10,000 rows, or hundreds of 1,000. Twice that in memory, as text and bytes. */
+  static final long MAX_BYTES = 8L << 20;
 
   /** For a part that is not there. */
   private static final Object NONE = new Object();
@@ -62,17 +60,17 @@ final class JsonCache {
   }
 
   private final Map<Key, Rendering> kept = new LinkedHashMap<>(16, 0.75f, true);
-  private final long maxOctets;
-  private long octets;
+  private final long maxBytes;
+  private long bytes;
 
   /** With nothing in it. */
   JsonCache() {
-    this(MAX_OCTETS);
+    this(MAX_BYTES);
   }
 
   /** With nothing in it; one that is larger than the bound is not kept. */
-  JsonCache(long maxOctets) {
-    this.maxOctets = maxOctets;
+  JsonCache(long maxBytes) {
+    this.maxBytes = maxBytes;
   }
 
   /**
@@ -114,10 +112,10 @@ final class JsonCache {
 
   private synchronized void keep(Key what, Rendering rendering) {
     Rendering before = kept.put(what, rendering);
-    octets += rendering.json().length() - (before == null ? 0 : before.json().length());
+    bytes += rendering.json().length() - (before == null ? 0 : before.json().length());
     Iterator<Rendering> oldest = kept.values().iterator();
-    while (octets > maxOctets) {
-      octets -= oldest.next().json().length();
+    while (bytes > maxBytes) {
+      bytes -= oldest.next().json().length();
       oldest.remove();
     }
   }

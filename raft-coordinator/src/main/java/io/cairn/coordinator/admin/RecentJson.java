@@ -1,6 +1,6 @@
 package io.cairn.coordinator.admin;
 
-import io.cairn.coordinator.movement.RecentPaces;
+import io.cairn.coordinator.progress.RecentPaces;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -37,16 +37,16 @@ record Reply(int status, String contentType, ByteBuffer content) {
 
   /** 200 with JSON that is there already. */
   static Reply ok(Json json) {
-    return new Reply(200, JSON_TYPE, json.octets());
+    return new Reply(200, JSON_TYPE, json.bytes());
   }
 
   /** 202: it goes on, and is to be asked for again. */
   static Reply accepted(Object view) {
-    return new Reply(202, JSON_TYPE, Json.of(view).octets());
+    return new Reply(202, JSON_TYPE, Json.of(view).bytes());
   }
 
   static Reply of(Problem problem) {
-    return new Reply(problem.status(), "application/problem+json", Json.of(problem).octets());
+    return new Reply(problem.status(), "application/problem+json", Json.of(problem).bytes());
   }
 
   /** Sends it; nobody is to keep it. */

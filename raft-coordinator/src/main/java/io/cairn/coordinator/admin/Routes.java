@@ -60,7 +60,7 @@ final class Routes {
       Orphans orphans,
       ReplicaRoute self,
       HealthCheck health,
-      Movements movements,
+      ProgressQueries movements,
       JobPaces paces,
       PlanCommands plans,
       MemberCommands members,

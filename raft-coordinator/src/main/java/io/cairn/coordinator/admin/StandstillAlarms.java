@@ -1,6 +1,6 @@
 package io.cairn.coordinator.admin;
 
-import io.cairn.coordinator.admin.Movements.StandstillJson;
+import io.cairn.coordinator.admin.ProgressQueries.StandstillJson;
 import io.cairn.coordinator.admin.ReplicaComparison.Answer;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.AlarmKind;

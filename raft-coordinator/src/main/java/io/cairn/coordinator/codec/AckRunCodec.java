@@ -11,7 +11,7 @@ import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.InlineBytes;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.protocol.FigureColumns;
+import io.cairn.protocol.StatsColumns;
 import io.cairn.protocol.v1.AckRun;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ public final class AckRunCodec {
         columns[figure][i] = figures[figure];
       }
     }
-    FigureColumns.put(columns, codec.out);
+    StatsColumns.put(columns, codec.out);
     codec.out.setJobId(run.job().value()).setAttempt(run.attempt().value());
     return codec.out.setCheckpointId(run.checkpoint().value()).build().toByteArray();
   }
@@ -77,13 +77,13 @@ public final class AckRunCodec {
   }
 
   /**
-   * The run in these octets.
+   * The run in these bytes.
    *
    * @throws IllegalArgumentException when they are none, or a value is out of bounds
    */
-  public static Event.AckRun decode(byte[] octets) {
+  public static Event.AckRun decode(byte[] bytes) {
     try {
-      AckRun run = AckRun.parseFrom(octets);
+      AckRun run = AckRun.parseFrom(bytes);
       return new Event.AckRun(
           new JobId(run.getJobId()),
           new Attempt(run.getAttempt()),
@@ -106,7 +106,7 @@ public final class AckRunCodec {
     }
     long[][] columns = new long[SnapshotStats.COUNT][];
     for (int figure = 0; figure < columns.length; figure++) {
-      columns[figure] = FigureColumns.get(run, figure);
+      columns[figure] = StatsColumns.get(run, figure);
     }
     List<Ack> acks = new ArrayList<>(count);
     long[] figures = new long[columns.length];

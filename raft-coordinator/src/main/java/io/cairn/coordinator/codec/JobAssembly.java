@@ -1,6 +1,6 @@
 package io.cairn.coordinator.codec;
 
-import io.cairn.coordinator.checkpoint.graph.AttemptParts;
+import io.cairn.coordinator.checkpoint.graph.RegionAttempts;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentSet;
 import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
@@ -66,11 +66,11 @@ final class JobAssembly {
   }
 
   private AttemptState whole(AttemptState read) {
-    AttemptParts parts = read.parts();
+    RegionAttempts parts = read.parts();
     return AttemptStateEdit.of(read)
         .placementHash(AttemptState.hashOf(read.placement()))
         .tasks(tasks)
-        .parts(parts.whole().isNone() ? new AttemptParts(read.number(), parts.apart()) : parts)
+        .parts(parts.whole().isNone() ? new RegionAttempts(read.number(), parts.apart()) : parts)
         .done();
   }
 

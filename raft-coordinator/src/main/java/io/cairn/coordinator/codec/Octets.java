@@ -4,7 +4,7 @@ import com.google.protobuf.WireFormat;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/** Octets as protobuf lays them out, in an array that grows. Of one writer, on one thread. */
+/** Bytes as protobuf lays them out, in an array that grows. Of one writer, on one thread. */
 final class Octets {
   private static final int LONGEST_VARINT = 10;
 
@@ -46,7 +46,7 @@ final class Octets {
     return next;
   }
 
-  /** The lowest octets of the value, the lowest first. */
+  /** The lowest bytes of the value, the lowest first. */
   void fixed(long value, int octets) {
     room(octets);
     for (int i = 0; i < octets; i++) {
@@ -64,7 +64,7 @@ final class Octets {
     size += more.length;
   }
 
-  /** A field with these octets, a text or a message. */
+  /** A field with these bytes, a text or a message. */
   void field(int field, byte[] content) {
     tag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
     varint(content.length);

@@ -8,7 +8,7 @@ import io.cairn.coordinator.checkpoint.value.Field;
 import java.io.IOException;
 
 /**
- * Records as the octets of their protobuf messages: the same as in the log where agents are told of
+ * Records as the bytes of their protobuf messages: the same as in the log where agents are told of
  * them. Pure, for any thread.
  */
 public final class RecordCodec {
@@ -42,7 +42,7 @@ public final class RecordCodec {
   }
 
   /**
-   * The record in the octets of its message.
+   * The record in the bytes of its message.
    *
    * @throws IllegalArgumentException when they are none, or a value is out of bounds
    */

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record as a protobuf message, by the numbers that {@link Field} gives its components: the
- * octets are those that protobuf itself would write. Found once for each type, by reflection.
- * Immutable, for any thread.
+ * A record as a protobuf message, by the numbers that {@link Field} gives its components: the bytes
+ * are those that protobuf itself would write. Found once for each type, by reflection. Immutable,
+ * for any thread.
  */
 final class RecordFormat {
   private static final ClassValue<RecordFormat> ALL =

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.codec;
 
-import io.cairn.coordinator.checkpoint.graph.AttemptParts;
+import io.cairn.coordinator.checkpoint.graph.RegionAttempts;
 import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.Field;
@@ -20,7 +20,7 @@ import org.pcollections.TreePMap;
 record StandIn(Class<?> type, Function<Object, Object> to, Function<Object, Object> from) {
   private static final StandIn PARTS =
       new StandIn(
-          Parts.class, parts -> Parts.of((AttemptParts) parts), parts -> ((Parts) parts).read());
+          Parts.class, parts -> Parts.of((RegionAttempts) parts), parts -> ((Parts) parts).read());
   private static final StandIn FOREIGN =
       new StandIn(
           ForeignCodec.Stored.class,
@@ -29,7 +29,7 @@ record StandIn(Class<?> type, Function<Object, Object> to, Function<Object, Obje
 
   /** That of a type; null: it is written itself. */
   static @Nullable StandIn of(Class<?> type) {
-    if (type == AttemptParts.class) {
+    if (type == RegionAttempts.class) {
       return PARTS;
     }
     return type == ForeignCheckpoint.class ? FOREIGN : null;
@@ -43,7 +43,7 @@ record StandIn(Class<?> type, Function<Object, Object> to, Function<Object, Obje
   record Parts(@Field(11) Attempt whole, @Field(12) List<Part> apart) {
     record Part(@Field(1) int part, @Field(2) Attempt attempt, @Field(3) boolean down) {}
 
-    static Parts of(AttemptParts parts) {
+    static Parts of(RegionAttempts parts) {
       List<Part> apart = new ArrayList<>();
       parts
           .apart()
@@ -51,12 +51,12 @@ record StandIn(Class<?> type, Function<Object, Object> to, Function<Object, Obje
       return new Parts(parts.isWhole() ? Attempt.NONE : parts.whole(), apart);
     }
 
-    AttemptParts read() {
-      TreePMap<Integer, AttemptParts.Part> parts = TreePMap.empty();
+    RegionAttempts read() {
+      TreePMap<Integer, RegionAttempts.Part> parts = TreePMap.empty();
       for (Part part : apart) {
-        parts = parts.plus(part.part(), new AttemptParts.Part(part.attempt(), part.down()));
+        parts = parts.plus(part.part(), new RegionAttempts.Part(part.attempt(), part.down()));
       }
-      return new AttemptParts(whole, parts);
+      return new RegionAttempts(whole, parts);
     }
   }
 }

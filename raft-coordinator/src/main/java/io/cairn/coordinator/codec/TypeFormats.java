@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the format of a component's type. */
 final class TypeFormats {
   private static final ValueFormat.Texts PATHS =
-      new ValueFormat.Texts(path -> ((SegmentPath) path).octets(), SegmentPath::new);
+      new ValueFormat.Texts(path -> ((SegmentPath) path).bytes(), SegmentPath::new);
 
   private TypeFormats() {}
 
@@ -114,7 +114,7 @@ final class TypeFormats {
           record -> numbers.to().applyAsLong(value.apply(record)),
           number -> Reflected.make(constructor, numbers.from().apply(number)),
           numbers.absent(),
-          numbers.octets());
+          numbers.bytes());
     }
     ValueFormat.Texts texts = (ValueFormat.Texts) inner;
     return new ValueFormat.Texts(

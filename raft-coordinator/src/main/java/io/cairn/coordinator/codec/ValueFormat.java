@@ -37,9 +37,9 @@ interface ValueFormat {
    * Numbers, and what is one: flags, constants with a code, ids.
    *
    * @param absent what is not written
-   * @param octets 4 or 8; 0: as few as it needs
+   * @param bytes 4 or 8; 0: as few as it needs
    */
-  record Numbers(ToLongFunction<Object> to, LongFunction<Object> from, long absent, int octets)
+  record Numbers(ToLongFunction<Object> to, LongFunction<Object> from, long absent, int bytes)
       implements ValueFormat {
     @Override
     public void write(Octets out, int field, Object value, boolean always) {
@@ -51,7 +51,7 @@ interface ValueFormat {
     }
 
     private int wireType() {
-      return switch (octets) {
+      return switch (bytes) {
         case 0 -> WireFormat.WIRETYPE_VARINT;
         case Integer.BYTES -> WireFormat.WIRETYPE_FIXED32;
         default -> WireFormat.WIRETYPE_FIXED64;
@@ -59,10 +59,10 @@ interface ValueFormat {
     }
 
     private void put(Octets out, long number) {
-      if (octets == 0) {
+      if (bytes == 0) {
         out.varint(number);
       } else {
-        out.fixed(number, octets);
+        out.fixed(number, bytes);
       }
     }
 
@@ -80,7 +80,7 @@ interface ValueFormat {
     /** Without a tag. */
     Object take(CodedInputStream in) throws IOException {
       return from.apply(
-          switch (octets) {
+          switch (bytes) {
             case 0 -> in.readRawVarint64();
             case Integer.BYTES -> in.readRawLittleEndian32();
             default -> in.readRawLittleEndian64();
@@ -101,9 +101,9 @@ interface ValueFormat {
 
     @Override
     public void write(Octets out, int field, Object value, boolean always) {
-      byte[] octets = to.apply(value);
-      if (always || octets.length > 0) {
-        out.field(field, octets);
+      byte[] bytes = to.apply(value);
+      if (always || bytes.length > 0) {
+        out.field(field, bytes);
       }
     }
 
@@ -123,9 +123,9 @@ interface ValueFormat {
   record Bytes(Function<Object, byte[]> to, Function<byte[], Object> from) implements ValueFormat {
     @Override
     public void write(Octets out, int field, Object value, boolean always) {
-      byte[] octets = to.apply(value);
-      if (always || octets.length > 0) {
-        out.field(field, octets);
+      byte[] bytes = to.apply(value);
+      if (always || bytes.length > 0) {
+        out.field(field, bytes);
       }
     }
 

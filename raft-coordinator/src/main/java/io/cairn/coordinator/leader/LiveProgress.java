@@ -7,8 +7,8 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Text;
-import io.cairn.coordinator.movement.LiveMovement;
-import io.cairn.coordinator.movement.RecentPaces;
+import io.cairn.coordinator.progress.RecentPaces;
+import io.cairn.coordinator.progress.ReportedProgress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -81,7 +81,7 @@ public final class LiveProgress implements AgentTroubles {
   private final JobLog log = new JobLog();
   private final FailedLinks links = new FailedLinks(System::nanoTime);
   private final RefusedAgents refusals = new RefusedAgents(System::nanoTime);
-  private final LiveMovement movement = new LiveMovement(System::nanoTime);
+  private final ReportedProgress movement = new ReportedProgress(System::nanoTime);
   private final JobPlans plans = new JobPlans(System::nanoTime);
   private final RecentPaces paces = new RecentPaces(System::nanoTime);
 
@@ -96,7 +96,7 @@ public final class LiveProgress implements AgentTroubles {
   }
 
   /** How fast tasks are. */
-  public LiveMovement movement() {
+  public ReportedProgress movement() {
     return movement;
   }
 

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.graph.Edge;
-import io.cairn.coordinator.checkpoint.graph.GraphParts;
+import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ final class TaskGroups {
 
   /** All tasks, each in one group, ascending within it; {@code share}: the most in one part. */
   static List<List<Integer>> of(JobGraph graph, int share) {
-    GraphParts parts = new GraphParts(graph);
+    FailoverRegions parts = new FailoverRegions(graph);
     Map<Integer, List<Integer>> whole = new TreeMap<>();
     for (int task = 0; task < graph.taskCount(); task++) {
       whole.computeIfAbsent(parts.of(task), part -> new ArrayList<>()).add(task);

@@ -4,11 +4,11 @@ import io.cairn.coordinator.alarm.AlarmKind;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
-import io.cairn.coordinator.movement.JobHealth;
-import io.cairn.coordinator.movement.JobHealth.Count;
-import io.cairn.coordinator.movement.JobMovement;
-import io.cairn.coordinator.movement.Trouble;
-import io.cairn.coordinator.movement.Watermarks;
+import io.cairn.coordinator.progress.JobHealth;
+import io.cairn.coordinator.progress.JobHealth.Count;
+import io.cairn.coordinator.progress.JobProgress;
+import io.cairn.coordinator.progress.Trouble;
+import io.cairn.coordinator.progress.Watermarks;
 import io.cairn.process.metrics.Metrics;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
@@ -37,7 +37,7 @@ public final class HealthMeters {
     ClusterState led();
 
     /** What was heard of a job's tasks lately. */
-    JobMovement of(JobState job);
+    JobProgress of(JobState job);
 
     /** What keeps a job's output from arriving. */
     List<Trouble> troubles(JobState job);
@@ -81,7 +81,7 @@ public final class HealthMeters {
   private void look() {
     for (JobState job : JobMeters.shown(heard.led())) {
       if (!job.status().isEnded()) {
-        JobMovement movement = heard.of(job);
+        JobProgress movement = heard.of(job);
         JobHealth health = JobHealth.of(movement);
         Tags tags = JobMeters.tags(job);
         sinks(movement, health, tags);
@@ -97,7 +97,7 @@ public final class HealthMeters {
     rows.computeIfAbsent(gauge, any -> new ArrayList<>()).add(MultiGauge.Row.of(tags, value));
   }
 
-  private void sinks(JobMovement movement, JobHealth health, Tags ofJob) {
+  private void sinks(JobProgress movement, JobHealth health, Tags ofJob) {
     for (OperatorNode node : movement.graph().operators()) {
       if (node.kind() != OperatorNode.Kind.SINK) {
         continue;
@@ -120,7 +120,7 @@ public final class HealthMeters {
     }
   }
 
-  private void records(JobMovement movement, JobHealth health, Tags tags) {
+  private void records(JobProgress movement, JobHealth health, Tags tags) {
     long unreachable =
         health.unreachableInputs().stream()
             .mapToLong(JobHealth.UnreachableInput::forMillis)

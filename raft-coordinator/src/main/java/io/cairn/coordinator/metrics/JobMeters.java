@@ -28,7 +28,7 @@ public final class JobMeters {
   static final int MAX_JOBS = 200;
 
   private final Supplier<ClusterState> states;
-  private final Map<JobFigure, MultiGauge> figures = new LinkedHashMap<>();
+  private final Map<JobMetric, MultiGauge> figures = new LinkedHashMap<>();
   private final MultiGauge jobs;
   private final MultiGauge agents;
   private ClusterState state = ClusterState.empty();
@@ -36,7 +36,7 @@ public final class JobMeters {
   private JobMeters(Supplier<ClusterState> states, Metrics metrics) {
     this.states = states;
     MeterRegistry registry = metrics.registry();
-    for (JobFigure figure : JobFigure.ALL) {
+    for (JobMetric figure : JobMetric.ALL) {
       figures.put(
           figure, MultiGauge.builder(figure.meter()).description(figure.what()).register(registry));
     }

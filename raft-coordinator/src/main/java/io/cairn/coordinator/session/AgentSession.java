@@ -28,7 +28,7 @@ import io.cairn.protocol.v1.JobLine;
 import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
-import io.cairn.protocol.v1.TaskMovement;
+import io.cairn.protocol.v1.TaskActivity;
 import io.cairn.protocol.v1.UploadProgress;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -181,10 +181,10 @@ final class AgentSession {
           alignment.getTask(),
           RecordCodec.decode(LiveProgress.Alignment.class, alignment));
     }
-    for (TaskMovement task : heartbeat.getMovementList()) {
+    for (TaskActivity task : heartbeat.getActivityList()) {
       progress
           .movement()
-          .put(new JobId(task.getJobId()), task.getTask(), TaskMovements.figures(task));
+          .put(new JobId(task.getJobId()), task.getTask(), ProgressReports.figures(task));
     }
     progress
         .links()

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.graph.AttemptParts;
-import io.cairn.coordinator.checkpoint.graph.GraphParts;
+import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
+import io.cairn.coordinator.checkpoint.graph.RegionAttempts;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
@@ -23,7 +23,7 @@ import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.JobSpec;
 import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.OperatorBadRecords;
-import io.cairn.protocol.v1.PartAttempt;
+import io.cairn.protocol.v1.RegionAttempt;
 import io.cairn.protocol.v1.RunningCheckpoint;
 import io.cairn.protocol.v1.TaskPlace;
 import java.util.Optional;
@@ -69,7 +69,7 @@ final class JobViews {
   }
 
   private static void addParts(JobView.Builder view, AttemptState attempt) {
-    AttemptParts parts = attempt.parts();
+    RegionAttempts parts = attempt.parts();
     if (!parts.isWhole()) {
       view.setWholeAttempt(parts.whole().value());
       view.setHeld(view.getHeld() && !attempt.isPartlyDown());
@@ -78,7 +78,7 @@ final class JobViews {
           .forEach(
               (part, one) ->
                   view.addParts(
-                      PartAttempt.newBuilder()
+                      RegionAttempt.newBuilder()
                           .setPart(part)
                           .setAttempt(one.attempt().value())
                           .setHeld(one.down())));
@@ -135,7 +135,7 @@ final class JobViews {
 
   private static boolean addPlaces(
       Deploy.Builder deploy, ClusterState state, JobState job, AttemptState attempt) {
-    GraphParts parts = new GraphParts(job.spec().graph());
+    FailoverRegions parts = new FailoverRegions(job.spec().graph());
     for (Placement place : attempt.placement()) {
       int part = parts.of(deploy.getPlacesCount());
       Attempt began = attempt.parts().attempt(part);

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.session;
 
-import io.cairn.coordinator.checkpoint.graph.GraphParts;
+import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.snapshot.SnapshotHandle;
@@ -78,7 +78,7 @@ final class TaskRestores {
     if (attempt.parts().isWhole()) {
       return attempt.placement();
     }
-    GraphParts parts = new GraphParts(job.spec().graph());
+    FailoverRegions parts = new FailoverRegions(job.spec().graph());
     List<Placement> begun = new ArrayList<>();
     for (Placement place : attempt.placement()) {
       Attempt began = attempt.parts().attempt(parts.of(begun.size()));

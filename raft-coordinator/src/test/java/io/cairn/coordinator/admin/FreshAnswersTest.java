@@ -171,9 +171,9 @@ final class FreshAnswersTest {
     post("jobs/second/stop", "{\"requestId\":\"c1\",\"mode\":\"CANCEL\"}");
   }
 
-  private void heard(long job, long checkpoint, long octets) {
+  private void heard(long job, long checkpoint, long bytes) {
     admin.progress.put(
-        new JobId(job), new CheckpointId(checkpoint), 2, new LiveProgress.Upload(octets, 10));
+        new JobId(job), new CheckpointId(checkpoint), 2, new LiveProgress.Upload(bytes, 10));
   }
 
   /** The one writes, and says so when its write is confirmed; the others ask all the time. */

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.movement.RecentPaces;
-import io.cairn.coordinator.movement.TaskFigures;
-import io.cairn.coordinator.movement.TaskHealth;
+import io.cairn.coordinator.progress.RecentPaces;
+import io.cairn.coordinator.progress.TaskCounters;
+import io.cairn.coordinator.progress.TaskHealth;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -34,21 +34,21 @@ class JobPacesTest {
   }
 
   private void says(int task, int seconds, long emitted) {
-    TaskFigures.Input input = new TaskFigures.Input(emitted, 900);
+    TaskCounters.Input input = new TaskCounters.Input(emitted, 900);
     admin
         .progress
         .movement()
         .put(
             JOB,
             task,
-            new TaskFigures(
+            new TaskCounters(
                 1,
                 0,
                 emitted,
                 250L * seconds,
                 0,
                 750L * seconds,
-                TaskFigures.Still.NOT,
+                TaskCounters.Still.NOT,
                 input,
                 null,
                 0,

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.coordinator.alarm.Alarm;
 import io.cairn.coordinator.alarm.RankedAlarms;
 import io.cairn.coordinator.checkpoint.value.JobId;
-import io.cairn.coordinator.movement.TaskFigures;
-import io.cairn.coordinator.movement.TaskHealth;
+import io.cairn.coordinator.progress.TaskCounters;
+import io.cairn.coordinator.progress.TaskHealth;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.process.HostPort;
 import java.time.Duration;
@@ -25,13 +25,13 @@ final class JobTroublesTest {
   private static final HostPort ANY = new HostPort("127.0.0.1", 1);
   private static final String STORE = "jdbc:postgresql://db:5432/shop";
 
-  private static TaskFigures waiting(Duration age) {
+  private static TaskCounters waiting(Duration age) {
     long millis = age.toMillis();
     TaskHealth.Tally none = TaskHealth.Tally.NONE;
     TaskHealth.Delivery delivery =
         new TaskHealth.Delivery(STORE, millis, millis, 2_048, 77, "Connection refused");
     TaskHealth health = new TaskHealth(delivery, null, none, none, none, 0);
-    return new TaskFigures(1, 0, 0, 0, 0, 1_000, TaskFigures.Still.NOT, null, null, 0, health);
+    return new TaskCounters(1, 0, 0, 0, 0, 1_000, TaskCounters.Still.NOT, null, null, 0, health);
   }
 
   @Test

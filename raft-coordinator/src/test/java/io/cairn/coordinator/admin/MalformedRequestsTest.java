@@ -176,14 +176,14 @@ class MalformedRequestsTest {
     text.append(more);
     String header = pick(HEADERS, random);
     text.append(header).append(header.isEmpty() ? "" : "\r\n");
-    byte[] octets = body.getBytes(StandardCharsets.UTF_8);
+    byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
     if (!header.startsWith("Content-Length") && !header.startsWith("Transfer")) {
-      text.append("Content-Length: ").append(octets.length).append("\r\n");
+      text.append("Content-Length: ").append(bytes.length).append("\r\n");
     }
     byte[] head = text.append("\r\n").toString().getBytes(StandardCharsets.ISO_8859_1);
-    byte[] whole = new byte[head.length + octets.length];
+    byte[] whole = new byte[head.length + bytes.length];
     System.arraycopy(head, 0, whole, 0, head.length);
-    System.arraycopy(octets, 0, whole, head.length, octets.length);
+    System.arraycopy(bytes, 0, whole, head.length, bytes.length);
     if (random.nextInt(10) == 0 && whole.length > 1) {
       whole[random.nextInt(whole.length)] = (byte) random.nextInt(256);
     }

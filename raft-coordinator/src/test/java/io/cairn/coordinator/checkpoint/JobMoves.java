@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.graph.GraphParts;
+import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.rules.DrainRules;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.snapshot.SegmentPath;
@@ -354,7 +354,7 @@ final class JobMoves {
   private long began(Attempt attempt, int task) {
     AttemptState now = job.attempt();
     return now != null && now.number().equals(attempt) && job.spec().graph().hasTask(task)
-        ? now.parts().attempt(new GraphParts(job.spec().graph()).of(task)).value()
+        ? now.parts().attempt(new FailoverRegions(job.spec().graph()).of(task)).value()
         : attempt.value();
   }
 

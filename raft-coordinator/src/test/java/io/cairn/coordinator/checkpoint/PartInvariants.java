@@ -3,7 +3,7 @@ package io.cairn.coordinator.checkpoint;
 import static io.cairn.coordinator.checkpoint.Invariants.require;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.graph.GraphParts;
+import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
@@ -16,7 +16,7 @@ final class PartInvariants {
   /** Whether the ack is of the newest run of that task. */
   static boolean isOf(JobState job, Event.CheckpointComplete ack) {
     AttemptState attempt = job.attempt();
-    int part = new GraphParts(job.spec().graph()).of(ack.task());
+    int part = new FailoverRegions(job.spec().graph()).of(ack.task());
     return attempt != null && attempt.parts().attempt(part).equals(ack.attempt());
   }
 
@@ -39,7 +39,7 @@ final class PartInvariants {
     if (was == null || !was.isPartlyDown() || job.status().isEnded()) {
       return;
     }
-    GraphParts parts = new GraphParts(old.spec().graph());
+    FailoverRegions parts = new FailoverRegions(old.spec().graph());
     boolean goesOn = now.isPartlyDown() || now.parts().whole().equals(was.parts().whole());
     for (AttemptTask task : was.tasks().values()) {
       int part = parts.of(task.task());

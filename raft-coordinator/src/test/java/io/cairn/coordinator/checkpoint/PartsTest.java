@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.Edge;
-import io.cairn.coordinator.checkpoint.graph.GraphParts;
+import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.rules.Slots;
@@ -52,7 +52,7 @@ class PartsTest {
   }
 
   private static List<Integer> parts(JobGraph graph) {
-    GraphParts parts = new GraphParts(graph);
+    FailoverRegions parts = new FailoverRegions(graph);
     return IntStream.range(0, graph.taskCount()).map(parts::of).boxed().toList();
   }
 

@@ -33,10 +33,10 @@ final class CodecsFuzzTest {
           .state();
 
   @FuzzTest(maxDuration = "2m")
-  void anEntryIsABatchThatApplies(byte[] octets) {
+  void anEntryIsABatchThatApplies(byte[] bytes) {
     Batch batch;
     try {
-      batch = LogCodec.decode(octets);
+      batch = LogCodec.decode(bytes);
     } catch (CorruptEntry corrupt) {
       return;
     }

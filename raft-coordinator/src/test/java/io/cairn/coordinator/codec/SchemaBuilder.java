@@ -187,8 +187,8 @@ final class SchemaBuilder {
     if (type == boolean.class) {
       return "bool";
     }
-    if (format.octets() > 0) {
-      return "fixed" + format.octets() * Byte.SIZE;
+    if (format.bytes() > 0) {
+      return "fixed" + format.bytes() * Byte.SIZE;
     }
     return type == int.class || type == Integer.class ? "int32" : "int64";
   }

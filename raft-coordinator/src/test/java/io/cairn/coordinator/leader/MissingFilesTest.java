@@ -46,10 +46,10 @@ class MissingFilesTest {
     }
   }
 
-  private void write(SegmentPath segment, byte[] octets) throws IOException {
+  private void write(SegmentPath segment, byte[] bytes) throws IOException {
     store.delete(path(segment));
     try (BlobOutput out = store.create(path(segment))) {
-      out.write(octets);
+      out.write(bytes);
     }
   }
 
@@ -117,7 +117,7 @@ class MissingFilesTest {
   }
 
   @Test
-  void everyChangedOctetOfItsContentIsNoticed() throws IOException {
+  void everyChangedByteOfItsContentIsNoticed() throws IOException {
     assertTrue(SegmentCheck.isSound(store, path(segments.get(0))));
     for (int i = 0; i < sound.length; i++) {
       byte[] cut = Arrays.copyOf(sound, i);

@@ -78,7 +78,7 @@ class RaftPortTest {
       assertRefused(port, frame(RESPONSE, "java.util.HashMap", 'H', 'Z'), "java.util.HashMap");
       assertRefused(port, frame(REQUEST, "", 'H', 'Z'), "without a type");
       byte[] tooLong = frame(REQUEST, vote);
-      tooLong[18] = 0x7f; // the first octet of the body's length
+      tooLong[18] = 0x7f; // the first byte of the body's length
       assertRefused(port, tooLong, "at most " + RaftFrames.MAX_BODY_BYTES);
       byte[] negative = frame(REQUEST, vote);
       negative[18] = (byte) 0xff;

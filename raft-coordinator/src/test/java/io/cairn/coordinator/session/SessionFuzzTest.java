@@ -32,9 +32,9 @@ final class SessionFuzzTest {
   private static final Membership MEMBERS =
       new Membership("c1", List.of(new ClusterMember("c1", ANY, ANY, ANY)));
 
-  /** The first octet's lowest bit: whether a good hello comes before. Then delimited messages. */
+  /** The first byte's lowest bit: whether a good hello comes before. Then delimited messages. */
   @FuzzTest(maxDuration = "2m")
-  void anyMessagesAreAnsweredOrRefused(byte[] octets) throws IOException {
+  void anyMessagesAreAnsweredOrRefused(byte[] bytes) throws IOException {
     InMemoryReplicatedState replicated = new InMemoryReplicatedState();
     replicated.applyAsOther(List.of(new Event.Bootstrap("cluster-1")));
     replicated.applyAsOther(
@@ -45,13 +45,13 @@ final class SessionFuzzTest {
     ConnectionHandler<AgentMessage, CoordinatorMessage> handler = service.connection();
     RecordedConnection connection = new RecordedConnection();
     handler.onOpen(connection);
-    ByteArrayInputStream in = new ByteArrayInputStream(octets);
+    ByteArrayInputStream in = new ByteArrayInputStream(bytes);
     if ((in.read() & 1) == 1) {
       handler.onMessage(connection, AgentMessage.newBuilder().setHello(hello()).build());
       assertTrue(connection.sent.get(0).hasWelcome());
     }
     int said = say(handler, connection, in);
-    assertTrue(connection.sent.size() <= 8 * (said + 2) + 2 * octets.length, "an answer or some");
+    assertTrue(connection.sent.size() <= 8 * (said + 2) + 2 * bytes.length, "an answer or some");
     service.sweep();
     if (!connection.open) {
       CoordinatorMessage last = connection.sent.get(connection.sent.size() - 1);

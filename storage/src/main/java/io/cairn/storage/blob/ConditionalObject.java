@@ -63,7 +63,7 @@ final class ConditionalObject extends OutputStream implements Abortable, StreamC
       length += count;
     }
 
-    boolean sameOctets(Content that) {
+    boolean sameBytes(Content that) {
       return length == that.length
           && one.getValue() == that.one.getValue()
           && other.getValue() == that.other.getValue();
@@ -130,7 +130,7 @@ final class ConditionalObject extends OutputStream implements Abortable, StreamC
         found.add(buffer, 0, n);
       }
     }
-    return found.sameOctets(written);
+    return found.sameBytes(written);
   }
 
   @Override

@@ -48,9 +48,9 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
    * @param directory what errors call it
    */
   public static LocalSnapshot inMemory(Path directory, Bytes content) {
-    byte[] octets = content.toByteArray();
+    byte[] bytes = content.toByteArray();
     SnapshotFile file =
-        new SnapshotFile(TASK_STATE_FILE, new UUID(0, 0), octets.length, Crc32c.of(octets), false);
+        new SnapshotFile(TASK_STATE_FILE, new UUID(0, 0), bytes.length, Crc32c.of(bytes), false);
     return new LocalSnapshot(directory, List.of(file), content);
   }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * The state of one task: keyed states by name, and its {@link TaskState}.
+ * The state of one task: keyed states by name, and its {@link OperatorStateStore}.
  *
  * <p>Thread rule: of one owner thread, the task's; only {@link #close} may come from another one,
  * after the owner has stopped.
@@ -41,7 +41,7 @@ public final class KeyedStateStore implements AutoCloseable {
   private final UUID writer = UUID.randomUUID();
   private final CurrentKey currentKey;
   private final SstCatalog ssts;
-  private final InMemoryTaskState taskState;
+  private final InMemoryOperatorState operatorState;
   private final List<TimedRows> timed = new ArrayList<>();
   private final Map<String, SpanRows<?, ?>> spans = new TreeMap<>();
   private final List<BlockRows> blocks = new ArrayList<>();
@@ -55,12 +55,13 @@ public final class KeyedStateStore implements AutoCloseable {
     this.settings = settings;
     this.currentKey = new CurrentKey(settings.range());
     this.ssts = SstCatalog.open(directory, writer);
-    this.taskState = InMemoryTaskState.read(directory.resolve(LocalSnapshot.TASK_STATE_FILE));
-    if (taskState.rows().isPresent()) {
+    this.operatorState =
+        InMemoryOperatorState.read(directory.resolve(LocalSnapshot.TASK_STATE_FILE));
+    if (operatorState.rows().isPresent()) {
       // A database beside the rows is of a process that opened this directory and has ended.
       StateRescale.deleteAll(databaseDirectory());
-      database = StateDatabase.open(databaseDirectory(), settings, taskState.rows());
-      taskState.forgetRows();
+      database = StateDatabase.open(databaseDirectory(), settings, operatorState.rows());
+      operatorState.forgetRows();
     } else if (Files.exists(databaseDirectory())) {
       database = StateDatabase.open(databaseDirectory(), settings);
     }
@@ -196,8 +197,8 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /** The small blobs without a key. */
-  public TaskState taskState() {
-    return taskState;
+  public OperatorStateStore operatorState() {
+    return operatorState;
   }
 
   /**
@@ -290,8 +291,8 @@ public final class KeyedStateStore implements AutoCloseable {
     Optional<SmallRows> rows =
         database == null
             ? Optional.empty()
-            : database.smallRows(settings.smallStateBytes() - taskState.bytes());
-    byte[] sealed = rows.isPresent() ? taskState.seal(rows.get()) : taskState.seal();
+            : database.smallRows(settings.smallStateBytes() - operatorState.bytes());
+    byte[] sealed = rows.isPresent() ? operatorState.seal(rows.get()) : operatorState.seal();
     BarrierCut cut = null;
     if (database != null && rows.isEmpty()) {
       Files.createDirectory(snapshotDirectory);
@@ -302,9 +303,9 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /** What its RocksDB says now; some microseconds. */
-  public StateFigures figures() {
+  public StateMetrics figures() {
     checkOpen();
-    return database == null ? StateFigures.NONE : database.figures();
+    return database == null ? StateMetrics.NONE : database.figures();
   }
 
   /**

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class PendingSnapshot {
 
   private final Path directory;
-  private final byte[] taskState;
+  private final byte[] operatorState;
   private final @Nullable BarrierCut cut;
   private final SstCatalog ssts;
   private final UUID writer;
@@ -37,9 +37,13 @@ public final class PendingSnapshot {
   private boolean over;
 
   PendingSnapshot(
-      Path directory, byte[] taskState, @Nullable BarrierCut cut, SstCatalog ssts, UUID writer) {
+      Path directory,
+      byte[] operatorState,
+      @Nullable BarrierCut cut,
+      SstCatalog ssts,
+      UUID writer) {
     this.directory = directory;
-    this.taskState = taskState;
+    this.operatorState = operatorState;
     this.cut = cut;
     this.ssts = ssts;
     this.writer = writer;
@@ -80,13 +84,13 @@ public final class PendingSnapshot {
    * made it so.
    */
   public LocalSnapshot finishSmallInMemory() throws IOException {
-    if (cut != null || taskState.length > LocalSnapshot.MAX_BYTES_IN_MEMORY) {
+    if (cut != null || operatorState.length > LocalSnapshot.MAX_BYTES_IN_MEMORY) {
       return finish();
     }
     begin();
     setOver();
     checkNotCancelled();
-    return LocalSnapshot.inMemory(directory, Bytes.copyOf(taskState));
+    return LocalSnapshot.inMemory(directory, Bytes.copyOf(operatorState));
   }
 
   /**
@@ -132,7 +136,7 @@ public final class PendingSnapshot {
           ssts.describeAll(directory, KeyedStateStore.DATABASE_DIRECTORY, this::checkNotCancelled));
     }
     String name = LocalSnapshot.TASK_STATE_FILE;
-    DurableFiles.writeUnnamed(directory.resolve(name), taskState);
+    DurableFiles.writeUnnamed(directory.resolve(name), operatorState);
     files.add(LocalSnapshot.describe(directory, name, writer, false));
     checkNotCancelled();
     LocalSnapshot snapshot = new LocalSnapshot(directory, files);

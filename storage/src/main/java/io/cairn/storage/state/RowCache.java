@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
  * {@value #WAYS} places by its hash; when it is full, the next row takes the place of one of them
  * in turn. The places are in one array: a million rows are no million objects.
  *
- * <p>A second array has an octet of each place's hash, so that a row is looked for in two words
- * that the processor has at hand, and then fetched from memory once. With sixteen places, of a
- * cache that is half full next to no bucket overflows; with four, one row of seven is in a bucket
- * that does, and a row that is not here costs as much as fifty that are.
+ * <p>A second array has a byte of each place's hash, so that a row is looked for in two words that
+ * the processor has at hand, and then fetched from memory once. With sixteen places, of a cache
+ * that is half full next to no bucket overflows; with four, one row of seven is in a bucket that
+ * does, and a row that is not here costs as much as fifty that are.
  *
  * <p>It only ever holds what RocksDB holds, or what waits in the {@link WriteBuffer}. It grows
  * while there is something left of the budget that all states of the process share. Of the store's
@@ -27,12 +27,12 @@ final class RowCache {
   private static final int HEADER_BYTES = 2;
   private static final int FIRST_SLOT_BYTES = 32;
 
-  /** Both lengths have an octet each. A larger row is not worth its place. */
+  /** Both lengths have a byte each. A larger row is not worth its place. */
   private static final int MAX_SLOT_BYTES = 256;
 
   private static final int FIRST_SLOTS = 256;
 
-  /** A Java array has at most so many octets. */
+  /** A Java array has at most so many bytes. */
   private static final int MAX_SLOTS = 1 << 22;
 
   private static final VarHandle WORDS =
@@ -54,7 +54,7 @@ final class RowCache {
   /**
    * Begins empty.
    *
-   * @param budget how many octets all caches of this process may still take
+   * @param budget how many bytes all caches of this process may still take
    */
   RowCache(AtomicLong budget) {
     this.budget = budget;
@@ -190,7 +190,7 @@ final class RowCache {
   }
 
   /**
-   * Marks each octet that is zero, and perhaps some above one that is. (H. S. Warren, Hacker's
+   * Marks each byte that is zero, and perhaps some above one that is. (H. S. Warren, Hacker's
    * Delight, 6-1.)
    */
   private static long zeros(long word) {

@@ -7,13 +7,13 @@ import java.util.Arrays;
  * place of a row at that of the one before, and rows by chance are far from each other in its
  * memory. Writes of the same row keep their order. Of the store's owner thread.
  *
- * <p>What is sorted are numbers: the row's first two octets, which are its key group, then four
- * from where the rows of the batch begin to differ, then the number of the write. That is their
- * order but for rows that are equal in all of these, which only costs time.
+ * <p>What is sorted are numbers: the row's first two bytes, which are its key group, then four from
+ * where the rows of the batch begin to differ, then the number of the write. That is their order
+ * but for rows that are equal in all of these, which only costs time.
  */
 final class RowOrder {
 
-  /** The number of a write takes two octets. */
+  /** The number of a write takes two bytes. */
   static final int MAX_WRITES = 1 << Short.SIZE;
 
   private static final int GROUP_BYTES = Short.BYTES;
@@ -83,7 +83,7 @@ final class RowOrder {
     return rowFrom[write] + Math.min(GROUP_BYTES, rowLength[write]);
   }
 
-  /** Some octets of a row as a number; those beyond its end are zero. */
+  /** Some bytes of a row as a number; those beyond its end are zero. */
   private long part(byte[] octets, int write, int offset, int bytes) {
     long number = 0;
     for (int i = offset; i < offset + bytes; i++) {

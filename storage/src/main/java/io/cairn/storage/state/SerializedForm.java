@@ -1,14 +1,14 @@
 package io.cairn.storage.state;
 
 import io.cairn.api.Serializer;
-import io.cairn.encoding.octets.OctetReader;
-import io.cairn.encoding.octets.OctetWriter;
+import io.cairn.encoding.bytes.ByteReader;
+import io.cairn.encoding.bytes.ByteWriter;
 import java.io.IOException;
 
 /** A reusable buffer for one store's serializers; of the store's owner thread. */
 final class SerializedForm {
 
-  private final OctetWriter out = new OctetWriter();
+  private final ByteWriter out = new ByteWriter();
 
   /** The bytes of a value, after a prefix. */
   <T> byte[] of(byte[] prefix, T value, Serializer<T> serializer) {
@@ -24,7 +24,7 @@ final class SerializedForm {
 
   /** Reads a value that takes all bytes from an offset on. */
   static <T> T read(byte[] bytes, int offset, Serializer<T> serializer) {
-    OctetReader in = new OctetReader(bytes, offset, bytes.length);
+    ByteReader in = new ByteReader(bytes, offset, bytes.length);
     try {
       T value = serializer.read(in);
       if (in.remaining() != 0) {

@@ -112,7 +112,7 @@ record SmallRows(List<Family> families) {
   static void toFiles(Path directory) throws IOException {
     Path database = StateRescale.database(directory);
     Optional<SmallRows> rows =
-        InMemoryTaskState.read(directory.resolve(LocalSnapshot.TASK_STATE_FILE)).rows();
+        InMemoryOperatorState.read(directory.resolve(LocalSnapshot.TASK_STATE_FILE)).rows();
     if (rows.isEmpty() || Files.exists(database)) {
       return;
     }

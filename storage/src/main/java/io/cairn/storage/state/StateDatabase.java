@@ -252,15 +252,15 @@ final class StateDatabase implements AutoCloseable {
     return pressure.waitedNanos();
   }
 
-  StateFigures figures() {
+  StateMetrics figures() {
     try {
-      return new StateFigures(
+      return new StateMetrics(
           db.getAggregatedLongProperty("rocksdb.live-sst-files-size"),
           writeBufferBytes(),
           db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes"),
           db.getLongProperty("rocksdb.num-running-compactions"));
     } catch (RocksDBException e) {
-      return StateFigures.NONE; // only shown: a task must not fail for it
+      return StateMetrics.NONE; // only shown: a task must not fail for it
     }
   }
 

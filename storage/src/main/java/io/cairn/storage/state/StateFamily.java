@@ -46,7 +46,7 @@ final class StateFamily {
   /**
    * Borrows the first four from the database, which closes them.
    *
-   * @param cacheBudget how many octets the caches of this process may still take
+   * @param cacheBudget how many bytes the caches of this process may still take
    */
   StateFamily(
       RocksDB db,

@@ -51,7 +51,7 @@ public final class StateRescale {
     createEmpty(request.target());
     DurableFiles.writeUnnamed(
         request.target().resolve(LocalSnapshot.TASK_STATE_FILE),
-        TaskStateRedistribution.of(request).seal(rows.get()));
+        OperatorStateRedistribution.of(request).seal(rows.get()));
   }
 
   /** The wanted rows, if each part that has some of them is small. */
@@ -63,7 +63,8 @@ public final class StateRescale {
     List<SmallRows> all = new ArrayList<>();
     for (StatePart part : parts) {
       Optional<SmallRows> rows =
-          InMemoryTaskState.read(part.directory().resolve(LocalSnapshot.TASK_STATE_FILE)).rows();
+          InMemoryOperatorState.read(part.directory().resolve(LocalSnapshot.TASK_STATE_FILE))
+              .rows();
       if (rows.isEmpty()) {
         return rows;
       }
@@ -92,7 +93,7 @@ public final class StateRescale {
       } else if (!keyed.isEmpty()) {
         merge(keyed, request, move);
       }
-      TaskStateRedistribution.of(request)
+      OperatorStateRedistribution.of(request)
           .write(request.target().resolve(LocalSnapshot.TASK_STATE_FILE));
     } finally {
       request.settings().resources().release();

@@ -73,7 +73,7 @@ public final class StateResources implements AutoCloseable {
 
   /**
    * Each batch of writes is sorted, so RocksDB looks for the place of a row from that of the row
-   * before. It keeps such a place for each prefix of rows; the first octet of a key group is the
+   * before. It keeps such a place for each prefix of rows; the first byte of a key group is the
    * same for most stores.
    */
   private static final String ONE_HINT_FOR_ALL = "fixed:1";
@@ -247,7 +247,7 @@ public final class StateResources implements AutoCloseable {
                 .setCacheIndexAndFilterBlocks(true));
   }
 
-  /** How many octets of heap the row caches of all stores may still take. */
+  /** How many bytes of heap the row caches of all stores may still take. */
   AtomicLong rowCacheBudget() {
     return rowCacheBudget;
   }

@@ -11,16 +11,16 @@ import java.util.Arrays;
  * thread; whoever scans or takes a snapshot empties it first.
  *
  * <p>The form is that of RocksDB's {@code write_batch.cc}, which is also that of its log files:
- * sequence (8 octets), count (4, little-endian), then for each write its tag, the number of the
+ * sequence (8 bytes), count (4, little-endian), then for each write its tag, the number of the
  * column family, the row's key and, unless it is a deletion, the value; numbers and lengths have 7
- * bits per octet, low ones first.
+ * bits per byte, low ones first.
  */
 final class WriteBuffer {
 
   /** The most writes that wait: a call of native code is then a small part of their cost. */
   static final int MAX_WRITES = 512;
 
-  /** The most octets that wait; a larger row is not put in. */
+  /** The most bytes that wait; a larger row is not put in. */
   static final int MAX_BYTES = 64 * 1024;
 
   /** An idle state costs little. */

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * began after the state was opened, every row was written through here: one whose hash is unknown
  * is not there.
  *
- * <p>A row costs 8 to 16 octets, of the budget that the row caches share. When that is used up, the
+ * <p>A row costs 8 to 16 bytes, of the budget that the row caches share. When that is used up, the
  * oldest span is given up, and RocksDB is asked about it again. Of the store's owner thread.
  */
 final class WrittenSpans {

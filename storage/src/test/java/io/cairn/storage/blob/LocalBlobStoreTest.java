@@ -32,8 +32,8 @@ class LocalBlobStoreTest extends BlobStoreContract {
       Files.writeString(root.resolve(name), name);
       try (BlobStore store = new LocalBlobStore(root);
           BlobInput in = store.openForeign(name);
-          InputStream octets = in.stream(0)) {
-        assertEquals(name, new String(octets.readAllBytes(), UTF_8));
+          InputStream bytes = in.stream(0)) {
+        assertEquals(name, new String(bytes.readAllBytes(), UTF_8));
       }
     }
   }

@@ -251,9 +251,9 @@ class KeyedStateStoreTest {
   void taskStateIsPartOfTheSnapshotAndNeedsNoDatabase() throws IOException {
     Path snapshot = directory.resolve("s");
     try (KeyedStateStore store = open("a")) {
-      store.taskState().put("position", new byte[] {1, 2, 3});
-      store.taskState().put("gone", new byte[] {9});
-      store.taskState().remove("gone");
+      store.operatorState().put("position", new byte[] {1, 2, 3});
+      store.operatorState().put("gone", new byte[] {9});
+      store.operatorState().remove("gone");
       LocalSnapshot local = store.snapshotLocal(snapshot);
       assertEquals(
           List.of(LocalSnapshot.TASK_STATE_FILE),
@@ -261,18 +261,18 @@ class KeyedStateStoreTest {
       assertEquals(local, LocalSnapshot.readList(snapshot));
     }
     try (KeyedStateStore store = KeyedStateStore.open(snapshot, settings)) {
-      assertArrayEquals(new byte[] {1, 2, 3}, store.taskState().get("position"));
-      assertEquals(Set.of("position"), store.taskState().names());
+      assertArrayEquals(new byte[] {1, 2, 3}, store.operatorState().get("position"));
+      assertEquals(Set.of("position"), store.operatorState().names());
     }
   }
 
   @Test
   void taskStateIsBounded() throws IOException {
     try (KeyedStateStore store = open("a")) {
-      byte[] half = new byte[TaskState.MAX_BYTES / 2];
-      store.taskState().put("a", half);
-      store.taskState().put("a", half);
-      assertThrows(IllegalArgumentException.class, () -> store.taskState().put("b", half));
+      byte[] half = new byte[OperatorStateStore.MAX_BYTES / 2];
+      store.operatorState().put("a", half);
+      store.operatorState().put("a", half);
+      assertThrows(IllegalArgumentException.class, () -> store.operatorState().put("b", half));
     }
   }
 
@@ -280,7 +280,7 @@ class KeyedStateStoreTest {
   void anyFlippedByteOfTheTaskStateIsNoticed() throws IOException {
     Path snapshot = directory.resolve("s");
     try (KeyedStateStore store = open("a")) {
-      store.taskState().put("position", "0123456789".getBytes(UTF_8));
+      store.operatorState().put("position", "0123456789".getBytes(UTF_8));
       store.snapshotLocal(snapshot);
     }
     Path file = snapshot.resolve(LocalSnapshot.TASK_STATE_FILE);

@@ -21,7 +21,7 @@ class RowOrderTest {
 
   /** The form of all rows: key group, length of the key, key. */
   @Test
-  void rowsOfEqualLengthThatDifferInFourOctetsAreInTheirOrder() {
+  void rowsOfEqualLengthThatDifferInFourBytesAreInTheirOrder() {
     Random random = new Random(SEED);
     RowOrder order = new RowOrder(MOST);
     for (int round = 0; round < 50; round++) {
@@ -72,14 +72,14 @@ class RowOrderTest {
   }
 
   private static Sorted sorted(RowOrder order, List<byte[]> rows) {
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     order.clear();
     for (byte[] row : rows) {
-      octets.write(0x77);
-      order.add(octets.size(), row.length);
-      octets.writeBytes(row);
+      bytes.write(0x77);
+      order.add(bytes.size(), row.length);
+      bytes.writeBytes(row);
     }
-    order.sort(octets.toByteArray());
+    order.sort(bytes.toByteArray());
     return new Sorted(IntStream.range(0, rows.size()).map(order::write).boxed().toList());
   }
 

@@ -57,7 +57,7 @@ final class SmallRowsTest {
     Path file = directory.resolve(LocalSnapshot.TASK_STATE_FILE);
     Files.write(file, SealedBytes.seal("CRNTASK4", out -> out.writeInt(0)));
     CorruptSnapshotException refused =
-        assertThrows(CorruptSnapshotException.class, () -> InMemoryTaskState.read(file));
+        assertThrows(CorruptSnapshotException.class, () -> InMemoryOperatorState.read(file));
     assertTrue(refused.getMessage().contains("in format CRNTASK4"), refused.getMessage());
   }
 
@@ -66,7 +66,7 @@ final class SmallRowsTest {
     Path snapshot = directory.resolve("s");
     try (KeyedStateStore store = open("a")) {
       fill(store, 20);
-      store.taskState().put("user", new byte[] {7});
+      store.operatorState().put("user", new byte[] {7});
       LocalSnapshot taken = store.snapshotLocal(snapshot);
       assertEquals(List.of("task-state"), taken.files().stream().map(f -> f.name()).toList());
       put(store, "later", 1);
@@ -78,7 +78,7 @@ final class SmallRowsTest {
         store.setCurrentKey("key3".getBytes(UTF_8));
         assertEquals(3L, store.value("v", Serializers.longs()).get());
         assertEquals(List.of("a", "b"), store.list("l", Serializers.string()).get());
-        assertArrayEquals(new byte[] {7}, store.taskState().get("user"));
+        assertArrayEquals(new byte[] {7}, store.operatorState().get("user"));
         assertThrows(
             IncompatibleStateException.class, () -> store.value("v", Serializers.string()));
         put(store, "later", 1);
@@ -129,7 +129,7 @@ final class SmallRowsTest {
   void aLargeTaskStateLeavesNoRoomForRows() throws IOException {
     try (KeyedStateStore store = open("a")) {
       fill(store, 1);
-      store.taskState().put("user", new byte[SmallRows.MAX_BYTES]);
+      store.operatorState().put("user", new byte[SmallRows.MAX_BYTES]);
       LocalSnapshot taken = store.snapshotLocal(directory.resolve("s"));
       assertTrue(taken.files().stream().anyMatch(file -> file.immutable()));
     }
@@ -186,12 +186,12 @@ final class SmallRowsTest {
   }
 
   @Test
-  void everyDamagedOctetIsSeen() throws IOException {
+  void everyDamagedByteIsSeen() throws IOException {
     Path snapshot = snapshotOf(3);
     Path file = snapshot.resolve(LocalSnapshot.TASK_STATE_FILE);
-    byte[] octets = Files.readAllBytes(file);
-    for (int i = 0; i < octets.length; i++) {
-      byte[] damaged = octets.clone();
+    byte[] bytes = Files.readAllBytes(file);
+    for (int i = 0; i < bytes.length; i++) {
+      byte[] damaged = bytes.clone();
       damaged[i] ^= 0x20;
       Files.write(file, damaged);
       assertThrows(CorruptSnapshotException.class, () -> KeyedStateStore.open(snapshot, settings));

@@ -89,14 +89,14 @@ final class StateFormatsFuzzTest {
         };
     try {
       Files.write(file, SealedBytes.seal(magic, out -> out.write(octets, 1, octets.length - 1)));
-      InMemoryTaskState read = InMemoryTaskState.read(file);
+      InMemoryOperatorState read = InMemoryOperatorState.read(file);
       Files.delete(again);
       read.write(again);
-      InMemoryTaskState second = InMemoryTaskState.read(again);
+      InMemoryOperatorState second = InMemoryOperatorState.read(again);
       assertEquals(new TreeSet<>(read.names()), new TreeSet<>(second.names()));
       if (read.rows().isPresent()) {
         Files.write(again, read.seal(read.rows().get()));
-        assertEquals(read.rows(), InMemoryTaskState.read(again).rows());
+        assertEquals(read.rows(), InMemoryOperatorState.read(again).rows());
       }
     } catch (CorruptSnapshotException corrupt) {
       assertTrue(corrupt.getMessage().contains(file.toString()), corrupt::getMessage);

@@ -233,13 +233,15 @@ class StateRescaleTest {
     Path snapshot = directory.resolve("s");
     StateSettings settings = StateSettings.of(resources, 128, 0, 1);
     try (KeyedStateStore store = KeyedStateStore.open(directory.resolve("a"), settings)) {
-      store.taskState().putList("l", TaskState.Redistribution.UNION, List.of(new byte[] {1}));
+      store
+          .operatorState()
+          .putList("l", OperatorStateStore.Redistribution.UNION, List.of(new byte[] {1}));
       store.snapshotLocal(snapshot);
     }
     List<StatePart> parts = List.of(new StatePart(snapshot, settings.range()));
     try (KeyedStateStore store =
         KeyedStateStore.openRescaled(request(directory.resolve("b"), parts))) {
-      assertEquals(1, store.taskState().getList("l").size());
+      assertEquals(1, store.operatorState().getList("l").size());
     }
     assertFalse(Files.exists(directory.resolve("b").resolve("db")));
   }

@@ -71,7 +71,7 @@ public final class StateRoundTrip implements AutoCloseable {
       values.put(value);
       truth.put(key, value);
     }
-    store.taskState().put("size", position());
+    store.operatorState().put("size", position());
   }
 
   /** Takes a checkpoint, uploads it, restores it elsewhere and compares. */
@@ -102,7 +102,7 @@ public final class StateRoundTrip implements AutoCloseable {
     Map<String, Long> found = new TreeMap<>();
     store.forEachKey("v", (key, keyGroup) -> found.put(new String(key, UTF_8), values.get()));
     assertEquals(truth, found);
-    assertArrayEquals(position(), store.taskState().get("size"));
+    assertArrayEquals(position(), store.operatorState().get("size"));
   }
 
   private byte[] position() {

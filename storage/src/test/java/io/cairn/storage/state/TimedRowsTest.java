@@ -180,7 +180,7 @@ final class TimedRowsTest {
         }
       }
     }
-    assertTrue(bytes.get(1) - bytes.get(0) < 4_000, bytes + " octets with 0 and 10,000 times");
+    assertTrue(bytes.get(1) - bytes.get(0) < 4_000, bytes + " bytes with 0 and 10,000 times");
   }
 
   @Test

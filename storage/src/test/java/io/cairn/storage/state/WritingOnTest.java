@@ -73,10 +73,10 @@ final class WritingOnTest {
     for (int round = 1; round <= ROUNDS; round++) {
       write(states, now, random, random.nextInt(200), random.nextInt(40) == 0);
       Content barrier = now.copy();
-      states.store.taskState().put("round", new byte[] {(byte) round});
+      states.store.operatorState().put("round", new byte[] {(byte) round});
       Path target = place.resolve(Integer.toString(round));
       PendingSnapshot pending = states.store.beginSnapshot(target);
-      states.store.taskState().put("round", new byte[] {-1, -1});
+      states.store.operatorState().put("round", new byte[] {-1, -1});
       int spins = random.nextInt(3) == 0 ? random.nextInt(200_000) : 0;
       Future<LocalSnapshot> worker =
           workers.submit(
@@ -104,7 +104,7 @@ final class WritingOnTest {
       if (complete) {
         States restored = new States(resources, target);
         assertEquals(barrier, restored.content(), "round " + round);
-        assertEquals((byte) round, restored.store.taskState().get("round")[0]);
+        assertEquals((byte) round, restored.store.operatorState().get("round")[0]);
         if (random.nextInt(10) == 0) {
           // Goes on from the snapshot, so that later ones build on what it took over.
           states.store.close();

@@ -11,7 +11,7 @@ import java.util.Map;
 final class AgentHistory {
 
   /** What happens to a task on this agent. */
-  enum TaskState {
+  enum OperatorStateStore {
     STARTED("started"),
     RESTORED("restored"),
     RUNNING("running"),
@@ -20,7 +20,7 @@ final class AgentHistory {
 
     private final String word;
 
-    TaskState(String word) {
+    OperatorStateStore(String word) {
       this.word = word;
     }
   }
@@ -31,18 +31,18 @@ final class AgentHistory {
     this.writer = writer;
   }
 
-  void task(HostedTask task, TaskState state) {
+  void task(HostedTask task, OperatorStateStore state) {
     writer.write("task", taskFields(task, state));
   }
 
   void restored(HostedTask task, long checkpointId) {
-    Map<String, Object> fields = taskFields(task, TaskState.RESTORED);
+    Map<String, Object> fields = taskFields(task, OperatorStateStore.RESTORED);
     fields.put("checkpoint", checkpointId);
     writer.write("task", fields);
   }
 
   void failed(HostedTask task, String reason) {
-    Map<String, Object> fields = taskFields(task, TaskState.FAILED);
+    Map<String, Object> fields = taskFields(task, OperatorStateStore.FAILED);
     fields.put("reason", reason);
     writer.write("task", fields);
   }
@@ -108,7 +108,7 @@ final class AgentHistory {
     writer.write("session", fields);
   }
 
-  private static Map<String, Object> taskFields(HostedTask task, TaskState state) {
+  private static Map<String, Object> taskFields(HostedTask task, OperatorStateStore state) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("job", task.jobId());
     fields.put("attempt", task.attempt());

@@ -1,12 +1,12 @@
 package io.cairn.agent.app;
 
 import io.cairn.agent.runtime.AttemptRuntime;
-import io.cairn.agent.runtime.JobFigures;
 import io.cairn.agent.runtime.TaskLoad;
 import io.cairn.agent.runtime.TaskSnapshot;
+import io.cairn.agent.runtime.UserMetrics;
 import io.cairn.process.metrics.Metrics;
 import io.cairn.storage.snapshot.SegmentUploader;
-import io.cairn.storage.state.StateFigures;
+import io.cairn.storage.state.StateMetrics;
 import io.cairn.storage.state.StateResources;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -40,7 +40,7 @@ final class AgentMeters {
 
   private final Metrics metrics;
   private final MeterRegistry registry;
-  private final JobFigures ofJobs = new JobFigures();
+  private final UserMetrics ofJobs = new UserMetrics();
   private final Set<AttemptRuntime> running = ConcurrentHashMap.newKeySet();
   private final Map<TaskKey, TaskSnapshot> newest = new ConcurrentHashMap<>();
   private final Map<MultiGauge, ToDoubleFunction<Shown>> perTask = new LinkedHashMap<>();
@@ -71,8 +71,8 @@ final class AgentMeters {
 
   /** A task that processes, and its newest snapshot here, if there is one. */
   private record Shown(TaskLoad load, @Nullable TaskSnapshot newest) {
-    StateFigures figures() {
-      return newest == null ? StateFigures.NONE : newest.figures();
+    StateMetrics figures() {
+      return newest == null ? StateMetrics.NONE : newest.figures();
     }
   }
 
@@ -132,7 +132,7 @@ final class AgentMeters {
   }
 
   /** Where user code has its own, at the end of the page. */
-  JobFigures ofJobs() {
+  UserMetrics ofJobs() {
     return ofJobs;
   }
 

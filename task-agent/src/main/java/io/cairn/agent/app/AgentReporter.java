@@ -31,7 +31,7 @@ final class AgentReporter implements SnapshotReports {
   }
 
   void started(HostedTask task) {
-    history.task(task, AgentHistory.TaskState.STARTED);
+    history.task(task, AgentHistory.OperatorStateStore.STARTED);
   }
 
   void restored(HostedTask task, long checkpointId) {
@@ -39,12 +39,12 @@ final class AgentReporter implements SnapshotReports {
   }
 
   void running(HostedTask task) {
-    history.task(task, AgentHistory.TaskState.RUNNING);
+    history.task(task, AgentHistory.OperatorStateStore.RUNNING);
     report(task, TaskPhase.TASK_PHASE_RUNNING, 0, "");
   }
 
   void stopped(HostedTask task) {
-    history.task(task, AgentHistory.TaskState.STOPPED);
+    history.task(task, AgentHistory.OperatorStateStore.STOPPED);
   }
 
   /**

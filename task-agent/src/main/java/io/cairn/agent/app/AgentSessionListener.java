@@ -19,7 +19,7 @@ import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
 import io.cairn.protocol.v1.Refused;
-import io.cairn.protocol.v1.TaskMovement;
+import io.cairn.protocol.v1.TaskActivity;
 import io.cairn.protocol.v1.UploadProgress;
 import io.cairn.protocol.v1.Welcome;
 import java.io.IOException;
@@ -55,7 +55,7 @@ final class AgentSessionListener implements SessionListener {
   private final PeerGrace grace;
   private final LinesToTell lines;
   private final Consumer<AgentEnd> end;
-  private final MovementToTell movement;
+  private final ProgressToReport movement;
   private final JobQuestions questions;
 
   /**
@@ -87,7 +87,7 @@ final class AgentSessionListener implements SessionListener {
     this.grace = services.grace();
     this.lines = services.lines();
     this.end = end;
-    this.movement = new MovementToTell(System::nanoTime, jobs::movement);
+    this.movement = new ProgressToReport(System::nanoTime, jobs::movement);
     this.questions = new JobQuestions(services.jars());
   }
 
@@ -224,7 +224,7 @@ final class AgentSessionListener implements SessionListener {
   }
 
   @Override
-  public List<TaskMovement> movement() {
+  public List<TaskActivity> movement() {
     return movement.next();
   }
 

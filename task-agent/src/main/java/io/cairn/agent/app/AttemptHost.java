@@ -255,11 +255,11 @@ final class AttemptHost implements HostedJobs.Host {
   }
 
   @Override
-  public List<io.cairn.protocol.v1.TaskMovement> movement() {
+  public List<io.cairn.protocol.v1.TaskActivity> movement() {
     AttemptRuntime running = runtime;
     return running == null || state != State.RUNNING
         ? List.of()
-        : running.movement().stream().map(task -> MovementMessages.of(task, attempt())).toList();
+        : running.movement().stream().map(task -> ProgressMessages.of(task, attempt())).toList();
   }
 
   @Override

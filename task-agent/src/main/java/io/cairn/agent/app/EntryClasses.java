@@ -47,7 +47,7 @@ final class EntryClasses {
 
   private static boolean names(JarFile file, JarEntry entry) throws IOException {
     try (InputStream in = file.getInputStream(entry)) {
-      // Each octet is a character of its own, so that a search finds what is there.
+      // Each byte is a character of its own, so that a search finds what is there.
       return new String(in.readNBytes(MAX_CLASS_BYTES), StandardCharsets.ISO_8859_1)
           .contains(NAMED);
     }

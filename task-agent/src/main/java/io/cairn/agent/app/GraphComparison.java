@@ -28,7 +28,7 @@ final class GraphComparison {
       return differ("operators", theirs, ours);
     }
     List<String> theirEdges = submitted.getEdgesList().stream().map(e -> describe(e)).toList();
-    List<String> ourEdges = defined.ways().stream().map(w -> describe(defined, w)).toList();
+    List<String> ourEdges = defined.edges().stream().map(w -> describe(defined, w)).toList();
     return theirEdges.equals(ourEdges) ? Optional.empty() : differ("edges", theirEdges, ourEdges);
   }
 
@@ -58,7 +58,7 @@ final class GraphComparison {
     return edge.getFrom() + "-" + partitioning + "->" + edge.getTo();
   }
 
-  private static String describe(JobPlan plan, JobPlan.Way<?> way) {
+  private static String describe(JobPlan plan, JobPlan.Edge<?> way) {
     String from = plan.nodes().get(way.from()).id();
     return from + "-" + way.told() + "->" + plan.nodes().get(way.to()).id();
   }

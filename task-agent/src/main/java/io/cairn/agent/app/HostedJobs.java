@@ -6,7 +6,7 @@ import io.cairn.protocol.v1.AlignmentProgress;
 import io.cairn.protocol.v1.Deploy;
 import io.cairn.protocol.v1.HostedAttempt;
 import io.cairn.protocol.v1.JobView;
-import io.cairn.protocol.v1.TaskMovement;
+import io.cairn.protocol.v1.TaskActivity;
 import io.cairn.protocol.v1.TaskPlace;
 import io.cairn.protocol.v1.UploadProgress;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ public final class HostedJobs {
     }
 
     /** Whether its tasks here get on. */
-    default List<TaskMovement> movement() {
+    default List<TaskActivity> movement() {
       return List.of();
     }
 
@@ -199,7 +199,7 @@ public final class HostedJobs {
   }
 
   /** Whether the tasks on this agent get on. */
-  public List<TaskMovement> movement() {
+  public List<TaskActivity> movement() {
     return all().flatMap(host -> host.movement().stream()).toList();
   }
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** The bounds of the data plane. */
 public final class ChannelLimits {
-  /** A buffer is sent when it has this many octets, or after {@link #FLUSH_AFTER}. */
+  /** A buffer is sent when it has this many bytes, or after {@link #FLUSH_AFTER}. */
   public static final int BUFFER_BYTES = 32 * 1024;
 
   /** A larger record has a buffer of its own. The largest there may be. */

@@ -8,14 +8,14 @@ import io.netty.channel.ChannelOutboundInvoker;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The frames of a data connection, version 1, all numbers big-endian: length (4 octets, of what
+ * The frames of a data connection, version 1, all numbers big-endian: length (4 bytes, of what
  * follows), type (1), channel (4, chosen by the sender of the records), then by type:
  *
  * <pre>
  * 1 OPEN     job (8) attempt (8) edge (4) from task (4) to task (4)    sender to receiver
  * 2 OPENED   credits (4)                                               receiver to sender
  * 3 REFUSED  code (1) text (UTF-8, to the end)                         receiver to sender
- * 4 DATA     octets of a buffer, to the end                            sender to receiver
+ * 4 DATA     bytes of a buffer, to the end                            sender to receiver
  * 5 CREDIT   credits (4)                                               receiver to sender
  * 6 CLOSE                                                              sender to receiver
  * 7 PING     channel 0; after a silence                                both
@@ -56,16 +56,16 @@ final class DataFrame {
   }
 
   static ByteBuf refused(ByteBufAllocator allocator, int channel, byte code, String text) {
-    byte[] octets = text.getBytes(StandardCharsets.UTF_8);
-    int length = Math.min(octets.length, ChannelLimits.MAX_TEXT_BYTES);
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    int length = Math.min(bytes.length, ChannelLimits.MAX_TEXT_BYTES);
     return begin(allocator, REFUSED, channel, Byte.BYTES + length)
         .writeByte(code)
-        .writeBytes(octets, 0, length);
+        .writeBytes(bytes, 0, length);
   }
 
   static ByteBuf data(ByteBufAllocator allocator, int channel, ChannelBuffer buffer) {
     return begin(allocator, DATA, channel, buffer.length())
-        .writeBytes(buffer.octets(), 0, buffer.length());
+        .writeBytes(buffer.bytes(), 0, buffer.length());
   }
 
   static ByteBuf credit(ByteBufAllocator allocator, int channel, int credits) {
@@ -85,9 +85,9 @@ final class DataFrame {
   }
 
   static ChannelBuffer readBuffer(ByteBuf in) {
-    byte[] octets = ByteBufUtil.getBytes(in, in.readerIndex(), in.readableBytes(), true);
-    in.skipBytes(octets.length);
-    return new ChannelBuffer(octets, octets.length);
+    byte[] bytes = ByteBufUtil.getBytes(in, in.readerIndex(), in.readableBytes(), true);
+    in.skipBytes(bytes.length);
+    return new ChannelBuffer(bytes, bytes.length);
   }
 
   static String readText(ByteBuf in) {

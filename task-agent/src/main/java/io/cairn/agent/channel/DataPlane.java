@@ -23,7 +23,7 @@ public final class DataPlane implements AutoCloseable {
       new NioEventLoopGroup(1, new DefaultThreadFactory("data-send", true));
   private final ChannelGroup accepted = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final AtomicBoolean closed = new AtomicBoolean();
-  private final WaitingOctets waiting = new WaitingOctets();
+  private final WaitingBytes waiting = new WaitingBytes();
   private final DataConnections connections;
   private final DataServer server;
 
@@ -78,7 +78,7 @@ public final class DataPlane implements AutoCloseable {
   }
 
   /** What waits in front of all channels out of this agent's tasks. */
-  public WaitingOctets waiting() {
+  public WaitingBytes waiting() {
     return waiting;
   }
 

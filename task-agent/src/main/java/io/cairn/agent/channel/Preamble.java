@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first octets of each direction: magic {@code CAIRNDAT}, version (2 octets), then cluster id
- * and agent id, each as length (1) and UTF-8. The accepting side answers only what it accepts.
- * Takes itself out of the pipeline and fires a {@link Peer}. Of the connection's event loop.
+ * The first bytes of each direction: magic {@code CAIRNDAT}, version (2 bytes), then cluster id and
+ * agent id, each as length (1) and UTF-8. The accepting side answers only what it accepts. Takes
+ * itself out of the pipeline and fires a {@link Peer}. Of the connection's event loop.
  */
 final class Preamble extends ByteToMessageDecoder {
   static final int VERSION = 1;
@@ -135,8 +135,8 @@ final class Preamble extends ByteToMessageDecoder {
   private void send(ChannelHandlerContext ctx) {
     ByteBuf out = ctx.alloc().buffer().writeBytes(MAGIC).writeShort(VERSION);
     for (String id : List.of(clusterId.get(), agentId)) {
-      byte[] octets = id.getBytes(StandardCharsets.UTF_8);
-      out.writeByte(octets.length).writeBytes(octets);
+      byte[] bytes = id.getBytes(StandardCharsets.UTF_8);
+      out.writeByte(bytes.length).writeBytes(bytes);
     }
     DataFrame.write(ctx, out);
   }
@@ -148,7 +148,7 @@ final class Preamble extends ByteToMessageDecoder {
     }
     int length = in.readUnsignedByte();
     if (length == 0 || length > LONGEST_ID) {
-      throw new ProtocolViolation("an id of " + length + " octets");
+      throw new ProtocolViolation("an id of " + length + " bytes");
     }
     if (in.readableBytes() < length) {
       return "";

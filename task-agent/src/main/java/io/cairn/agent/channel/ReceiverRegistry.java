@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * deployed here. Any thread.
  */
 public final class ReceiverRegistry {
-  /** Jobs whose newest attempt is remembered after they are gone; 4,096 x about 100 octets. */
+  /** Jobs whose newest attempt is remembered after they are gone; 4,096 x about 100 bytes. */
   private static final int REMEMBERED_JOBS = 4_096;
 
   private final Map<ChannelKey, InputChannel> receivers = new HashMap<>();

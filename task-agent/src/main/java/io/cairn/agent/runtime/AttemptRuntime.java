@@ -92,7 +92,7 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   }
 
   /** Whether each task that processes now gets on. Always by the same thread. */
-  public List<TaskMovement> movement() {
+  public List<TaskActivity> movement() {
     return chains.stream().flatMap(chain -> chain.movement().stream()).toList();
   }
 

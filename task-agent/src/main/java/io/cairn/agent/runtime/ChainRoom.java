@@ -1,7 +1,7 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.agent.channel.ChannelException;
-import io.cairn.agent.channel.WaitingOctets;
+import io.cairn.agent.channel.WaitingBytes;
 import io.cairn.agent.task.ChainOutputs;
 import org.jspecify.annotations.Nullable;
 
@@ -13,12 +13,12 @@ final class ChainRoom implements ChainOutputs.Room {
   /** Each chain has so much for itself, however much the others take. */
   private static final int OWN = 64 * 1024;
 
-  private final WaitingOctets all;
+  private final WaitingBytes all;
   private final ChainInbox inbox;
   private @Nullable ChainOutputs outputs;
   private long own;
 
-  ChainRoom(WaitingOctets all, ChainInbox inbox) {
+  ChainRoom(WaitingBytes all, ChainInbox inbox) {
     this.all = all;
     this.inbox = inbox;
   }
@@ -29,18 +29,18 @@ final class ChainRoom implements ChainOutputs.Room {
   }
 
   @Override
-  public void take(int octets) throws ChannelException, InterruptedException {
-    own += octets;
-    all.add(octets);
+  public void take(int bytes) throws ChannelException, InterruptedException {
+    own += bytes;
+    all.add(bytes);
     while (outputs != null && own > OWN && all.isFull()) {
       inbox.awaitCredit(outputs);
     }
   }
 
   @Override
-  public void give(int octets) {
-    own -= octets;
-    all.add(-octets);
+  public void give(int bytes) {
+    own -= bytes;
+    all.add(-bytes);
   }
 
   /** The chain is over: nothing of it waits any more. */

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 record ChainServices(
     StateResources stateResources,
     Map<String, String> hadoopSettings,
-    JobFigures figures,
+    UserMetrics figures,
     Executor localStages,
     TaskDirectories directories,
     TaskListener listener,

@@ -6,16 +6,16 @@ import io.cairn.agent.channel.ChannelException;
 import io.cairn.agent.channel.ChannelLimits;
 import io.cairn.agent.channel.InputChannel;
 import io.cairn.agent.channel.OutputChannel;
-import io.cairn.agent.channel.WaitingOctets;
+import io.cairn.agent.channel.WaitingBytes;
 import io.cairn.agent.task.Chain;
 import io.cairn.agent.task.ChainMachine;
 import io.cairn.agent.task.ChainOutputs;
+import io.cairn.agent.task.ChainWatermark;
 import io.cairn.agent.task.SourceCode;
 import io.cairn.agent.task.TaskException;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskOutput;
 import io.cairn.agent.task.TaskTimes;
-import io.cairn.agent.task.TimeReached;
 import io.cairn.process.failpoint.Failpoint;
 import io.cairn.process.logging.LogFields;
 import io.cairn.storage.state.KeyedStateStore;
@@ -56,7 +56,7 @@ final class ChainThread implements Runnable {
 
   private volatile @Nullable SourceCode<?> source;
   private volatile @Nullable ChainMachine stepped;
-  private final Movement movement = new Movement();
+  private final ProgressTracker movement = new ProgressTracker();
   private final Map<Integer, HealthWatch> watches = new TreeMap<>();
   private volatile List<TaskMeters> counting = List.of();
 
@@ -66,7 +66,7 @@ final class ChainThread implements Runnable {
   private volatile boolean closing;
 
   /** Of its sinks, by task. */
-  private volatile Map<Integer, StoreErrands> errands = Map.of();
+  private volatile Map<Integer, RetryingSinkCalls> errands = Map.of();
 
   /** The attempt, as its chains see it. Any thread. */
   interface Owner {
@@ -79,7 +79,7 @@ final class ChainThread implements Runnable {
     void failed(TaskFailure failure);
   }
 
-  ChainThread(TaskChain tasks, ChainServices services, WaitingOctets waiting, Owner owner) {
+  ChainThread(TaskChain tasks, ChainServices services, WaitingBytes waiting, Owner owner) {
     this.tasks = tasks;
     this.services = services;
     this.owner = owner;
@@ -136,14 +136,14 @@ final class ChainThread implements Runnable {
     if (machine == null || !first.node().traits().isTimed()) {
       return null;
     }
-    TimeReached reached = machine.timeReached();
+    ChainWatermark reached = machine.timeReached();
     int port = reached.port();
     int sender = port < 0 ? -1 : tasks.inputs().get(port).key().fromTask();
     return new TaskLoad.StreamClock(reached, stage == 0 ? sender : first.task());
   }
 
   /** Whether its tasks get on; nothing while it does not process. Always by the same thread. */
-  List<TaskMovement> movement() {
+  List<TaskActivity> movement() {
     List<TaskLoad> loads = loads();
     if (loads.isEmpty()) {
       return List.of();
@@ -157,7 +157,7 @@ final class ChainThread implements Runnable {
   private TaskHealth health(TaskLoad load, long nowNanos) {
     int task = load.number();
     TaskMeters meters = counting.stream().filter(of -> of.task() == task).findAny().orElseThrow();
-    StoreErrands calls = errands.get(task);
+    RetryingSinkCalls calls = errands.get(task);
     SourceCode<?> read = task == tasks.first().task() ? source : null;
     return watches
         .computeIfAbsent(task, any -> new HealthWatch())

@@ -8,13 +8,14 @@ import io.cairn.agent.task.Chain;
 import io.cairn.agent.task.ChainMachine;
 import io.cairn.agent.task.ChainOutputs;
 import io.cairn.agent.task.EdgeWriter;
+import io.cairn.agent.task.InFlightRecords;
 import io.cairn.agent.task.KeyAddress;
 import io.cairn.agent.task.KeyedTaskCode;
 import io.cairn.agent.task.NeighbourEdge;
 import io.cairn.agent.task.OperatorOutput;
+import io.cairn.agent.task.OperatorStateNames;
 import io.cairn.agent.task.OperatorTaskCode;
 import io.cairn.agent.task.OutputPort;
-import io.cairn.agent.task.Overtaken;
 import io.cairn.agent.task.Receiver;
 import io.cairn.agent.task.RecordCode;
 import io.cairn.agent.task.RecordCopier;
@@ -28,7 +29,6 @@ import io.cairn.agent.task.TaskCode;
 import io.cairn.agent.task.TaskException;
 import io.cairn.agent.task.TaskIdentity;
 import io.cairn.agent.task.TaskOutput;
-import io.cairn.agent.task.TaskStateNames;
 import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorCode;
 import io.cairn.api.OperatorKind;
@@ -70,7 +70,7 @@ final class MachineFactory {
   private final List<Snapshotter> snapshotters = new ArrayList<>();
   private final List<TaskMeters> meters = new ArrayList<>();
   private final List<TaskOutput<?>> emitting = new ArrayList<>();
-  private final Map<Integer, StoreErrands> errands = new TreeMap<>();
+  private final Map<Integer, RetryingSinkCalls> errands = new TreeMap<>();
 
   MachineFactory(
       TaskChain tasks,
@@ -116,7 +116,7 @@ final class MachineFactory {
   }
 
   /** Of the sinks by task: what they do at their stores. */
-  Map<Integer, StoreErrands> errands() {
+  Map<Integer, RetryingSinkCalls> errands() {
     return errands;
   }
 
@@ -146,7 +146,7 @@ final class MachineFactory {
               identity.task(),
               made.code(),
               List.of(made.output()),
-              context.store().taskState(),
+              context.store().operatorState(),
               snapshotter));
     }
     ChainMachine.Ends ends = new ChainMachine.Ends(backlog(stores), outputs);
@@ -177,18 +177,18 @@ final class MachineFactory {
   private Backlog backlog(List<KeyedStateStore> stores) throws IOException, TaskException {
     Backlog backlog = new Backlog();
     for (int i = tasks.tasks().size() - 1; i >= 0; i--) {
-      for (Overtaken records : Overtaken.of(stores.get(i).taskState())) {
+      for (InFlightRecords records : InFlightRecords.of(stores.get(i).operatorState())) {
         add(i, records, backlog);
       }
     }
     return backlog;
   }
 
-  private <T> void add(int stage, Overtaken records, Backlog backlog) throws TaskException {
+  private <T> void add(int stage, InFlightRecords records, Backlog backlog) throws TaskException {
     TaskIdentity task = tasks.tasks().get(stage);
-    Overtaken.Origin origin = records.origin();
-    for (int edge = 0; edge < plan.ways().size(); edge++) {
-      JobPlan.Way<T> way = way(edge);
+    InFlightRecords.Origin origin = records.origin();
+    for (int edge = 0; edge < plan.edges().size(); edge++) {
+      JobPlan.Edge<T> way = way(edge);
       if (plan.nodes().get(way.from()).id().equals(origin.operator())
           && way.to() == task.operator()
           && way.entry().input() == origin.input()
@@ -209,7 +209,7 @@ final class MachineFactory {
    * Who takes the records of a way: the code, which may want to be told of which stream they are.
    */
   @SuppressWarnings("unchecked")
-  private <T> Receiver<T> receiver(int stage, JobPlan.Way<T> way) {
+  private <T> Receiver<T> receiver(int stage, JobPlan.Edge<T> way) {
     JobPlan.Entry<T> entry = way.entry();
     if (entry.isPlain()) {
       return (Receiver<T>) codes[stage];
@@ -221,7 +221,8 @@ final class MachineFactory {
   }
 
   /** Which records are this task's, of those that an older instance, perhaps itself, has left. */
-  private <T> Predicate<T> mine(JobPlan.Way<T> way, Overtaken.Origin origin, TaskIdentity task) {
+  private <T> Predicate<T> mine(
+      JobPlan.Edge<T> way, InFlightRecords.Origin origin, TaskIdentity task) {
     int parallelism = task.node().parallelism();
     // A sink has no keyed state, and an older version of the job may have sent it any key.
     if (way.keyBy().isEmpty() || task.node().kind() == OperatorKind.SINK) {
@@ -240,10 +241,10 @@ final class MachineFactory {
     return inputs;
   }
 
-  private <T> ChainMachine.Input<T> input(InputChannel channel, JobPlan.Way<T> way) {
+  private <T> ChainMachine.Input<T> input(InputChannel channel, JobPlan.Edge<T> way) {
     int number = way.entry().input();
-    Overtaken.Origin origin =
-        new Overtaken.Origin(
+    InFlightRecords.Origin origin =
+        new InFlightRecords.Origin(
             tasks.first().instance(),
             plan.nodes().get(way.from()).id(),
             way.serializer().schema(),
@@ -258,7 +259,7 @@ final class MachineFactory {
 
   private <T> TaskOutput<T> output(TaskIdentity task) {
     Map<String, TaskOutput<?>> sides = new TreeMap<>();
-    for (JobPlan.Way<?> way : plan.ways()) {
+    for (JobPlan.Edge<?> way : plan.edges()) {
       if (way.from() == task.operator() && !way.side().isEmpty()) {
         sides.computeIfAbsent(way.side(), side -> output(task, side, Map.of()));
       }
@@ -272,8 +273,8 @@ final class MachineFactory {
     Optional<Serializer<T>> serializer = Optional.empty();
     List<EdgeWriter<T>> edges = new ArrayList<>();
     List<NeighbourEdge<T>> neighbours = new ArrayList<>();
-    for (int edge = 0; edge < plan.ways().size(); edge++) {
-      JobPlan.Way<T> way = way(edge);
+    for (int edge = 0; edge < plan.edges().size(); edge++) {
+      JobPlan.Edge<T> way = way(edge);
       if (way.from() != task.operator() || !way.side().equals(side)) {
         continue;
       }
@@ -311,7 +312,7 @@ final class MachineFactory {
   }
 
   /** Those of the chain that read what comes this way. */
-  private <T> List<NeighbourEdge<T>> neighbours(JobPlan.Way<T> way) {
+  private <T> List<NeighbourEdge<T>> neighbours(JobPlan.Edge<T> way) {
     List<NeighbourEdge<T>> neighbours = new ArrayList<>();
     for (int stage = 1; stage < tasks.tasks().size(); stage++) {
       TaskIdentity next = tasks.tasks().get(stage);
@@ -329,8 +330,8 @@ final class MachineFactory {
   }
 
   @SuppressWarnings("unchecked")
-  private <T> JobPlan.Way<T> way(int edge) {
-    return (JobPlan.Way<T>) plan.ways().get(edge);
+  private <T> JobPlan.Edge<T> way(int edge) {
+    return (JobPlan.Edge<T>) plan.edges().get(edge);
   }
 
   /** One way for each kind of code. */
@@ -359,7 +360,7 @@ final class MachineFactory {
             }
           };
       SourceCode<T> code =
-          new SourceCode<>(source.code(), context, context.store().taskState(), output, report);
+          new SourceCode<>(source.code(), context, context.store().operatorState(), output, report);
       try {
         SourceTime.begin(context, code, output);
       } catch (IOException e) {
@@ -373,7 +374,11 @@ final class MachineFactory {
       TaskOutput<R> output = output(task);
       return new Made(
           new OperatorTaskCode<>(
-              operator.code(), context, context.store().taskState(), output, tasks.inbox()::wake),
+              operator.code(),
+              context,
+              context.store().operatorState(),
+              output,
+              tasks.inbox()::wake),
           output);
     }
 
@@ -387,18 +392,18 @@ final class MachineFactory {
     @Override
     public <T> Made sink(OperatorCode.OfSink<T> sink) {
       if (task.spec().leavesTransactions()) {
-        context.store().taskState().remove(TaskStateNames.PREPARED);
+        context.store().operatorState().remove(OperatorStateNames.PREPARED);
         // What is staged for them goes too, with the list of the same name that describes it.
         for (String staged : List.copyOf(context.store().storedStates())) {
           context.store().drop(staged);
-          context.store().taskState().remove(TaskStateNames.LIST + staged);
+          context.store().operatorState().remove(OperatorStateNames.LIST + staged);
         }
       }
       return new Made(
           new SinkTaskCode<>(
               sink.code(),
               context,
-              context.store().taskState(),
+              context.store().operatorState(),
               task.spec().restoredCheckpoint(),
               checkpointId -> services.listener().committed(task.task(), checkpointId),
               Optional.of(
@@ -407,9 +412,9 @@ final class MachineFactory {
           output(task));
     }
 
-    private StoreErrands errands(TaskIdentity task) {
-      StoreErrands made =
-          new StoreErrands(
+    private RetryingSinkCalls errands(TaskIdentity task) {
+      RetryingSinkCalls made =
+          new RetryingSinkCalls(
               task.shown(),
               thrown -> services.failures().accept(TaskFailure.of(task.task(), thrown, false)));
       errands.put(task.task(), made);

@@ -21,7 +21,7 @@ public record RuntimeServices(
     DataPlane dataPlane,
     StateResources stateResources,
     Map<String, String> hadoopSettings,
-    JobFigures figures,
+    UserMetrics figures,
     Executor localStages,
     Duration connectWithin) {
 

@@ -9,7 +9,7 @@ import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.state.CorruptStateException;
 import io.cairn.storage.state.KeyedStateStore;
 import io.cairn.storage.state.PendingSnapshot;
-import io.cairn.storage.state.StateFigures;
+import io.cairn.storage.state.StateMetrics;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -73,7 +73,7 @@ final class Snapshotter implements TaskSnapshots {
     context.keepLists();
     Optional<PendingSnapshot> begun = begin(checkpointId);
     if (begun.isPresent()) {
-      StateFigures figures = store.figures();
+      StateMetrics figures = store.figures();
       long since = reachedNanos;
       long stoodNanos = System.nanoTime() - since;
       Cut cut = new Cut(checkpointId, alignment, since, stoodNanos, figures);
@@ -83,7 +83,7 @@ final class Snapshotter implements TaskSnapshots {
 
   /** What is known of a snapshot at its barrier. */
   private record Cut(
-      long checkpointId, Alignment alignment, long since, long stoodNanos, StateFigures figures) {}
+      long checkpointId, Alignment alignment, long since, long stoodNanos, StateMetrics figures) {}
 
   /** From now on nobody is told of a snapshot; waits for whoever is just being told. */
   void close() {

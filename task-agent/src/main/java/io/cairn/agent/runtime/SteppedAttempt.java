@@ -69,10 +69,10 @@ public final class SteppedAttempt implements AttemptControl {
   /** Nothing is ever too much: a chain that waited would wait for ever. */
   private static final class Room implements ChainOutputs.Room {
     @Override
-    public void take(int octets) {}
+    public void take(int bytes) {}
 
     @Override
-    public void give(int octets) {}
+    public void give(int bytes) {}
   }
 
   /** Of tasks that are all in one place; none is open. */
@@ -85,7 +85,14 @@ public final class SteppedAttempt implements AttemptControl {
     Consumer<TaskFailure> failed = what -> failure = failure == null ? what : failure;
     this.services =
         new ChainServices(
-            resources, Map.of(), new JobFigures(), Runnable::run, directories, listener, 1, failed);
+            resources,
+            Map.of(),
+            new UserMetrics(),
+            Runnable::run,
+            directories,
+            listener,
+            1,
+            failed);
     for (List<TaskIdentity> tasks : new TaskChains(spec, spec.places().get(0).agentId()).all()) {
       ChainInbox inbox = new ChainInbox(why -> failed.accept(new TaskFailure(-1, why, true)));
       chains.add(new Stepped(TaskChain.of(tasks, inbox)));
@@ -158,7 +165,7 @@ public final class SteppedAttempt implements AttemptControl {
     of.tasks.inbox().deliver(of.machine(), nanos);
     boolean more = of.machine().step(nanos, wallMillis, records) == 0;
     if (of.factory != null) {
-      for (StoreErrands errands : of.factory.errands().values()) {
+      for (RetryingSinkCalls errands : of.factory.errands().values()) {
         await(errands);
       }
     }
@@ -173,7 +180,7 @@ public final class SteppedAttempt implements AttemptControl {
    * A sink calls its store on a thread of its own, which a test must not overtake. A store that is
    * away is not waited for, so that a test can go on through an outage.
    */
-  private void await(StoreErrands errands) throws InterruptedException {
+  private void await(RetryingSinkCalls errands) throws InterruptedException {
     if (!errands.trouble().isEmpty()) {
       return;
     }

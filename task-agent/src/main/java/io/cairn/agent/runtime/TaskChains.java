@@ -48,8 +48,8 @@ final class TaskChains {
 
   /** The task whose records come by a call; -1: they come through channels. */
   int caller(TaskIdentity task) {
-    List<JobPlan.Way<?>> ways =
-        plan.ways().stream().filter(way -> way.to() == task.operator()).toList();
+    List<JobPlan.Edge<?>> ways =
+        plan.edges().stream().filter(way -> way.to() == task.operator()).toList();
     if (ways.size() != 1
         || !ways.get(0).isChained()
         || ways.get(0).partitioning() != Partitioning.FORWARD) {

@@ -1,6 +1,6 @@
 package io.cairn.agent.runtime;
 
-import io.cairn.agent.task.TimeReached;
+import io.cairn.agent.task.ChainWatermark;
 import io.cairn.api.InputProgress;
 import org.jspecify.annotations.Nullable;
 
@@ -37,5 +37,5 @@ public record TaskLoad(
    *
    * @param heldBy the number of the task that has promised the least; -1: itself
    */
-  public record StreamClock(TimeReached reached, int heldBy) {}
+  public record StreamClock(ChainWatermark reached, int heldBy) {}
 }

@@ -21,7 +21,7 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,63}");
   private static final PrometheusNamingConvention NAMES = new PrometheusNamingConvention();
 
-  private final JobFigures all;
+  private final UserMetrics all;
   private final int task;
   private final String labels;
   private final Map<String, Figure> kept = new LinkedHashMap<>();
@@ -32,10 +32,10 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
     /** For people. */
     String kind();
 
-    List<JobFigures.Sample> samples(String labels);
+    List<UserMetrics.Sample> samples(String labels);
   }
 
-  TaskMeters(JobFigures all, TaskIdentity task) {
+  TaskMeters(UserMetrics all, TaskIdentity task) {
     this.all = all;
     this.task = task.task();
     this.labels =
@@ -96,8 +96,8 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
     return kept.get(name) instanceof Counted counted ? counted.sum.sum() : 0;
   }
 
-  synchronized List<JobFigures.Sample> samples() {
-    List<JobFigures.Sample> samples = new ArrayList<>();
+  synchronized List<UserMetrics.Sample> samples() {
+    List<UserMetrics.Sample> samples = new ArrayList<>();
     kept.values().forEach(figure -> samples.addAll(figure.samples(labels)));
     return samples;
   }
@@ -128,9 +128,9 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
     }
 
     @Override
-    public List<JobFigures.Sample> samples(String labels) {
+    public List<UserMetrics.Sample> samples(String labels) {
       String value = Double.toString((double) sum.sum());
-      return List.of(new JobFigures.Sample(shown, "counter", shown, labels, value));
+      return List.of(new UserMetrics.Sample(shown, "counter", shown, labels, value));
     }
   }
 
@@ -153,10 +153,10 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
     }
 
     @Override
-    public List<JobFigures.Sample> samples(String labels) {
+    public List<UserMetrics.Sample> samples(String labels) {
       double now = value;
       String text = Double.isInfinite(now) ? (now > 0 ? "+Inf" : "-Inf") : Double.toString(now);
-      return List.of(new JobFigures.Sample(shown, "gauge", shown, labels, text));
+      return List.of(new UserMetrics.Sample(shown, "gauge", shown, labels, text));
     }
   }
 
@@ -190,13 +190,13 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
     }
 
     @Override
-    public List<JobFigures.Sample> samples(String labels) {
+    public List<UserMetrics.Sample> samples(String labels) {
       String sum = Double.toString(nanos.sum() / 1e9);
       String max = Double.toString(longest.poll(TimeUnit.SECONDS));
       return List.of(
-          new JobFigures.Sample(shown, "summary", shown + "_count", labels, "" + count.sum()),
-          new JobFigures.Sample(shown, "summary", shown + "_sum", labels, sum),
-          new JobFigures.Sample(shown + "_max", "gauge", shown + "_max", labels, max));
+          new UserMetrics.Sample(shown, "summary", shown + "_count", labels, "" + count.sum()),
+          new UserMetrics.Sample(shown, "summary", shown + "_sum", labels, sum),
+          new UserMetrics.Sample(shown + "_max", "gauge", shown + "_max", labels, max));
     }
   }
 }

@@ -1,14 +1,14 @@
 package io.cairn.agent.runtime;
 
 import io.cairn.storage.snapshot.LocalSnapshot;
-import io.cairn.storage.state.StateFigures;
+import io.cairn.storage.state.StateMetrics;
 
 /**
  * A task's part of a checkpoint, durable on this machine.
  *
  * @param alignMillis from the first barrier to the last one
- * @param alignBytes octets of the records that were read from other channels meanwhile
- * @param overtakenBytes octets of the records that barriers have overtaken: part of the snapshot
+ * @param alignBytes bytes of the records that were read from other channels meanwhile
+ * @param overtakenBytes bytes of the records that barriers have overtaken: part of the snapshot
  * @param localMillis from the last barrier until it was durable
  * @param cost until then
  * @param figures of its keyed state, at the barrier
@@ -21,7 +21,7 @@ public record TaskSnapshot(
     long overtakenBytes,
     long localMillis,
     SnapshotCost cost,
-    StateFigures figures) {
+    StateMetrics figures) {
   /** Without keyed state. */
   public TaskSnapshot(
       long checkpointId, LocalSnapshot local, long alignMillis, long alignBytes, long localMillis) {
@@ -33,6 +33,6 @@ public record TaskSnapshot(
         0,
         localMillis,
         SnapshotCost.NONE,
-        StateFigures.NONE);
+        StateMetrics.NONE);
   }
 }

@@ -25,8 +25,8 @@ final class TaskTopology {
   /** The channels that lead to a task. */
   List<ChannelKey> inputs(TaskIdentity task) {
     List<ChannelKey> keys = new ArrayList<>();
-    for (int edge = 0; edge < plan.ways().size(); edge++) {
-      JobPlan.Way<?> way = plan.ways().get(edge);
+    for (int edge = 0; edge < plan.edges().size(); edge++) {
+      JobPlan.Edge<?> way = plan.edges().get(edge);
       if (way.to() == task.operator()) {
         for (int sender : peers(task, way, way.from())) {
           keys.add(key(edge, sender, task.task()));
@@ -39,8 +39,8 @@ final class TaskTopology {
   /** The channels that a task sends into. */
   List<ChannelKey> outputs(TaskIdentity task) {
     List<ChannelKey> keys = new ArrayList<>();
-    for (int edge = 0; edge < plan.ways().size(); edge++) {
-      JobPlan.Way<?> way = plan.ways().get(edge);
+    for (int edge = 0; edge < plan.edges().size(); edge++) {
+      JobPlan.Edge<?> way = plan.edges().get(edge);
       if (way.from() == task.operator()) {
         for (int receiver : peers(task, way, way.to())) {
           keys.add(key(edge, task.task(), receiver));
@@ -51,7 +51,7 @@ final class TaskTopology {
   }
 
   /** The tasks at the other end of an edge. */
-  private int[] peers(TaskIdentity task, JobPlan.Way<?> way, int other) {
+  private int[] peers(TaskIdentity task, JobPlan.Edge<?> way, int other) {
     int first = plan.firstTask(other);
     if (way.partitioning() == Partitioning.FORWARD) {
       return new int[] {first + task.instance()};

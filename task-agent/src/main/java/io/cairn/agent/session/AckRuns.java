@@ -1,7 +1,7 @@
 package io.cairn.agent.session;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import io.cairn.protocol.FigureColumns;
+import io.cairn.protocol.StatsColumns;
 import io.cairn.protocol.v1.AckRun;
 import io.cairn.protocol.v1.AgentReport;
 import io.cairn.protocol.v1.CheckpointComplete;
@@ -71,7 +71,7 @@ final class AckRuns {
       for (CheckpointComplete ack : acks) {
         encode(ack, inline);
       }
-      FigureColumns.put(
+      StatsColumns.put(
           SnapshotStats.getDescriptor().getFields().stream()
               .map(this::column)
               .toArray(long[][]::new),

@@ -44,7 +44,7 @@ final class Heartbeats {
   synchronized void send(
       Consumer<AgentMessage> leader, AgentHeartbeat heartbeat, long everyMillis) {
     // What was logged or found out is told once, and how tasks get on is not known meanwhile.
-    AgentHeartbeat again = heartbeat.toBuilder().clearLines().clearMovement().clearPlans().build();
+    AgentHeartbeat again = heartbeat.toBuilder().clearLines().clearActivity().clearPlans().build();
     last = new Last(leader, again, everyMillis, Thread.currentThread());
     repeated = 0;
     send(leader, heartbeat);

@@ -374,7 +374,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
             .addAllProgress(listener.progress())
             .addAllAligning(listener.aligning())
             .addAllKept(listener.kept())
-            .addAllMovement(listener.movement())
+            .addAllActivity(listener.movement())
             .addAllLines(listener.lines(welcome.getTerm()))
             .setStuckTasks(listener.stuckTasks())
             .setDiskFull(listener.diskFull())

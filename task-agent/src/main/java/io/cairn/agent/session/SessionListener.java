@@ -12,7 +12,7 @@ import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.PlanAnswer;
 import io.cairn.protocol.v1.PlanQuestion;
 import io.cairn.protocol.v1.Refused;
-import io.cairn.protocol.v1.TaskMovement;
+import io.cairn.protocol.v1.TaskActivity;
 import io.cairn.protocol.v1.UploadProgress;
 import io.cairn.protocol.v1.Welcome;
 import java.util.List;
@@ -92,7 +92,7 @@ public interface SessionListener {
   }
 
   /** Whether tasks get on, for the next heartbeat; often of none. */
-  default List<TaskMovement> movement() {
+  default List<TaskActivity> movement() {
     return List.of();
   }
 

@@ -48,14 +48,14 @@ final class GroupJournal {
   }
 
   /**
-   * Adds octets, and waits until they are durable.
+   * Adds bytes, and waits until they are durable.
    *
    * @return where they begin
    * @throws IOException if they may not be: then this takes no more
    */
-  long append(byte[] octets) throws IOException {
-    long begin = write(octets);
-    long wanted = begin + octets.length;
+  long append(byte[] bytes) throws IOException {
+    long begin = write(bytes);
+    long wanted = begin + bytes.length;
     while (true) {
       long target;
       RandomAccessFile open;
@@ -75,13 +75,13 @@ final class GroupJournal {
     }
   }
 
-  /** Adds octets that a kill of this process does not take away, but a loss of power may. */
-  synchronized long write(byte[] octets) throws IOException {
+  /** Adds bytes that a kill of this process does not take away, but a loss of power may. */
+  synchronized long write(byte[] bytes) throws IOException {
     check();
     try {
       long begin = end;
-      open().write(octets);
-      end += octets.length;
+      open().write(bytes);
+      end += bytes.length;
       return begin;
     } catch (IOException e) {
       failure = e;
@@ -95,12 +95,12 @@ final class GroupJournal {
     if (deleted) {
       throw new EOFException(path + " was deleted");
     }
-    byte[] octets = new byte[length];
+    byte[] bytes = new byte[length];
     RandomAccessFile open = open();
     open.seek(begin);
-    open.readFully(octets);
+    open.readFully(bytes);
     open.seek(end);
-    return octets;
+    return bytes;
   }
 
   /** Closes and deletes the file. */

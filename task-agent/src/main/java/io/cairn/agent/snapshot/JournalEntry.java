@@ -58,7 +58,7 @@ public record JournalEntry(
         MAGIC, Files.readAllBytes(file), origin, in -> readBody(in, directory));
   }
 
-  /** The octets of its file. */
+  /** The bytes of its file. */
   byte[] seal() {
     return SealedBytes.seal(MAGIC, this::writeBody);
   }
@@ -75,9 +75,9 @@ public record JournalEntry(
     out.writeLong(id.attempt());
     out.writeLong(id.checkpointId());
     out.writeInt(id.task());
-    byte[] octets = handle.map(SnapshotHandle::toByteArray).orElseGet(() -> new byte[0]);
-    out.writeInt(octets.length);
-    out.write(octets);
+    byte[] bytes = handle.map(SnapshotHandle::toByteArray).orElseGet(() -> new byte[0]);
+    out.writeInt(bytes.length);
+    out.write(bytes);
   }
 
   private static JournalEntry readBody(DataInputStream in, Path directory) throws IOException {
@@ -86,13 +86,13 @@ public record JournalEntry(
     if (length < 0 || length > MAX_HANDLE_BYTES) {
       throw new IOException("a handle of " + length + " bytes");
     }
-    byte[] octets = in.readNBytes(length);
-    if (octets.length < length) {
-      throw new IOException("a handle of " + octets.length + " bytes that says " + length);
+    byte[] bytes = in.readNBytes(length);
+    if (bytes.length < length) {
+      throw new IOException("a handle of " + bytes.length + " bytes that says " + length);
     }
     return new JournalEntry(
         id,
         directory,
-        length == 0 ? Optional.empty() : Optional.of(SnapshotHandle.parseFrom(octets)));
+        length == 0 ? Optional.empty() : Optional.of(SnapshotHandle.parseFrom(bytes)));
   }
 }

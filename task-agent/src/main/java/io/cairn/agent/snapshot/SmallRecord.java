@@ -38,7 +38,7 @@ record SmallRecord(Kind kind, SnapshotId id, Bytes content) {
     }
   }
 
-  /** The octets in the file, with their length. */
+  /** The bytes in the file, with their length. */
   byte[] encode() {
     byte[] sealed =
         SealedBytes.seal(
@@ -64,11 +64,11 @@ record SmallRecord(Kind kind, SnapshotId id, Bytes content) {
    * @param begin where it stands in the file, for the error
    * @throws io.cairn.storage.snapshot.CorruptSnapshotException if it is damaged
    */
-  static SmallRecord read(byte[] octets, Path file, long begin) throws IOException {
+  static SmallRecord read(byte[] bytes, Path file, long begin) throws IOException {
     var origin = new SealedBytes.Origin(file.toString(), begin + Integer.BYTES, "");
     return SealedBytes.unseal(
         MAGIC,
-        Arrays.copyOfRange(octets, Integer.BYTES, octets.length),
+        Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length),
         origin,
         in -> {
           Kind kind = Kind.of(in.readUnsignedByte());

@@ -77,8 +77,8 @@ final class SmallSnapshots {
 
     /** Reads the snapshot's task state, which is all of it. */
     Bytes read() throws IOException {
-      byte[] octets = file.journal.read(begin, length);
-      return SmallRecord.read(octets, file.journal.path(), begin).content();
+      byte[] bytes = file.journal.read(begin, length);
+      return SmallRecord.read(bytes, file.journal.path(), begin).content();
     }
   }
 
@@ -87,11 +87,11 @@ final class SmallSnapshots {
   }
 
   /** Adds a snapshot, durably. */
-  Place add(SnapshotId id, Bytes taskState) throws IOException {
-    byte[] octets = new SmallRecord(SmallRecord.Kind.SNAPSHOT, id, taskState).encode();
+  Place add(SnapshotId id, Bytes operatorState) throws IOException {
+    byte[] bytes = new SmallRecord(SmallRecord.Kind.SNAPSHOT, id, operatorState).encode();
     File file = acquire(id);
     try {
-      return new Place(file, file.journal.append(octets), octets.length);
+      return new Place(file, file.journal.append(bytes), bytes.length);
     } catch (IOException | RuntimeException e) {
       release(file);
       throw e;
@@ -100,9 +100,9 @@ final class SmallSnapshots {
 
   /** Notes that a snapshot is uploaded; a kill does not take it away, a loss of power may. */
   void addHandle(SnapshotId id, Place place, SnapshotHandle handle) throws IOException {
-    Bytes octets = Bytes.copyOf(handle.toByteArray());
+    Bytes bytes = Bytes.copyOf(handle.toByteArray());
     var unused =
-        place.file.journal.write(new SmallRecord(SmallRecord.Kind.HANDLE, id, octets).encode());
+        place.file.journal.write(new SmallRecord(SmallRecord.Kind.HANDLE, id, bytes).encode());
   }
 
   /** A snapshot is not wanted any more. */
@@ -152,8 +152,8 @@ final class SmallSnapshots {
 
   /** Reads what an earlier process left; a damaged snapshot is left out. */
   void read(Path path, Consumer<Found> entries) throws IOException {
-    byte[] octets = Files.readAllBytes(path);
-    ByteBuffer left = ByteBuffer.wrap(octets);
+    byte[] bytes = Files.readAllBytes(path);
+    ByteBuffer left = ByteBuffer.wrap(bytes);
     Map<SnapshotId, SnapshotHandle> handles = new HashMap<>();
     Map<SnapshotId, int[]> places = new HashMap<>();
     int end = 0;
@@ -163,7 +163,7 @@ final class SmallSnapshots {
         break; // torn, or damaged
       }
       byte[] sealed = new byte[Integer.BYTES + length];
-      System.arraycopy(octets, end, sealed, 0, sealed.length);
+      System.arraycopy(bytes, end, sealed, 0, sealed.length);
       try {
         SmallRecord one = SmallRecord.read(sealed, path, end);
         if (one.kind() == SmallRecord.Kind.SNAPSHOT) {
@@ -177,8 +177,8 @@ final class SmallSnapshots {
       end += sealed.length;
       left.position(end);
     }
-    if (end < octets.length) {
-      log.warn("a local snapshot is dropped: {} is cut off or damaged at octet {}", path, end);
+    if (end < bytes.length) {
+      log.warn("a local snapshot is dropped: {} is cut off or damaged at byte {}", path, end);
     }
     File file = fileOf(path, end);
     places.keySet().removeIf(id -> file == null || !Group.of(id).equals(file.group));

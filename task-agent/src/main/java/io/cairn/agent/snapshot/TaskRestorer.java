@@ -3,11 +3,11 @@ package io.cairn.agent.snapshot;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.snapshot.CorruptSnapshotException;
 import io.cairn.storage.snapshot.LocalSnapshot;
+import io.cairn.storage.snapshot.OperatorStateRestore;
 import io.cairn.storage.snapshot.RestoreRequest;
 import io.cairn.storage.snapshot.RestoreResult;
 import io.cairn.storage.snapshot.SnapshotRestore;
 import io.cairn.storage.snapshot.StoredSnapshot;
-import io.cairn.storage.snapshot.TaskStateRestore;
 import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.RescaleRequest;
 import io.cairn.storage.state.StatePart;
@@ -31,7 +31,7 @@ public final class TaskRestorer {
 
   private final LocalSnapshots local;
   private final SnapshotRestore restore;
-  private final TaskStateRestore taskStates;
+  private final OperatorStateRestore taskStates;
 
   /**
    * @param local the snapshots on this machine
@@ -40,7 +40,7 @@ public final class TaskRestorer {
   public TaskRestorer(LocalSnapshots local, BlobStore store) {
     this.local = local;
     this.restore = new SnapshotRestore(store);
-    this.taskStates = new TaskStateRestore(store);
+    this.taskStates = new OperatorStateRestore(store);
   }
 
   /**

@@ -26,7 +26,7 @@ public final class Backlog {
    */
   private record Part<T>(
       int stage,
-      Overtaken records,
+      InFlightRecords records,
       Serializer<T> serializer,
       Receiver<T> receiver,
       Predicate<T> mine) {}
@@ -37,7 +37,7 @@ public final class Backlog {
    */
   public <T> void add(
       int stage,
-      Overtaken records,
+      InFlightRecords records,
       Serializer<T> serializer,
       Receiver<T> receiver,
       Predicate<T> mine) {
@@ -89,8 +89,8 @@ public final class Backlog {
   }
 
   /** What is left for a stage, for its snapshot. */
-  List<Overtaken> rest(int stage) throws IOException {
-    List<Overtaken> rest = new ArrayList<>();
+  List<InFlightRecords> rest(int stage) throws IOException {
+    List<InFlightRecords> rest = new ArrayList<>();
     boolean first = reading;
     for (Part<?> part : parts) {
       if (part.stage() == stage) {
@@ -102,8 +102,10 @@ public final class Backlog {
   }
 
   /** Only what is this task's: the others have the same list. */
-  private static <T> void keep(Part<T> part, int from, List<Overtaken> rest) throws IOException {
-    Overtaken.Collector collector = new Overtaken.Collector(part.records().origin(), rest);
+  private static <T> void keep(Part<T> part, int from, List<InFlightRecords> rest)
+      throws IOException {
+    InFlightRecords.Collector collector =
+        new InFlightRecords.Collector(part.records().origin(), rest);
     ElementReader reader = new ElementReader();
     reader.start(part.records().records(), from);
     while (reader.hasNext()) {
@@ -112,7 +114,7 @@ public final class Backlog {
       T record = part.serializer().read(reader.input());
       reader.endRecord();
       if (part.mine().test(record)) {
-        collector.add(part.records().records().octets(), begin, reader.position() - begin);
+        collector.add(part.records().records().bytes(), begin, reader.position() - begin);
       }
     }
     collector.end();

@@ -82,14 +82,14 @@ public final class ChainMachine {
       InputChannel channel,
       Serializer<T> serializer,
       Receiver<T> receiver,
-      Overtaken.Origin origin,
+      InFlightRecords.Origin origin,
       Role role) {
     /** One like all others. */
     public Input(
         InputChannel channel,
         Serializer<T> serializer,
         Receiver<T> receiver,
-        Overtaken.Origin origin) {
+        InFlightRecords.Origin origin) {
       this(channel, serializer, receiver, origin, Role.ONLY);
     }
   }
@@ -231,7 +231,7 @@ public final class ChainMachine {
   }
 
   /** How far the time of the stream has come. Any thread, a moment old. */
-  public TimeReached timeReached() {
+  public ChainWatermark timeReached() {
     return time.report(head.slowestPart());
   }
 
@@ -280,7 +280,7 @@ public final class ChainMachine {
     return Math.min(rest, head.restNanos(now));
   }
 
-  private void cut(Barrier barrier, Alignment alignment, List<Overtaken> overtaken)
+  private void cut(Barrier barrier, Alignment alignment, List<InFlightRecords> overtaken)
       throws TaskException {
     boolean holdsRecords = !overtaken.isEmpty() || !backlog.isEmpty();
     if (backlog.isEmpty()) {
@@ -293,7 +293,7 @@ public final class ChainMachine {
       guarded(
           stage,
           () -> {
-            List<Overtaken> unread = backlog.rest(place);
+            List<InFlightRecords> unread = backlog.rest(place);
             unread.addAll(place == 0 ? overtaken : List.of());
             if (stage.reach(barrier) && place == 0 && backlog.isEmpty()) {
               time.pass(outputs.now()); // an async operator has held it back until now

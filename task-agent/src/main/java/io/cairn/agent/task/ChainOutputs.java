@@ -39,10 +39,10 @@ public final class ChainOutputs {
   private int pausing;
   private long now;
 
-  /** Of the stream; see {@link StreamTime}. */
-  private long time = StreamTime.UNKNOWN;
+  /** Of the stream; see {@link WatermarkValues}. */
+  private long time = WatermarkValues.UNKNOWN;
 
-  private long idleAsOf = StreamTime.ACTIVE;
+  private long idleAsOf = WatermarkValues.ACTIVE;
 
   /** Whether some channels may not have been told it, and when they are. */
   private boolean timeIsNews;
@@ -53,13 +53,13 @@ public final class ChainOutputs {
   public interface Room {
 
     /**
-     * So many octets more wait. Where there are too many, the call waits until some were sent, by
+     * So many bytes more wait. Where there are too many, the call waits until some were sent, by
      * {@link ChainOutputs#credited}: it is made in the middle of a record.
      */
-    void take(int octets) throws ChannelException, InterruptedException;
+    void take(int bytes) throws ChannelException, InterruptedException;
 
-    /** So many octets have gone. */
-    void give(int octets);
+    /** So many bytes have gone. */
+    void give(int bytes);
   }
 
   /**
@@ -114,30 +114,33 @@ public final class ChainOutputs {
   /**
    * The watermark has come so far, behind all that was emitted until now.
    *
-   * @param idle as of when the chain is idle; see {@link StreamTime}
+   * @param idle as of when the chain is idle; see {@link WatermarkValues}
    */
   void time(long reached, long idle, long atNanos) {
-    boolean advances = StreamTime.isKnown(reached) && reached > time;
+    boolean advances = WatermarkValues.isKnown(reached) && reached > time;
     if (!advances && idle == idleAsOf) {
       return;
     }
     time = advances ? reached : time;
     idleAsOf = idle;
-    if (!timeIsNews || reached == StreamTime.END) {
+    if (!timeIsNews || reached == WatermarkValues.END) {
       timeIsNews = true;
       long every = Math.max(TIME_EVERY_NANOS, ports.size() * TIME_NANOS_OF_A_CHANNEL);
-      tellTimeAtNanos = reached == StreamTime.END ? atNanos : atNanos + every;
+      tellTimeAtNanos = reached == WatermarkValues.END ? atNanos : atNanos + every;
     }
   }
 
   /** The watermark as channels carry it. */
   long time() {
-    return idleAsOf == StreamTime.UNTIL_FURTHER_NOTICE ? StreamTime.SILENT : time;
+    return idleAsOf == WatermarkValues.UNTIL_FURTHER_NOTICE ? WatermarkValues.SILENT : time;
   }
 
-  /** The time as of which the chain is idle, as channels carry it, or {@link StreamTime#ACTIVE}. */
+  /**
+   * The time as of which the chain is idle, as channels carry it, or {@link
+   * WatermarkValues#ACTIVE}.
+   */
   long idleAsOf() {
-    return idleAsOf == StreamTime.UNTIL_FURTHER_NOTICE ? StreamTime.ACTIVE : idleAsOf;
+    return idleAsOf == WatermarkValues.UNTIL_FURTHER_NOTICE ? WatermarkValues.ACTIVE : idleAsOf;
   }
 
   /** Whether buffers wait for credit, or would at once. */
@@ -155,23 +158,23 @@ public final class ChainOutputs {
   }
 
   /** Refuses a record that is too large for a buffer, where it cannot be sent in pieces. */
-  void checkInPieces(int octets) {
+  void checkInPieces(int bytes) {
     if (formatLevel < FormatLevel.TIMED_ROWS) {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "a record has %,d octets, more than %,d: run this release on each process, and it may"
+              "a record has %,d bytes, more than %,d: run this release on each process, and it may"
                   + " have %,d",
-              octets,
+              bytes,
               Elements.MAX_RECORD_BYTES,
               Elements.MAX_BYTES_IN_PIECES));
     }
-    if (octets > Elements.MAX_BYTES_IN_PIECES) {
+    if (bytes > Elements.MAX_BYTES_IN_PIECES) {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "a record has %,d octets, more than %,d: emit its parts one by one",
-              octets,
+              "a record has %,d bytes, more than %,d: emit its parts one by one",
+              bytes,
               Elements.MAX_BYTES_IN_PIECES));
     }
   }
@@ -181,15 +184,15 @@ public final class ChainOutputs {
   }
 
   /** A buffer waits. */
-  void waits(int octets) throws ChannelException, InterruptedException {
+  void waits(int bytes) throws ChannelException, InterruptedException {
     waiting++;
-    room.take(octets);
+    room.take(bytes);
   }
 
   /** A buffer that waited was sent. */
-  void sent(int octets) {
+  void sent(int bytes) {
     waiting--;
-    room.give(octets);
+    room.give(bytes);
   }
 
   /** Something is collected there. */

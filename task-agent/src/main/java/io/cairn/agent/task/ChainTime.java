@@ -23,8 +23,8 @@ final class ChainTime {
   private final List<ReportedWatermark> secondPorts = new ArrayList<>();
 
   private final WatermarkCombiner seconds = new WatermarkCombiner(secondPorts);
-  private long promised = StreamTime.UNKNOWN;
-  private long idleAsOf = StreamTime.ACTIVE;
+  private long promised = WatermarkValues.UNKNOWN;
+  private long idleAsOf = WatermarkValues.ACTIVE;
 
   /**
    * Knows nothing yet.
@@ -40,7 +40,7 @@ final class ChainTime {
       ReportedWatermark port = new ReportedWatermark();
       ports.add(port);
       if (role.isBroadcast()) {
-        port.watermark(StreamTime.END); // nobody waits for it
+        port.watermark(WatermarkValues.END); // nobody waits for it
       } else if (role.isSecond()) {
         secondPorts.add(port);
       }
@@ -67,12 +67,12 @@ final class ChainTime {
   /**
    * A sender has sent a watermark.
    *
-   * @param idle as for {@link #idle}, or {@link StreamTime#ACTIVE}
+   * @param idle as for {@link #idle}, or {@link WatermarkValues#ACTIVE}
    */
   void arrived(int port, long time, long idle) {
     if (!roles.get(port).isBroadcast()) {
       ports.get(port).watermark(time);
-      if (idle != StreamTime.ACTIVE) {
+      if (idle != WatermarkValues.ACTIVE) {
         ports.get(port).idleAsOf(idle);
       }
       changed(port);
@@ -105,12 +105,12 @@ final class ChainTime {
   /**
    * All senders have promised this watermark, or the source has.
    *
-   * @param idle as of when all input was idle; see {@link StreamTime}
+   * @param idle as of when all input was idle; see {@link WatermarkValues}
    */
   void reached(long time, long idle) {
     promised = time;
     idleAsOf = idle;
-    if (StreamTime.isKnown(time)) {
+    if (WatermarkValues.isKnown(time)) {
       first.time(time);
     }
   }
@@ -121,7 +121,7 @@ final class ChainTime {
    */
   long ahead(int port) {
     ReportedWatermark sender = ports.get(port);
-    boolean active = !sender.hasEnded() && sender.idleAsOf() == StreamTime.ACTIVE;
+    boolean active = !sender.hasEnded() && sender.idleAsOf() == WatermarkValues.ACTIVE;
     return active && EventClock.isKnown(sender.watermark()) && EventClock.isKnown(all.leastActive())
         ? sender.watermark() - all.leastActive()
         : 0;
@@ -132,12 +132,12 @@ final class ChainTime {
    *
    * @param part the split of the chain's source that holds the watermark back
    */
-  TimeReached report(String part) {
-    boolean idle = idleAsOf != StreamTime.ACTIVE;
+  ChainWatermark report(String part) {
+    boolean idle = idleAsOf != WatermarkValues.ACTIVE;
     long millis = promised;
     int slowest = ports.isEmpty() ? -1 : Math.max(0, all.slowest());
-    return new TimeReached(
-        idle && millis == StreamTime.UNKNOWN ? StreamTime.SILENT : millis,
+    return new ChainWatermark(
+        idle && millis == WatermarkValues.UNKNOWN ? WatermarkValues.SILENT : millis,
         slowest,
         part,
         idle,
@@ -156,14 +156,14 @@ final class ChainTime {
    * @param now by the clock of the machine
    */
   void pass(long now) {
-    boolean idle = idleAsOf != StreamTime.ACTIVE;
-    if (promised == StreamTime.UNKNOWN && !idle) {
-      outputs.time(promised, StreamTime.ACTIVE, now); // takes back that it was idle
+    boolean idle = idleAsOf != WatermarkValues.ACTIVE;
+    if (promised == WatermarkValues.UNKNOWN && !idle) {
+      outputs.time(promised, WatermarkValues.ACTIVE, now); // takes back that it was idle
     } else if (!first.isDue()) {
-      long offered = promised == StreamTime.UNKNOWN ? StreamTime.SILENT : promised;
+      long offered = promised == WatermarkValues.UNKNOWN ? WatermarkValues.SILENT : promised;
       long passed = first.time(offered);
       boolean passesIdle = idle && passed == offered && !first.hasPendingResults();
-      outputs.time(passed, passesIdle ? idleAsOf : StreamTime.ACTIVE, now);
+      outputs.time(passed, passesIdle ? idleAsOf : WatermarkValues.ACTIVE, now);
     }
   }
 }

@@ -7,5 +7,5 @@ import java.util.List;
  * has overtaken on its way in is the first one's.
  */
 interface Cutter {
-  void cut(Barrier barrier, Alignment alignment, List<Overtaken> overtaken) throws Exception;
+  void cut(Barrier barrier, Alignment alignment, List<InFlightRecords> overtaken) throws Exception;
 }

@@ -54,15 +54,15 @@ public final class EdgeWriter<T> {
     return ports;
   }
 
-  /** Sends a record, of which the first so many octets are the serialized form. */
-  void write(T record, byte[] octets, int length)
+  /** Sends a record, of which the first so many bytes are the serialized form. */
+  void write(T record, byte[] bytes, int length)
       throws IOException, ChannelException, InterruptedException {
     if (all) {
       for (int i = 0; i < ports.size(); i++) {
-        ports.get(i).record(octets, length);
+        ports.get(i).record(bytes, length);
       }
     } else {
-      choose(record).record(octets, length);
+      choose(record).record(bytes, length);
     }
   }
 

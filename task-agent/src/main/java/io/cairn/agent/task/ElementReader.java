@@ -1,7 +1,7 @@
 package io.cairn.agent.task;
 
 import io.cairn.agent.channel.ChannelBuffer;
-import io.cairn.encoding.octets.OctetReader;
+import io.cairn.encoding.bytes.ByteReader;
 import java.io.DataInput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes the elements out of buffers; see {@link Elements}. */
 final class ElementReader {
-  private byte[] octets = new byte[0];
-  private final OctetReader input = new OctetReader(octets, 0, 0);
+  private byte[] bytes = new byte[0];
+  private final ByteReader input = new ByteReader(bytes, 0, 0);
   private int position;
   private int limit;
   private int recordEnd;
@@ -32,7 +32,7 @@ final class ElementReader {
 
   /** Goes on where a reader of this buffer had its {@link #position}. */
   void start(ChannelBuffer buffer, int at) {
-    octets = buffer.octets();
+    bytes = buffer.bytes();
     position = at;
     limit = buffer.length();
   }
@@ -53,11 +53,11 @@ final class ElementReader {
     int header = readLength();
     if (header == 0) {
       recordEnd = position + Elements.BARRIER_BYTES - 1;
-      byte kind = recordEnd <= limit ? octets[recordEnd - 1] : 0;
+      byte kind = recordEnd <= limit ? bytes[recordEnd - 1] : 0;
       if (kind != Elements.TIME && kind != Elements.PIECE && kind != Elements.IDLE) {
         return Kind.BARRIER;
       }
-      input.reset(octets, position, recordEnd); // to be passed over like a record
+      input.reset(bytes, position, recordEnd); // to be passed over like a record
       if (kind == Elements.IDLE) {
         return Kind.IDLE;
       }
@@ -67,7 +67,7 @@ final class ElementReader {
     if (recordEnd > limit) {
       throw new IOException("a record ends beyond its buffer");
     }
-    input.reset(octets, position, recordEnd);
+    input.reset(bytes, position, recordEnd);
     return Kind.RECORD;
   }
 
@@ -96,7 +96,7 @@ final class ElementReader {
   void endRecord() throws IOException {
     if (input.remaining() != 0) {
       throw new IOException(
-          "the serializer left %d of %d octets of a record: it must read what it wrote"
+          "the serializer left %d of %d bytes of a record: it must read what it wrote"
               .formatted(input.remaining(), recordEnd - position));
     }
     position = recordEnd;
@@ -107,13 +107,13 @@ final class ElementReader {
     if (end > limit) {
       throw new IOException("a barrier ends beyond its buffer");
     }
-    long checkpointId = ByteBuffer.wrap(octets).getLong(position);
-    boolean last = octets[end - 1] != 0;
+    long checkpointId = ByteBuffer.wrap(bytes).getLong(position);
+    boolean last = bytes[end - 1] != 0;
     position = end;
     return new Barrier(checkpointId, last);
   }
 
-  /** The number of a {@link Kind#TIME} or {@link Kind#IDLE}; see {@link StreamTime}. */
+  /** The number of a {@link Kind#TIME} or {@link Kind#IDLE}; see {@link WatermarkValues}. */
   long time() {
     return number();
   }
@@ -122,16 +122,16 @@ final class ElementReader {
    * Reads the {@link Kind#IDLE} that follows a watermark, if there is one: the two belong together,
    * as the sender has not been active in between.
    *
-   * @return the time as of which the sender is idle, or {@link StreamTime#ACTIVE}
+   * @return the time as of which the sender is idle, or {@link WatermarkValues#ACTIVE}
    */
   long idlenessAfterTime() throws IOException {
     int end = position + Elements.BARRIER_BYTES;
-    boolean follows = end <= limit && octets[position] == 0 && octets[end - 1] == Elements.IDLE;
-    return follows && next() == Kind.IDLE ? number() : StreamTime.ACTIVE;
+    boolean follows = end <= limit && bytes[position] == 0 && bytes[end - 1] == Elements.IDLE;
+    return follows && next() == Kind.IDLE ? number() : WatermarkValues.ACTIVE;
   }
 
   private long number() {
-    long number = ByteBuffer.wrap(octets).getLong(position);
+    long number = ByteBuffer.wrap(bytes).getLong(position);
     position = recordEnd;
     return number;
   }
@@ -145,7 +145,7 @@ final class ElementReader {
     long left = number();
     PiecedRecord record = before == null ? PiecedRecord.of(left) : before;
     nextRecord();
-    record.add(left, octets, position, recordBytes());
+    record.add(left, bytes, position, recordBytes());
     skipRecord();
     return record;
   }
@@ -156,12 +156,12 @@ final class ElementReader {
       if (position == limit) {
         throw new IOException("a length ends beyond its buffer");
       }
-      byte octet = octets[position++];
+      byte octet = bytes[position++];
       value |= (octet & 0x7f) << (7 * i);
       if (octet >= 0) {
         return value;
       }
     }
-    throw new IOException("a length of more than " + Elements.MAX_LENGTH_BYTES + " octets");
+    throw new IOException("a length of more than " + Elements.MAX_LENGTH_BYTES + " bytes");
   }
 }

@@ -2,7 +2,7 @@ package io.cairn.agent.task;
 
 import io.cairn.api.KeyGroupRange;
 import io.cairn.encoding.format.NewerFormat;
-import io.cairn.storage.state.TaskState;
+import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -28,22 +28,22 @@ final class GroupTimes {
   /** What the older owner of each group had reached. */
   private final long[] before;
 
-  private long time = StreamTime.UNKNOWN;
+  private long time = WatermarkValues.UNKNOWN;
 
   private GroupTimes(KeyGroupRange range) {
     this.range = range;
     this.before = new long[range.last() - range.first() + 1];
-    Arrays.fill(before, StreamTime.UNKNOWN);
+    Arrays.fill(before, WatermarkValues.UNKNOWN);
   }
 
   /** Of a task that owns these groups: what its state says of them. */
-  static GroupTimes restore(TaskState state, KeyGroupRange range) throws IOException {
+  static GroupTimes restore(OperatorStateStore state, KeyGroupRange range) throws IOException {
     GroupTimes times = new GroupTimes(range);
-    List<byte[]> kept = state.getList(TaskStateNames.TIME);
-    for (byte[] octets : kept == null ? List.<byte[]>of() : kept) {
-      times.add(ByteBuffer.wrap(octets));
+    List<byte[]> kept = state.getList(OperatorStateNames.TIME);
+    for (byte[] bytes : kept == null ? List.<byte[]>of() : kept) {
+      times.add(ByteBuffer.wrap(bytes));
     }
-    times.time = Arrays.stream(times.before).min().orElse(StreamTime.UNKNOWN);
+    times.time = Arrays.stream(times.before).min().orElse(WatermarkValues.UNKNOWN);
     return times;
   }
 
@@ -72,12 +72,12 @@ final class GroupTimes {
     for (int group = 0; group < before.length; group++) {
       long restored = before[group];
       if (restored > limit
-          && restored != StreamTime.END
+          && restored != WatermarkValues.END
           && windowLength.compareTo(Duration.ofMillis(restored - wallMillis)) < 0) {
         before[group] = wallMillis + windowLength.toMillis();
       }
     }
-    time = Arrays.stream(before).min().orElse(StreamTime.UNKNOWN);
+    time = Arrays.stream(before).min().orElse(WatermarkValues.UNKNOWN);
   }
 
   /** Time has come so far; it never goes back. */
@@ -96,7 +96,7 @@ final class GroupTimes {
   }
 
   /** Makes it part of the task state, before a snapshot. */
-  void keep(TaskState state) {
+  void keep(OperatorStateStore state) {
     List<byte[]> runs = new ArrayList<>();
     int first = range.first();
     for (int group = first; group <= range.last(); group++) {
@@ -111,6 +111,6 @@ final class GroupTimes {
         first = group + 1;
       }
     }
-    state.putList(TaskStateNames.TIME, TaskState.Redistribution.UNION, runs);
+    state.putList(OperatorStateNames.TIME, OperatorStateStore.Redistribution.UNION, runs);
   }
 }

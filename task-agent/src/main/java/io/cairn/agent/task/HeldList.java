@@ -1,9 +1,9 @@
 package io.cairn.agent.task;
 
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
-import io.cairn.api.TaskList;
 import io.cairn.storage.state.IncompatibleStateException;
-import io.cairn.storage.state.TaskState;
+import io.cairn.storage.state.OperatorStateStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -14,17 +14,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A task's list, in memory; in the task state at each snapshot. */
-final class HeldList<V> implements TaskList<V> {
+final class HeldList<V> implements OperatorState<V> {
   private final String name;
   private final Serializer<V> serializer;
-  private final Sharing sharing;
-  private final TaskState state;
+  private final Redistribution redistribution;
+  private final OperatorStateStore state;
   private List<V> elements = new ArrayList<>();
 
-  private HeldList(String name, Serializer<V> serializer, Sharing sharing, TaskState state) {
+  private HeldList(
+      String name,
+      Serializer<V> serializer,
+      Redistribution redistribution,
+      OperatorStateStore state) {
     this.name = name;
     this.serializer = serializer;
-    this.sharing = sharing;
+    this.redistribution = redistribution;
     this.state = state;
   }
 
@@ -35,26 +39,29 @@ final class HeldList<V> implements TaskList<V> {
    * @throws IncompatibleStateException if an element cannot be read
    */
   static <V> HeldList<V> open(
-      String name, Serializer<V> serializer, TaskList.Sharing sharing, TaskState state) {
-    HeldList<V> list = new HeldList<>(name, serializer, sharing, state);
+      String name,
+      Serializer<V> serializer,
+      OperatorState.Redistribution redistribution,
+      OperatorStateStore state) {
+    HeldList<V> list = new HeldList<>(name, serializer, redistribution, state);
     List<byte[]> restored = state.getList(name);
-    if (restored != null && sharing == Sharing.SAME && !restored.isEmpty()) {
+    if (restored != null && redistribution == Redistribution.BROADCAST && !restored.isEmpty()) {
       restored = unpacked(restored.get(0)); // after a rescale there is one from each older task
     }
     if (restored != null) {
-      for (byte[] octets : restored) {
-        list.elements.add(list.read(octets));
+      for (byte[] bytes : restored) {
+        list.elements.add(list.read(bytes));
       }
     }
     return list;
   }
 
-  private V read(byte[] octets) {
+  private V read(byte[] bytes) {
     try {
-      ByteArrayInputStream in = new ByteArrayInputStream(octets);
+      ByteArrayInputStream in = new ByteArrayInputStream(bytes);
       V element = serializer.read(new DataInputStream(in));
       if (in.available() > 0) {
-        throw new IOException(in.available() + " octets are left over");
+        throw new IOException(in.available() + " bytes are left over");
       }
       return element;
     } catch (IOException e) {
@@ -67,16 +74,18 @@ final class HeldList<V> implements TaskList<V> {
   void keep() throws IOException {
     List<byte[]> written = new ArrayList<>();
     for (V element : elements) {
-      ByteArrayOutputStream octets = new ByteArrayOutputStream();
-      serializer.write(element, new DataOutputStream(octets));
-      written.add(octets.toByteArray());
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      serializer.write(element, new DataOutputStream(bytes));
+      written.add(bytes.toByteArray());
     }
-    if (sharing == Sharing.SAME) {
+    if (redistribution == Redistribution.BROADCAST) {
       written = List.of(packed(written));
     }
     state.putList(
         name,
-        sharing == Sharing.DEALT ? TaskState.Redistribution.SPLIT : TaskState.Redistribution.UNION,
+        redistribution == Redistribution.SPLIT
+            ? OperatorStateStore.Redistribution.SPLIT
+            : OperatorStateStore.Redistribution.UNION,
         written);
   }
 

@@ -34,9 +34,9 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
     for (String each : dropped) {
       if (each.startsWith(operator + "/")) {
         String name = each.substring(operator.length() + 1);
-        String list = TaskStateNames.LIST + name;
-        boolean wasList = store.taskState().names().contains(list);
-        store.taskState().remove(list);
+        String list = OperatorStateNames.LIST + name;
+        boolean wasList = store.operatorState().names().contains(list);
+        store.operatorState().remove(list);
         if (store.drop(name) || wasList) {
           told.add("state " + each + " is dropped, as it was asked for");
         } else {

@@ -1,7 +1,7 @@
 package io.cairn.agent.task;
 
 import io.cairn.agent.channel.ChannelBuffer;
-import io.cairn.encoding.octets.OctetReader;
+import io.cairn.encoding.bytes.ByteReader;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -194,10 +194,10 @@ final class InputHead implements Head {
     if (pieced == null) {
       return false;
     }
-    OctetReader input = pieced.input();
+    ByteReader input = pieced.input();
     T record = port.serializer().read(input);
     if (input.remaining() != 0) {
-      throw new IOException("the serializer left " + input.remaining() + " octets of a record");
+      throw new IOException("the serializer left " + input.remaining() + " bytes of a record");
     }
     chain.times().begin(0);
     port.receiver().record(record);
@@ -234,18 +234,18 @@ final class InputHead implements Head {
     }
     tellAlignment();
     if (decision == BarrierAligner.Decision.TAKE) {
-      List<Overtaken> overtaken = new ArrayList<>();
-      long octets = 0;
+      List<InFlightRecords> overtaken = new ArrayList<>();
+      long bytes = 0;
       for (InputPort<?> each : ports) {
         if (aligner.hasOvertaken(each.index())) {
           each.overtaken(barrier.checkpointId(), scout, overtaken);
         }
       }
-      for (Overtaken each : overtaken) {
-        octets += each.records().length();
+      for (InFlightRecords each : overtaken) {
+        bytes += each.records().length();
       }
       long nanos = before == 0 ? 0 : now - alignSinceNanos;
-      cutter.cut(barrier, new Alignment(nanos, before == 0 ? 0 : alignBytes, octets), overtaken);
+      cutter.cut(barrier, new Alignment(nanos, before == 0 ? 0 : alignBytes, bytes), overtaken);
     }
   }
 
@@ -262,7 +262,7 @@ final class InputHead implements Head {
     now = atNanos;
     long id = aligner.next();
     overtaking = overtakeInNanos(id, atNanos) == 0;
-    if (!overtaking || unreadOctets(id) > Overtaken.MAX_BYTES) {
+    if (!overtaking || unreadBytes(id) > InFlightRecords.MAX_BYTES) {
       return;
     }
     if (current != null) {
@@ -289,12 +289,12 @@ final class InputHead implements Head {
     }
   }
 
-  private long unreadOctets(long id) {
-    long octets = 0;
+  private long unreadBytes(long id) {
+    long bytes = 0;
     for (InputPort<?> port : ports) {
-      octets += aligner.aligning() == id && aligner.isHeld(port.index()) ? 0 : port.octets();
+      bytes += aligner.aligning() == id && aligner.isHeld(port.index()) ? 0 : port.bytes();
     }
-    return octets;
+    return bytes;
   }
 
   @Override

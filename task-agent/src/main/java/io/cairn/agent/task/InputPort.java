@@ -13,7 +13,7 @@ final class InputPort<T> {
   private final InputChannel channel;
   private final Serializer<T> serializer;
   private final Receiver<T> receiver;
-  private final Overtaken.Origin origin;
+  private final InFlightRecords.Origin origin;
   private final ChainMachine.Role role;
 
   /** The first is the one that is read; null while there has been none. */
@@ -22,7 +22,7 @@ final class InputPort<T> {
   /** How far the first buffer is read. */
   private int position;
 
-  private long octets;
+  private long bytes;
 
   /** What has come of a record that needs several buffers; null: none is on its way. */
   private @Nullable PiecedRecord pieced;
@@ -68,16 +68,16 @@ final class InputPort<T> {
       buffers = new ArrayDeque<>(2);
     }
     buffers.add(buffer);
-    octets += buffer.length();
+    bytes += buffer.length();
   }
 
   boolean isEmpty() {
     return buffers == null || buffers.isEmpty();
   }
 
-  /** What has come and is not read, in octets; buffers that are begun count whole. */
-  long octets() {
-    return octets;
+  /** What has come and is not read, in bytes; buffers that are begun count whole. */
+  long bytes() {
+    return bytes;
   }
 
   /** Whether it has to be put into the queue; then it counts as being there. */
@@ -116,7 +116,7 @@ final class InputPort<T> {
     position = 0;
     searched = Math.max(0, searched - 1);
     if (buffers != null) {
-      octets -= buffers.removeFirst().length();
+      bytes -= buffers.removeFirst().length();
     }
     channel.release();
   }
@@ -167,8 +167,9 @@ final class InputPort<T> {
   }
 
   /** Gives the records before a barrier that {@link #holdsBarrier} has found; they stay here. */
-  void overtaken(long checkpointId, ElementReader scout, List<Overtaken> all) throws IOException {
-    Overtaken.Collector collector = new Overtaken.Collector(origin, all);
+  void overtaken(long checkpointId, ElementReader scout, List<InFlightRecords> all)
+      throws IOException {
+    InFlightRecords.Collector collector = new InFlightRecords.Collector(origin, all);
     int from = position;
     for (ChannelBuffer buffer : buffers == null ? new ArrayDeque<ChannelBuffer>() : buffers) {
       scout.start(buffer, from);
@@ -178,7 +179,7 @@ final class InputPort<T> {
         ElementReader.Kind kind = scout.next();
         if (kind == ElementReader.Kind.RECORD) {
           scout.skipRecord();
-          collector.add(buffer.octets(), begin, scout.position() - begin);
+          collector.add(buffer.bytes(), begin, scout.position() - begin);
         } else if (kind == ElementReader.Kind.TIME || kind == ElementReader.Kind.IDLE) {
           long unused = scout.time(); // its sender says it again
         } else if (scout.barrier().checkpointId() == checkpointId) {

@@ -7,7 +7,7 @@ import io.cairn.storage.state.KeyedStateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Computes a record's key, its octets and its key group. */
+/** Computes a record's key, its bytes and its key group. */
 public final class KeyAddress<T, K> {
   private final KeyBy<T, K> keyBy;
   private final RecordEncoder<K> encoder;
@@ -33,15 +33,15 @@ public final class KeyAddress<T, K> {
     return key;
   }
 
-  /** Makes {@link #octets}, {@link #length} and {@link #keyGroup} those of a key. */
+  /** Makes {@link #bytes}, {@link #length} and {@link #keyGroup} those of a key. */
   void take(K key) throws IOException {
     encoder.encode(key);
-    keyGroup = KeyGroups.ofKey(encoder.octets(), encoder.length(), keyGroups);
+    keyGroup = KeyGroups.ofKey(encoder.bytes(), encoder.length(), keyGroups);
   }
 
-  /** The key's octets are the first {@link #length}; until the next key is taken. */
-  byte[] octets() {
-    return encoder.octets();
+  /** The key's bytes are the first {@link #length}; until the next key is taken. */
+  byte[] bytes() {
+    return encoder.bytes();
   }
 
   int length() {
@@ -55,7 +55,7 @@ public final class KeyAddress<T, K> {
   /** Makes the key of a record the current one of a store. */
   public void select(T record, KeyedStateStore store) throws IOException {
     take(key(record));
-    store.setCurrentKey(octets(), length(), keyGroup);
+    store.setCurrentKey(bytes(), length(), keyGroup);
   }
 
   /** Whether that one, of so many instances, owns the key of a record. */

@@ -47,7 +47,7 @@ final class KeyTimers implements Timers {
     /**
      * Calls the user code.
      *
-     * @param key its octets
+     * @param key its bytes
      * @param name empty: it has none
      */
     void ring(byte[] key, String name, long atMillis) throws Exception;
@@ -81,7 +81,7 @@ final class KeyTimers implements Timers {
 
   @Override
   public void set(long atMillis) {
-    if (nowMillis == StreamTime.END) {
+    if (nowMillis == WatermarkValues.END) {
       return; // or one that sets itself anew would never end
     }
     rows.add(atMillis, NO_NAME);
@@ -119,7 +119,7 @@ final class KeyTimers implements Timers {
     return new Timer() {
       @Override
       public void set(long atMillis) {
-        if (nowMillis != StreamTime.END) { // as above
+        if (nowMillis != WatermarkValues.END) { // as above
           all.set(name, atMillis);
         }
       }

@@ -3,7 +3,7 @@ package io.cairn.agent.task;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Keys;
 import io.cairn.api.Serializer;
-import io.cairn.encoding.octets.OctetReader;
+import io.cairn.encoding.bytes.ByteReader;
 import io.cairn.storage.state.KeyedStateStore;
 import java.io.DataInput;
 import java.util.function.Supplier;
@@ -57,7 +57,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
     eventTimers = context.keyEventTimers();
     clock = context.taskClock();
     if (eventTimers != null || clock != null) {
-      times = GroupTimes.restore(context.store().taskState(), context.keyGroups());
+      times = GroupTimes.restore(context.store().operatorState(), context.keyGroups());
     }
   }
 
@@ -65,7 +65,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   public void record(T record) throws Exception {
     K key = keys.key(record);
     keys.take(key);
-    context.store().setCurrentKey(keys.octets(), keys.length(), keys.keyGroup());
+    context.store().setCurrentKey(keys.bytes(), keys.length(), keys.keyGroup());
     if (times != null) {
       tell(times.of(keys.keyGroup()), times);
     }
@@ -127,7 +127,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
 
   @Override
   public long time(long millis) {
-    if (times != null && StreamTime.isKnown(millis)) {
+    if (times != null && WatermarkValues.isKnown(millis)) {
       times.reached(millis);
     }
     return millis;
@@ -179,8 +179,8 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
     }
   }
 
-  private void ring(byte[] octets, String name, long atMillis) throws Exception {
-    K key = keySerializer.read(in(octets));
+  private void ring(byte[] bytes, String name, long atMillis) throws Exception {
+    K key = keySerializer.read(in(bytes));
     output.begin();
     if (name.isEmpty()) {
       operator.onTimer(key, atMillis, output);
@@ -201,7 +201,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   public void prepare(long checkpointId) {
     output.check();
     if (times != null) {
-      times.keep(context.store().taskState());
+      times.keep(context.store().operatorState());
     }
   }
 
@@ -216,9 +216,9 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
     try {
       store.forEachKey(
           stateName,
-          (octets, keyGroup) -> {
+          (bytes, keyGroup) -> {
             try {
-              visitor.visit(keySerializer.read(in(octets)));
+              visitor.visit(keySerializer.read(in(bytes)));
             } catch (Exception e) {
               throw new VisitFailed(e);
             }
@@ -228,8 +228,8 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
     }
   }
 
-  private static DataInput in(byte[] octets) {
-    return new OctetReader(octets, 0, octets.length);
+  private static DataInput in(byte[] bytes) {
+    return new ByteReader(bytes, 0, bytes.length);
   }
 
   /** Carries what user code throws through the store's loop. */

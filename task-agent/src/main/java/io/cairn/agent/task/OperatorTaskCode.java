@@ -3,7 +3,7 @@ package io.cairn.agent.task;
 import io.cairn.api.Operator;
 import io.cairn.api.TaskContext;
 import io.cairn.api.WakingOperator;
-import io.cairn.storage.state.TaskState;
+import io.cairn.storage.state.OperatorStateStore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class OperatorTaskCode<T, R> implements RecordCode<T> {
   private final Operator<T, R> operator;
   private final TaskContext context;
-  private final TaskState state;
+  private final OperatorStateStore state;
   private final OperatorOutput<R> output;
   private final long maxAheadMillis;
 
@@ -22,7 +22,7 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
   public OperatorTaskCode(
       Supplier<? extends Operator<T, R>> code,
       TaskContext context,
-      TaskState state,
+      OperatorStateStore state,
       OperatorOutput<R> output) {
     this(code, context, state, output, () -> {});
   }
@@ -35,7 +35,7 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
   public OperatorTaskCode(
       Supplier<? extends Operator<T, R>> code,
       TaskContext context,
-      TaskState state,
+      OperatorStateStore state,
       OperatorOutput<R> output,
       Runnable wake) {
     this.operator = code.get();
@@ -103,7 +103,7 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
   public void prepare(long checkpointId) throws Exception {
     output.check();
     output.begin();
-    state.put(TaskStateNames.USER, operator.snapshot());
+    state.put(OperatorStateNames.USER, operator.snapshot());
     output.end();
   }
 

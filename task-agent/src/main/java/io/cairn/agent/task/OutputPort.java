@@ -33,13 +33,13 @@ public final class OutputPort {
   private long sentBytes;
 
   private long sinceNanos;
-  private byte[] octets = NONE;
+  private byte[] bytes = NONE;
   private int length;
 
-  /** The last {@link StreamTime} that was said. */
-  private long saidTime = StreamTime.UNKNOWN;
+  /** The last {@link WatermarkValues} that was said. */
+  private long saidTime = WatermarkValues.UNKNOWN;
 
-  private long saidIdleAsOf = StreamTime.ACTIVE;
+  private long saidIdleAsOf = WatermarkValues.ACTIVE;
 
   /** Whether {@link ChainOutputs} will flush this. */
   private boolean noted;
@@ -84,11 +84,11 @@ public final class OutputPort {
   private void append(byte[] record, int from, int size) {
     int rest = size + 1;
     while (rest > 0x7f) {
-      octets[length++] = (byte) (rest | 0x80);
+      bytes[length++] = (byte) (rest | 0x80);
       rest >>>= 7;
     }
-    octets[length++] = (byte) rest;
-    System.arraycopy(record, from, octets, length, size);
+    bytes[length++] = (byte) rest;
+    System.arraycopy(record, from, bytes, length, size);
     length += size;
   }
 
@@ -109,9 +109,9 @@ public final class OutputPort {
 
   /** An element that is no record. */
   private void mark(long number, byte kind) {
-    octets[length] = 0;
-    ByteBuffer.wrap(octets).putLong(length + 1, number);
-    octets[length + 1 + Long.BYTES] = kind;
+    bytes[length] = 0;
+    ByteBuffer.wrap(bytes).putLong(length + 1, number);
+    bytes[length + 1 + Long.BYTES] = kind;
     length += Elements.BARRIER_BYTES;
   }
 
@@ -126,7 +126,7 @@ public final class OutputPort {
 
   /**
    * Says what time it is in the stream, if that is news: behind all that is collected. So it costs
-   * some octets for each buffer.
+   * some bytes for each buffer.
    */
   private void sayTime() {
     if (!hasTimeToSay() || length + 2 * Elements.BARRIER_BYTES > ChannelLimits.MAX_BUFFER_BYTES) {
@@ -134,11 +134,11 @@ public final class OutputPort {
     }
     long time = outputs.time();
     long idleAsOf = outputs.idleAsOf();
-    if (time != saidTime || idleAsOf == StreamTime.ACTIVE) {
+    if (time != saidTime || idleAsOf == WatermarkValues.ACTIVE) {
       makeRoom(Elements.BARRIER_BYTES);
       mark(time, Elements.TIME);
     }
-    if (idleAsOf != StreamTime.ACTIVE) {
+    if (idleAsOf != WatermarkValues.ACTIVE) {
       makeRoom(Elements.BARRIER_BYTES);
       mark(idleAsOf, Elements.IDLE);
     }
@@ -243,9 +243,9 @@ public final class OutputPort {
 
   private ChannelBuffer take() {
     // The array goes with the buffer; a nearly empty one is not worth keeping alive.
-    byte[] sent = length * 2 < octets.length ? Arrays.copyOf(octets, length) : octets;
-    if (sent == octets) {
-      octets = NONE;
+    byte[] sent = length * 2 < bytes.length ? Arrays.copyOf(bytes, length) : bytes;
+    if (sent == bytes) {
+      bytes = NONE;
     }
     ChannelBuffer taken = new ChannelBuffer(sent, length);
     measure(length);
@@ -254,9 +254,9 @@ public final class OutputPort {
   }
 
   private void makeRoom(int more) {
-    if (octets.length - length < more) {
-      int grown = Math.min(bufferBytes, Math.max(FIRST_SIZE, octets.length * 4));
-      octets = Arrays.copyOf(octets, Math.max(grown, length + more));
+    if (bytes.length - length < more) {
+      int grown = Math.min(bufferBytes, Math.max(FIRST_SIZE, bytes.length * 4));
+      bytes = Arrays.copyOf(bytes, Math.max(grown, length + more));
     }
   }
 }

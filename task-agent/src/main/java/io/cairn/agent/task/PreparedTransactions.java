@@ -16,9 +16,9 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sink's transactions that are prepared and not known committed, oldest first. As octets, version
- * 1: version (1), count (4), then for each checkpoint id (8), length (4), the sink's own octets;
- * all big-endian. Of the task's thread.
+ * A sink's transactions that are prepared and not known committed, oldest first. As bytes, version
+ * 1: version (1), count (4), then for each checkpoint id (8), length (4), the sink's own bytes; all
+ * big-endian. Of the task's thread.
  */
 final class PreparedTransactions {
   private static final byte VERSION = 1;
@@ -29,9 +29,9 @@ final class PreparedTransactions {
   private record Entry(long checkpointId, byte[] transaction) {}
 
   /** Reads what {@link #encode()} gave. */
-  static PreparedTransactions decode(byte[] octets) throws IOException {
+  static PreparedTransactions decode(byte[] bytes) throws IOException {
     PreparedTransactions prepared = new PreparedTransactions();
-    DataInputStream in = new DataInputStream(new ByteArrayInputStream(octets));
+    DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
     byte version = in.readByte();
     NewerFormat.refuse("the list of a sink's transactions", VERSION, version);
     if (version != VERSION) {
@@ -42,13 +42,13 @@ final class PreparedTransactions {
       long checkpointId = in.readLong();
       int length = in.readInt();
       if (length < 0 || length > in.available()) {
-        throw new IOException("a transaction of " + length + " octets in a list that is shorter");
+        throw new IOException("a transaction of " + length + " bytes in a list that is shorter");
       }
       prepared.add(checkpointId, in.readNBytes(length));
     }
     if (count < 0 || in.available() > 0) {
       throw new IOException(
-          "a list of " + count + " transactions, and " + in.available() + " octets are left over");
+          "a list of " + count + " transactions, and " + in.available() + " bytes are left over");
     }
     return prepared;
   }
@@ -62,10 +62,10 @@ final class PreparedTransactions {
    */
   static PreparedTransactions decode(List<byte[]> lists, IntPredicate mine) throws IOException {
     List<Entry> all = new ArrayList<>();
-    for (byte[] octets : lists) {
-      ByteBuffer in = ByteBuffer.wrap(octets);
-      if (octets.length < Integer.BYTES) {
-        throw new IOException("a list of transactions of " + octets.length + " octets");
+    for (byte[] bytes : lists) {
+      ByteBuffer in = ByteBuffer.wrap(bytes);
+      if (bytes.length < Integer.BYTES) {
+        throw new IOException("a list of transactions of " + bytes.length + " bytes");
       }
       if (mine.test(in.getInt())) {
         byte[] list = new byte[in.remaining()];
@@ -86,8 +86,8 @@ final class PreparedTransactions {
   }
 
   byte[] encode() throws IOException {
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
-    DataOutputStream out = new DataOutputStream(octets);
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(bytes);
     out.writeByte(VERSION);
     out.writeInt(entries.size());
     for (Entry entry : entries) {
@@ -95,7 +95,7 @@ final class PreparedTransactions {
       out.writeInt(entry.transaction().length);
       out.write(entry.transaction());
     }
-    return octets.toByteArray();
+    return bytes.toByteArray();
   }
 
   void add(long checkpointId, byte[] transaction) {

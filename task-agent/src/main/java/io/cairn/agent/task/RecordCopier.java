@@ -1,7 +1,7 @@
 package io.cairn.agent.task;
 
 import io.cairn.api.Serializer;
-import io.cairn.encoding.octets.OctetReader;
+import io.cairn.encoding.bytes.ByteReader;
 import java.io.IOException;
 
 /**
@@ -34,6 +34,6 @@ public final class RecordCopier<T> {
       return record;
     }
     encoder.encode(record);
-    return serializer.read(new OctetReader(encoder.octets(), 0, encoder.length()));
+    return serializer.read(new ByteReader(encoder.bytes(), 0, encoder.length()));
   }
 }

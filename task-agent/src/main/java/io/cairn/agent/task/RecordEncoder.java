@@ -1,26 +1,26 @@
 package io.cairn.agent.task;
 
 import io.cairn.api.Serializer;
-import io.cairn.encoding.octets.OctetWriter;
+import io.cairn.encoding.bytes.ByteWriter;
 import java.io.IOException;
 
 /** Serializes one value at a time into an array that is used again. Of one thread. */
 final class RecordEncoder<T> {
   private final Serializer<T> serializer;
-  private final OctetWriter out = new OctetWriter();
+  private final ByteWriter out = new ByteWriter();
 
   RecordEncoder(Serializer<T> serializer) {
     this.serializer = serializer;
   }
 
-  /** Makes {@link #octets} and {@link #length} hold the value, until the next call. */
+  /** Makes {@link #bytes} and {@link #length} hold the value, until the next call. */
   void encode(T value) throws IOException {
     out.clear();
     serializer.write(value, out);
   }
 
-  byte[] octets() {
-    return out.octets();
+  byte[] bytes() {
+    return out.bytes();
   }
 
   int length() {

@@ -2,16 +2,22 @@ package io.cairn.agent.task;
 
 /** What the sender of a channel last said about its watermark and its idleness. */
 final class ReportedWatermark implements WatermarkCombiner.Input {
-  private long watermark = StreamTime.UNKNOWN;
-  private long idleAsOf = StreamTime.ACTIVE;
+  private long watermark = WatermarkValues.UNKNOWN;
+  private long idleAsOf = WatermarkValues.ACTIVE;
   private boolean ended;
 
-  /** The sender has sent a watermark, which also says that it is active; see {@link StreamTime}. */
+  /**
+   * The sender has sent a watermark, which also says that it is active; see {@link
+   * WatermarkValues}.
+   */
   void watermark(long millis) {
-    idleAsOf = millis == StreamTime.SILENT ? StreamTime.UNTIL_FURTHER_NOTICE : StreamTime.ACTIVE;
-    if (millis == StreamTime.END) {
+    idleAsOf =
+        millis == WatermarkValues.SILENT
+            ? WatermarkValues.UNTIL_FURTHER_NOTICE
+            : WatermarkValues.ACTIVE;
+    if (millis == WatermarkValues.END) {
       ended = true;
-    } else if (StreamTime.isKnown(millis)) {
+    } else if (WatermarkValues.isKnown(millis)) {
       watermark = Math.max(watermark, millis);
     }
   }

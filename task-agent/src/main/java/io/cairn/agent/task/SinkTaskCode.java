@@ -4,7 +4,7 @@ import io.cairn.api.Sink;
 import io.cairn.api.SpoolingSink;
 import io.cairn.api.TaskContext;
 import io.cairn.process.failpoint.Failpoint;
-import io.cairn.storage.state.TaskState;
+import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,20 +15,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives a {@link Sink} through its two phases. What it has to do outside are {@link Errands}: a
+ * Drives a {@link Sink} through its two phases. What it has to do outside are {@link SinkCalls}: a
  * snapshot counts when those before it are done, or else holds all that they need; so it need not
  * name what they commit.
  */
 public final class SinkTaskCode<T> implements RecordCode<T> {
   private final Sink<T> sink;
   private final TaskContext context;
-  private final TaskState state;
+  private final OperatorStateStore state;
   private final long restoredCheckpoint;
   private final LongConsumer onCommitted;
   private final PreparedTransactions prepared = new PreparedTransactions();
 
   /** Of a {@link SpoolingSink}; null: everything is done at once, by the task's thread. */
-  private final @Nullable Errands errands;
+  private final @Nullable SinkCalls errands;
 
   /** Whether a snapshot waits for them. */
   private boolean delaying = true;
@@ -42,7 +42,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
   }
 
   /** Where a {@link SpoolingSink} writes, and who brings that to its place. */
-  public record Beside(Path spool, Errands errands) {}
+  public record Beside(Path spool, SinkCalls errands) {}
 
   /**
    * Makes the user code's instance, which does everything on the task's thread; does not open it.
@@ -53,7 +53,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
   public SinkTaskCode(
       Supplier<? extends Sink<T>> code,
       TaskContext context,
-      TaskState state,
+      OperatorStateStore state,
       long restoredCheckpoint,
       LongConsumer onCommitted) {
     this(code, context, state, restoredCheckpoint, onCommitted, Optional.empty());
@@ -63,7 +63,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
   public SinkTaskCode(
       Supplier<? extends Sink<T>> code,
       TaskContext context,
-      TaskState state,
+      OperatorStateStore state,
       long restoredCheckpoint,
       LongConsumer onCommitted,
       Optional<Beside> beside) {
@@ -78,7 +78,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
     this.onCommitted = onCommitted;
   }
 
-  private void outside(Errands.Errand errand) throws Exception {
+  private void outside(SinkCalls.Errand errand) throws Exception {
     if (errands == null) {
       errand.run();
     } else {
@@ -86,10 +86,10 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
     }
   }
 
-  private Errands spool(SpoolingSink<T> spooling, Beside beside) {
+  private SinkCalls spool(SpoolingSink<T> spooling, Beside beside) {
     persisting = spooling::persist;
     delaying = spooling.delaysCheckpoints();
-    Errands late = beside.errands();
+    SinkCalls late = beside.errands();
     late.watch(spooling::deliveryProgress);
     spooling.spoolTo(beside.spool(), part -> late.add(() -> spooling.persist(part)));
     return late;
@@ -135,7 +135,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
   }
 
   private PreparedTransactions restored() throws IOException {
-    List<byte[]> lists = state.getList(TaskStateNames.PREPARED);
+    List<byte[]> lists = state.getList(OperatorStateNames.PREPARED);
     return lists == null
         ? new PreparedTransactions()
         : PreparedTransactions.decode(lists, context::standsFor);
@@ -143,7 +143,8 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
 
   private void keep() throws IOException {
     byte[] list = prepared.encode(context.instance());
-    state.putList(TaskStateNames.PREPARED, TaskState.Redistribution.UNION, List.of(list));
+    state.putList(
+        OperatorStateNames.PREPARED, OperatorStateStore.Redistribution.UNION, List.of(list));
   }
 
   @Override

@@ -5,7 +5,7 @@ import io.cairn.api.Poll;
 import io.cairn.api.Source;
 import io.cairn.api.SplitSource;
 import io.cairn.api.TaskContext;
-import io.cairn.storage.state.TaskState;
+import io.cairn.storage.state.OperatorStateStore;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -20,7 +20,7 @@ public final class SourceCode<T> implements TaskCode {
 
   private final Source<T> source;
   private final TaskContext context;
-  private final TaskState state;
+  private final OperatorStateStore state;
   private final OperatorOutput<T> output;
   private final SourceReport report;
   private boolean silent;
@@ -40,7 +40,7 @@ public final class SourceCode<T> implements TaskCode {
   public SourceCode(
       Supplier<? extends Source<T>> code,
       TaskContext context,
-      TaskState state,
+      OperatorStateStore state,
       OperatorOutput<T> output,
       SourceReport report) {
     this.source = code.get();
@@ -164,10 +164,10 @@ public final class SourceCode<T> implements TaskCode {
     output.begin();
     if (source instanceof SplitSource<?> splitSource) {
       List<byte[]> splits = splitSource.splits();
-      state.remove(TaskStateNames.USER); // of before it was a split source
-      state.putList(TaskStateNames.SPLITS, TaskState.Redistribution.SPLIT, splits);
+      state.remove(OperatorStateNames.USER); // of before it was a split source
+      state.putList(OperatorStateNames.SPLITS, OperatorStateStore.Redistribution.SPLIT, splits);
     } else {
-      state.put(TaskStateNames.USER, source.snapshot());
+      state.put(OperatorStateNames.USER, source.snapshot());
     }
     source.afterCheckpoint().ifPresent(work -> after.put(checkpointId, work));
     if (time != null) {

@@ -66,7 +66,7 @@ final class SourceHead implements Head {
   private void end() {
     source.endOfInput();
     if (source.hasTime() && source.hasEnded()) {
-      time.reached(StreamTime.END, StreamTime.ACTIVE);
+      time.reached(WatermarkValues.END, WatermarkValues.ACTIVE);
     }
   }
 

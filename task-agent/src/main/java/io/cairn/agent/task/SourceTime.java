@@ -2,11 +2,11 @@ package io.cairn.agent.task;
 
 import io.cairn.api.BadRecordException;
 import io.cairn.api.EventTime;
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
 import io.cairn.api.SideOutput;
 import io.cairn.api.TaskMetrics;
 import io.cairn.protocol.FormatLevel;
-import io.cairn.storage.state.TaskState;
+import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,13 +18,15 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Where watermarks begin: a source task {@link WatermarkCombiner combines} those of its {@link
- * PartTime splits}, and keeps {@link FutureTimestamps} out of them. Of the task's thread.
+ * SplitWatermark splits}, and keeps {@link FutureTimestamps} out of them. Of the task's thread.
  */
 public final class SourceTime<T> {
   /** The format level from which channels carry the time as of which a sender is idle. */
   private static final int IDLE_PROOFS_LEVEL = 7;
 
-  /** Leaves room to add the size of a window, and for the special values of {@link StreamTime}. */
+  /**
+   * Leaves room to add the size of a window, and for the special values of {@link WatermarkValues}.
+   */
   private static final long LARGEST_TIMESTAMP = 1L << 62;
 
   /** The id of the split of a source that has named none. */
@@ -34,8 +36,8 @@ public final class SourceTime<T> {
   private final TaskMetrics.Counter futureRecords;
   private final boolean sendsProofs;
   private final Map<String, Long> restored;
-  private final Map<String, PartTime> partsById = new TreeMap<>();
-  private final List<PartTime> parts = new ArrayList<>();
+  private final Map<String, SplitWatermark> partsById = new TreeMap<>();
+  private final List<SplitWatermark> parts = new ArrayList<>();
 
   /** The splits, and before them one input that stands for all splits that have ended. */
   private final List<WatermarkCombiner.Input> inputs = new ArrayList<>();
@@ -43,7 +45,7 @@ public final class SourceTime<T> {
   private final ReportedWatermark ended = new ReportedWatermark();
   private final WatermarkCombiner combiner = new WatermarkCombiner(inputs);
   private final FutureTimestamps future;
-  private PartTime current;
+  private SplitWatermark current;
   private boolean begun;
   private boolean sawFutureRecord;
   private long nowMillis;
@@ -66,7 +68,7 @@ public final class SourceTime<T> {
     SourceTime<T> time =
         new SourceTime<>(
             (EventTime<T>) rule.get(),
-            context.store().taskState(),
+            context.store().operatorState(),
             context.metrics().counter("future_records"),
             context.formatLevel());
     context.tells(time);
@@ -75,41 +77,46 @@ public final class SourceTime<T> {
   }
 
   /** Goes on from what the state holds. */
-  SourceTime(EventTime<T> rule, TaskState state, TaskMetrics.Counter futureRecords, int formatLevel)
+  SourceTime(
+      EventTime<T> rule,
+      OperatorStateStore state,
+      TaskMetrics.Counter futureRecords,
+      int formatLevel)
       throws IOException {
     this.rule = rule;
     this.futureRecords = futureRecords;
     this.sendsProofs = formatLevel >= IDLE_PROOFS_LEVEL;
     this.restored = SplitWatermarks.read(state);
     this.future = new FutureTimestamps(rule.watermarks());
-    ended.watermark(StreamTime.END);
+    ended.watermark(WatermarkValues.END);
     inputs.add(ended);
     this.current = add(WHOLE);
   }
 
   /** A split that the checkpoint does not know begins where the slowest of those in it is. */
-  private PartTime add(String id) {
-    long least = restored.values().stream().min(Long::compare).orElse(StreamTime.UNKNOWN);
-    PartTime part = new PartTime(id, rule.watermarks(), restored.getOrDefault(id, least));
+  private SplitWatermark add(String id) {
+    long least = restored.values().stream().min(Long::compare).orElse(WatermarkValues.UNKNOWN);
+    SplitWatermark part =
+        new SplitWatermark(id, rule.watermarks(), restored.getOrDefault(id, least));
     partsById.put(id, part);
     parts.add(part);
     inputs.add(part);
     return part;
   }
 
-  private void remove(PartTime part) {
+  private void remove(SplitWatermark part) {
     partsById.remove(part.id(), part);
     parts.remove(part);
     inputs.remove(part);
   }
 
   /** A split as the source's code has it. */
-  InputPart part(String id) {
-    PartTime whole = partsById.get(WHOLE);
+  InputSplit part(String id) {
+    SplitWatermark whole = partsById.get(WHOLE);
     if (whole != null && !whole.hasRecords() && !id.equals(WHOLE)) {
       remove(whole);
     }
-    PartTime known = partsById.get(id);
+    SplitWatermark known = partsById.get(id);
     current = known == null ? add(id) : known;
     return new Split(current);
   }
@@ -147,7 +154,7 @@ public final class SourceTime<T> {
     LongSummaryStatistics known =
         restored.values().stream()
             .mapToLong(Long::longValue)
-            .filter(StreamTime::isKnown)
+            .filter(WatermarkValues::isKnown)
             .summaryStatistics();
     if (known.getCount() == 0) {
       return;
@@ -157,8 +164,10 @@ public final class SourceTime<T> {
       future.restored(Math.min(LARGEST_TIMESTAMP, known.getMax()) + rule.latenessMillis(), ahead);
       return;
     }
-    restored.replaceAll((id, watermark) -> watermark > limit ? StreamTime.UNKNOWN : watermark);
-    parts.stream().filter(part -> part.watermark() > limit).forEach(PartTime::forgetWatermark);
+    restored.replaceAll((id, watermark) -> watermark > limit ? WatermarkValues.UNKNOWN : watermark);
+    parts.stream()
+        .filter(part -> part.watermark() > limit)
+        .forEach(SplitWatermark::forgetWatermark);
     if (rule.rewinds()) {
       future.restored(wallMillis, false); // the person has said that the stream is of the present
     }
@@ -225,19 +234,19 @@ public final class SourceTime<T> {
     return combiner.watermark();
   }
 
-  /** As of when all splits were idle, in milliseconds since 1970; see {@link StreamTime}. */
+  /** As of when all splits were idle, in milliseconds since 1970; see {@link WatermarkValues}. */
   long idleAsOf() {
     long asOf = combiner.idleAsOf();
-    if (asOf == StreamTime.ACTIVE) {
+    if (asOf == WatermarkValues.ACTIVE) {
       return asOf;
     }
     if (sendsProofs) {
       return wallMillis - (nowMillis - asOf);
     }
     // Receivers of 0.3.0 either wait for a sender's watermark or ignore the sender.
-    return parts.stream().anyMatch(PartTime::followsClock)
-        ? StreamTime.ACTIVE
-        : StreamTime.UNTIL_FURTHER_NOTICE;
+    return parts.stream().anyMatch(SplitWatermark::followsClock)
+        ? WatermarkValues.ACTIVE
+        : WatermarkValues.UNTIL_FURTHER_NOTICE;
   }
 
   /** How far ahead of the clock the job lets a timestamp be. */
@@ -251,19 +260,19 @@ public final class SourceTime<T> {
   }
 
   /** Makes the watermarks of the splits part of the task state, before a snapshot. */
-  void keep(TaskState state) throws IOException {
+  void keep(OperatorStateStore state) throws IOException {
     List<byte[]> kept = new ArrayList<>();
-    for (PartTime part : partsById.values()) {
+    for (SplitWatermark part : partsById.values()) {
       // Also of one that has promised nothing: else it would begin where the others are.
       kept.add(SplitWatermarks.encode(part.id(), part.watermark()));
     }
-    state.putList(TaskStateNames.PARTS, TaskState.Redistribution.UNION, kept);
+    state.putList(OperatorStateNames.PARTS, OperatorStateStore.Redistribution.UNION, kept);
   }
 
-  private final class Split implements InputPart {
-    private final PartTime part;
+  private final class Split implements InputSplit {
+    private final SplitWatermark part;
 
-    Split(PartTime part) {
+    Split(SplitWatermark part) {
       this.part = part;
     }
 

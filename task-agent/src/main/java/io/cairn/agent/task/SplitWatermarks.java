@@ -1,7 +1,7 @@
 package io.cairn.agent.task;
 
 import io.cairn.encoding.format.NewerFormat;
-import io.cairn.storage.state.TaskState;
+import io.cairn.storage.state.OperatorStateStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -22,9 +22,9 @@ final class SplitWatermarks {
   private SplitWatermarks() {}
 
   /** The watermarks of the splits of all tasks, by id. */
-  static Map<String, Long> read(TaskState state) throws IOException {
+  static Map<String, Long> read(OperatorStateStore state) throws IOException {
     Map<String, Long> restored = new HashMap<>();
-    List<byte[]> kept = state.getList(TaskStateNames.PARTS);
+    List<byte[]> kept = state.getList(OperatorStateNames.PARTS);
     for (byte[] bytes : kept == null ? List.<byte[]>of() : kept) {
       DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
       byte version = in.readByte();

@@ -3,17 +3,17 @@ package io.cairn.agent.task;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.EventClock;
 import io.cairn.api.EventTime;
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
 import io.cairn.api.JobArguments;
 import io.cairn.api.KeyBy;
 import io.cairn.api.KeyGroupRange;
 import io.cairn.api.KeyedContext;
 import io.cairn.api.ListState;
 import io.cairn.api.MapState;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
 import io.cairn.api.SpanState;
 import io.cairn.api.TaskBlocks;
-import io.cairn.api.TaskList;
 import io.cairn.api.TaskMetrics;
 import io.cairn.api.Timer;
 import io.cairn.api.Timers;
@@ -192,23 +192,24 @@ public final class StoreContext implements KeyedContext {
 
   private SortedSet<String> storedLists() {
     SortedSet<String> stored = new TreeSet<>();
-    for (String name : store.taskState().names()) {
-      if (name.startsWith(TaskStateNames.LIST)) {
-        stored.add(name.substring(TaskStateNames.LIST.length()));
+    for (String name : store.operatorState().names()) {
+      if (name.startsWith(OperatorStateNames.LIST)) {
+        stored.add(name.substring(OperatorStateNames.LIST.length()));
       }
     }
     return stored;
   }
 
   @Override
-  public <V> TaskList<V> taskList(String name, Serializer<V> serializer, TaskList.Sharing sharing) {
+  public <V> OperatorState<V> operatorState(
+      String name, Serializer<V> serializer, OperatorState.Redistribution sharing) {
     checkName(name);
     if (lists.containsKey(name)) {
       throw new IllegalArgumentException("list '" + name + "' is declared twice");
     }
-    String stored = TaskStateNames.LIST + name;
+    String stored = OperatorStateNames.LIST + name;
     HeldList<V> list =
-        opened(name, () -> HeldList.open(stored, serializer, sharing, store.taskState()));
+        opened(name, () -> HeldList.open(stored, serializer, sharing, store.operatorState()));
     lists.put(name, list);
     return list;
   }
@@ -320,8 +321,8 @@ public final class StoreContext implements KeyedContext {
   }
 
   @Override
-  public InputPart inputPart(String id) {
-    return sourceTime == null ? InputPart.untimed() : sourceTime.part(id);
+  public InputSplit inputSplit(String id) {
+    return sourceTime == null ? InputSplit.untimed() : sourceTime.part(id);
   }
 
   /** The timers, if the user code has asked for them. */
@@ -378,12 +379,12 @@ public final class StoreContext implements KeyedContext {
 
   @Override
   public Optional<byte[]> restored() {
-    return Optional.ofNullable(store.taskState().get(TaskStateNames.USER));
+    return Optional.ofNullable(store.operatorState().get(OperatorStateNames.USER));
   }
 
   @Override
   public Optional<List<byte[]>> restoredSplits() {
-    return Optional.ofNullable(store.taskState().getList(TaskStateNames.SPLITS));
+    return Optional.ofNullable(store.operatorState().getList(OperatorStateNames.SPLITS));
   }
 
   @Override
@@ -410,5 +411,18 @@ public final class StoreContext implements KeyedContext {
     if (!declared.add(name)) {
       throw new IllegalArgumentException("state '" + name + "' is declared twice");
     }
+  }
+
+  @Override
+  @Deprecated(since = "0.4.0")
+  public io.cairn.api.InputPart inputPart(String id) {
+    return io.cairn.api.InputPart.of(inputSplit(id));
+  }
+
+  @Override
+  @Deprecated(since = "0.4.0")
+  public <V> io.cairn.api.TaskList<V> taskList(
+      String name, Serializer<V> serializer, io.cairn.api.TaskList.Sharing sharing) {
+    return io.cairn.api.TaskList.of(operatorState(name, serializer, sharing.redistribution()));
   }
 }

@@ -1,6 +1,6 @@
 package io.cairn.agent.task;
 
-import io.cairn.storage.state.TaskState;
+import io.cairn.storage.state.OperatorStateStore;
 import java.util.List;
 
 /** One operator of a chain: its user code, its state, and the channels out of it. */
@@ -8,7 +8,7 @@ public final class Task {
   private final int task;
   private final TaskCode code;
   private final List<OutputPort> ports;
-  private final TaskState state;
+  private final OperatorStateStore state;
   private final TaskSnapshots snapshots;
   private boolean ended;
 
@@ -22,14 +22,14 @@ public final class Task {
       int task,
       TaskCode code,
       List<? extends TaskOutput<?>> outputs,
-      TaskState state,
+      OperatorStateStore state,
       TaskSnapshots snapshots) {
     this.task = task;
     this.code = code;
     this.ports = outputs.stream().flatMap(output -> output.ports().stream()).toList();
     this.state = state;
     this.snapshots = snapshots;
-    this.ended = state.get(TaskStateNames.ENDED) != null;
+    this.ended = state.get(OperatorStateNames.ENDED) != null;
   }
 
   /** Its number in the job. */
@@ -61,7 +61,7 @@ public final class Task {
     }
     ended = true;
     code.endOfInput();
-    state.put(TaskStateNames.ENDED, new byte[] {1});
+    state.put(OperatorStateNames.ENDED, new byte[] {1});
     return true;
   }
 
@@ -71,11 +71,12 @@ public final class Task {
    *
    * @param overtaken what the barrier has overtaken: to be read after a restore, and so state
    */
-  void cut(Barrier barrier, Alignment alignment, List<Overtaken> overtaken, ChainOutputs outputs)
+  void cut(
+      Barrier barrier, Alignment alignment, List<InFlightRecords> overtaken, ChainOutputs outputs)
       throws Exception {
     long checkpointId = barrier.checkpointId();
     code.prepare(checkpointId);
-    Overtaken.keep(overtaken, state);
+    InFlightRecords.keep(overtaken, state);
     snapshots.prepared();
     for (OutputPort port : ports) {
       port.barrier(barrier);

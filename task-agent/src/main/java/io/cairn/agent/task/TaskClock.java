@@ -4,9 +4,9 @@ import io.cairn.api.EventClock;
 
 /** The time of the stream as the code of a keyed operator sees it. Of the task's thread. */
 final class TaskClock implements EventClock {
-  private long lateBefore = StreamTime.UNKNOWN;
-  private long passed = StreamTime.UNKNOWN;
-  private long inOther = StreamTime.UNKNOWN;
+  private long lateBefore = WatermarkValues.UNKNOWN;
+  private long passed = WatermarkValues.UNKNOWN;
+  private long inOther = WatermarkValues.UNKNOWN;
 
   /** A record or a timer of a key comes next. */
   void at(long keysTime, long tasksTime) {

@@ -21,7 +21,7 @@ public interface TaskCode {
   /**
    * The time of the stream has come so far; of the first operator of a chain.
    *
-   * @param millis see {@link StreamTime}
+   * @param millis see {@link WatermarkValues}
    * @return how far it goes on behind what was emitted
    */
   default long time(long millis) {

@@ -127,7 +127,7 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
   private void write(T record) throws Exception {
     for (int i = 0; i < edges.size(); i++) {
       RecordEncoder<T> encoded = encoder.orElseThrow();
-      edges.get(i).write(record, encoded.octets(), encoded.length());
+      edges.get(i).write(record, encoded.bytes(), encoded.length());
     }
   }
 

@@ -31,10 +31,13 @@ final class WatermarkCombiner {
 
   /** A split or a channel. */
   interface Input {
-    /** The last watermark before the end, or {@link StreamTime#UNKNOWN}. */
+    /** The last watermark before the end, or {@link WatermarkValues#UNKNOWN}. */
     long watermark();
 
-    /** As of when it had nothing to read, by the combiner's clock, or {@link StreamTime#ACTIVE}. */
+    /**
+     * As of when it had nothing to read, by the combiner's clock, or {@link
+     * WatermarkValues#ACTIVE}.
+     */
     long idleAsOf();
 
     default boolean hasEnded() {
@@ -49,9 +52,9 @@ final class WatermarkCombiner {
   /** Candidates that wait for proof, the oldest first. */
   private final ArrayDeque<Sample> samples = new ArrayDeque<>();
 
-  private long watermark = StreamTime.UNKNOWN;
-  private long candidate = StreamTime.UNKNOWN;
-  private long leastActive = StreamTime.UNKNOWN;
+  private long watermark = WatermarkValues.UNKNOWN;
+  private long candidate = WatermarkValues.UNKNOWN;
+  private long leastActive = WatermarkValues.UNKNOWN;
   private long futureLimit = Long.MAX_VALUE;
   private long nowMillis = Long.MIN_VALUE + STALE_PROOF_MILLIS;
 
@@ -59,7 +62,7 @@ final class WatermarkCombiner {
   private int slowestActive = -1;
 
   private int oldestIdle = -1;
-  private long oldestProof = StreamTime.UNTIL_FURTHER_NOTICE;
+  private long oldestProof = WatermarkValues.UNTIL_FURTHER_NOTICE;
 
   /** Looks at the list, which may change, on each {@link #combine}. */
   WatermarkCombiner(List<? extends Input> inputs) {
@@ -91,10 +94,10 @@ final class WatermarkCombiner {
 
   /** An input has changed. */
   void combine() {
-    long least = StreamTime.END;
-    long greatest = StreamTime.UNKNOWN;
-    long greatestSaneIdle = StreamTime.UNKNOWN;
-    long proof = StreamTime.UNTIL_FURTHER_NOTICE;
+    long least = WatermarkValues.END;
+    long greatest = WatermarkValues.UNKNOWN;
+    long greatestSaneIdle = WatermarkValues.UNKNOWN;
+    long proof = WatermarkValues.UNTIL_FURTHER_NOTICE;
     int active = -1;
     int idle = -1;
     for (int i = 0; i < inputs.size(); i++) {
@@ -104,7 +107,7 @@ final class WatermarkCombiner {
       if (input.hasEnded()) {
         continue;
       }
-      if (input.idleAsOf() == StreamTime.ACTIVE) {
+      if (input.idleAsOf() == WatermarkValues.ACTIVE) {
         active = active < 0 || own < least ? i : active;
         least = Math.min(least, own);
         continue;
@@ -123,11 +126,11 @@ final class WatermarkCombiner {
     leastActive = least;
     // Only when all inputs have ended does time end: an idle one may wake (FLINK-38477).
     candidate = active >= 0 || idle < 0 ? least : greatest;
-    if (candidate > futureLimit && StreamTime.isKnown(greatestSaneIdle)) {
+    if (candidate > futureLimit && WatermarkValues.isKnown(greatestSaneIdle)) {
       // The inputs disagree on what time it is. A pause of the sane ones must not settle that.
       candidate = greatestSaneIdle;
     }
-    if (proof == StreamTime.UNTIL_FURTHER_NOTICE) { // there is no proof to wait for
+    if (proof == WatermarkValues.UNTIL_FURTHER_NOTICE) { // there is no proof to wait for
       samples.clear();
       advanceTo(candidate);
     } else {
@@ -157,12 +160,12 @@ final class WatermarkCombiner {
     return watermark;
   }
 
-  /** As of when all inputs that have not ended were idle, or {@link StreamTime#ACTIVE}. */
+  /** As of when all inputs that have not ended were idle, or {@link WatermarkValues#ACTIVE}. */
   long idleAsOf() {
-    return slowestActive < 0 && oldestIdle >= 0 ? oldestProof : StreamTime.ACTIVE;
+    return slowestActive < 0 && oldestIdle >= 0 ? oldestProof : WatermarkValues.ACTIVE;
   }
 
-  /** The least watermark of the active inputs; {@link StreamTime#END} if there is none. */
+  /** The least watermark of the active inputs; {@link WatermarkValues#END} if there is none. */
   long leastActive() {
     return leastActive;
   }

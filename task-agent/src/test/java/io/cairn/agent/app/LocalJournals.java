@@ -27,8 +27,8 @@ final class LocalJournals {
   }
 
   /** Each has its length before it; behind the magic is its kind, of which 1 is a snapshot. */
-  private static long records(byte[] octets) {
-    ByteBuffer left = ByteBuffer.wrap(octets);
+  private static long records(byte[] bytes) {
+    ByteBuffer left = ByteBuffer.wrap(bytes);
     long snapshots = 0;
     while (left.remaining() > Integer.BYTES) {
       int length = left.getInt();

@@ -28,13 +28,13 @@ final class ChannelEvents implements InputChannel.Listener {
   }
 
   /** Waits for credit, as a task does. */
-  static void send(OutputChannel output, byte... octets)
+  static void send(OutputChannel output, byte... bytes)
       throws ChannelException, InterruptedException {
     Semaphore credit = new Semaphore(0);
     output.onCredit(credit::release);
     while (!output.isReady()) {
       credit.acquire();
     }
-    output.send(new ChannelBuffer(octets, octets.length));
+    output.send(new ChannelBuffer(bytes, bytes.length));
   }
 }

@@ -20,18 +20,18 @@ final class DataChannelFuzzTest {
   private static final ChannelKey KEY = new ChannelKey(1, 2, 0, 1, 3);
 
   @FuzzTest(maxDuration = "2m")
-  void anyBytesAreServedOrEndTheConnection(byte[] octets) {
-    serve(Unpooled.wrappedBuffer(octets));
+  void anyBytesAreServedOrEndTheConnection(byte[] bytes) {
+    serve(Unpooled.wrappedBuffer(bytes));
   }
 
   @FuzzTest(maxDuration = "2m")
-  void anyFramesAreServedOrEndTheConnection(byte[] octets) {
+  void anyFramesAreServedOrEndTheConnection(byte[] bytes) {
     ByteBuf preamble = Unpooled.buffer().writeBytes("CAIRNDAT".getBytes(StandardCharsets.US_ASCII));
     preamble.writeShort(1).writeByte(1).writeByte('c').writeByte(1).writeByte('a');
-    serve(Unpooled.wrappedBuffer(preamble, Unpooled.wrappedBuffer(octets)));
+    serve(Unpooled.wrappedBuffer(preamble, Unpooled.wrappedBuffer(bytes)));
   }
 
-  private static void serve(ByteBuf octets) {
+  private static void serve(ByteBuf bytes) {
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     Logger log = (Logger) LoggerFactory.getLogger(FrameHandler.class);
@@ -47,7 +47,7 @@ final class DataChannelFuzzTest {
           List.of(),
           new Preamble(() -> "c", "here", true),
           new IncomingConnection(registry));
-      channel.writeInbound(octets);
+      channel.writeInbound(bytes);
       boolean open = channel.isOpen();
       assertEquals(open ? 0 : 1, lines.list.size());
       assertTrue(receiver.buffers <= ChannelLimits.BUFFERS_PER_CHANNEL);

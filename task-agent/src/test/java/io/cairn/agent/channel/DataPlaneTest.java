@@ -63,7 +63,7 @@ class DataPlaneTest {
     for (int i = 0; i < 50; i++) {
       assertEquals(input, events.available.poll(10, TimeUnit.SECONDS));
       assertTrue(events.available.size() < ChannelLimits.BUFFERS_PER_CHANNEL);
-      assertArrayEquals(new byte[] {(byte) i}, events.buffers.take().octets());
+      assertArrayEquals(new byte[] {(byte) i}, events.buffers.take().bytes());
       input.release();
     }
     sending.join(10_000);

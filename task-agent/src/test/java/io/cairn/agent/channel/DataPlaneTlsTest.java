@@ -119,7 +119,7 @@ class DataPlaneTlsTest {
       assertEquals(input, events.available.poll(20, TimeUnit.SECONDS));
       ChannelBuffer buffer = events.buffers.take();
       input.release();
-      assertEquals(i, (buffer.octets()[0] & 0xff) | ((buffer.octets()[1] & 0xff) << 8));
+      assertEquals(i, (buffer.bytes()[0] & 0xff) | ((buffer.bytes()[1] & 0xff) << 8));
     }
     sending.get(20, TimeUnit.SECONDS);
   }

@@ -63,7 +63,7 @@ class ProvenDataPlaneTest {
     try (DataPlane sender = plane("a1", SECRET)) {
       ChannelEvents.send(open(sender, Duration.ofSeconds(30)), (byte) 7);
       assertEquals(input, events.available.poll(30, TimeUnit.SECONDS));
-      assertArrayEquals(new byte[] {7}, events.buffers.take().octets());
+      assertArrayEquals(new byte[] {7}, events.buffers.take().bytes());
     }
   }
 
@@ -80,7 +80,7 @@ class ProvenDataPlaneTest {
   }
 
   @Test
-  void a_stranger_hears_not_one_octet() throws Exception {
+  void a_stranger_hears_not_one_byte() throws Exception {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), receiver.port())) {
       socket.setSoTimeout(30_000);
       socket

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.agent.task.Barrier;
-import io.cairn.agent.task.Overtaken;
-import io.cairn.agent.task.TaskStateNames;
+import io.cairn.agent.task.InFlightRecords;
+import io.cairn.agent.task.OperatorStateNames;
 import io.cairn.api.GraphDescription;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
@@ -46,7 +46,7 @@ class ConsistentCutTest {
     assertTrue(restart(seed, true) > 0, "nothing was overtaken");
   }
 
-  /** Gives how many octets of records barriers have overtaken. */
+  /** Gives how many bytes of records barriers have overtaken. */
   private long restart(long seed, boolean overtaking) throws Exception {
     long overtaken = 0;
     Random random = new Random(seed);
@@ -142,15 +142,15 @@ class ConsistentCutTest {
         LoopbackAgents.Running running = agents.deploy(job, 1, 0, Map.of()).start()) {
       running.recorder().await("records that wait", outside::pileUp);
       Map<Integer, Long> then = overtaken(running.haltOvertaking(1));
-      assertTrue(then.values().stream().anyMatch(octets -> octets > 0));
+      assertTrue(then.values().stream().anyMatch(bytes -> bytes > 0));
       assertEquals(then, overtaken(running.overtaking(2)), "some were read after the cut");
     }
   }
 
   private static Map<Integer, Long> overtaken(Map<Integer, TaskSnapshot> cut) {
-    Map<Integer, Long> octets = new TreeMap<>();
-    cut.forEach((task, snapshot) -> octets.put(task, snapshot.overtakenBytes()));
-    return octets;
+    Map<Integer, Long> bytes = new TreeMap<>();
+    cut.forEach((task, snapshot) -> bytes.put(task, snapshot.overtakenBytes()));
+    return bytes;
   }
 
   @Test
@@ -220,7 +220,8 @@ class ConsistentCutTest {
         if (checking) {
           ValueState<Long> last = store.value("last", Serializers.longs());
           store.forEachKey("last", (key, group) -> actual.put(text(key), last.get()));
-          for (SequenceJob.Item item : Overtaken.records(store.taskState(), SequenceJob.ITEM)) {
+          for (SequenceJob.Item item :
+              InFlightRecords.records(store.operatorState(), SequenceJob.ITEM)) {
             Long before = actual.put(item.key(), item.number());
             assertEquals(
                 Math.max(0, item.number() - SequenceJob.SLOTS),
@@ -231,7 +232,8 @@ class ConsistentCutTest {
               "last", (key, group) -> assertTrue(KeyGroups.ownerOf(group, 128, 3) == instance));
         } else if (graph.operatorOf(task) <= 1) {
           long next =
-              ByteBuffer.wrap(store.taskState().getList(TaskStateNames.SPLITS).get(0)).getLong();
+              ByteBuffer.wrap(store.operatorState().getList(OperatorStateNames.SPLITS).get(0))
+                  .getLong();
           int source = graph.operatorOf(task) == 0 ? graph.instanceOf(task) : 2;
           for (long n = Math.max(1, next - SequenceJob.SLOTS); n < next; n++) {
             expected.put(new SequenceJob.Item("", source, n).key(), n);

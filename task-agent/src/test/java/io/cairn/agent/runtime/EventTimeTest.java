@@ -4,7 +4,7 @@ import static io.cairn.api.Aggregates.count;
 import static io.cairn.api.Serializers.longs;
 import static io.cairn.api.Serializers.records;
 import static io.cairn.api.Serializers.string;
-import static io.cairn.api.Windows.every;
+import static io.cairn.api.Windows.tumbling;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -83,9 +83,9 @@ class EventTimeTest {
                     sources,
                     () -> new GeneratorSource<Long>(n -> n, CLICKS, PER_SECOND),
                     longs())
-                .timedMillis(EventTimeTest::timeOf, Duration.ofMillis(LATENESS))
+                .withWatermarksMillis(EventTimeTest::timeOf, Duration.ofMillis(LATENESS))
                 .keyBy(click -> click % KEYS, longs())
-                .window(every(Duration.ofMillis(SIZE)))
+                .window(tumbling(Duration.ofMillis(SIZE)))
                 .aggregate("views", counters, count(), Views::new, records(Views.class))
                 .keyBy(Views::name, string())
                 .process("tally", 1, Tally::new, longs()),

@@ -2,7 +2,7 @@ package io.cairn.agent.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.agent.task.TimeReached;
+import io.cairn.agent.task.ChainWatermark;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +10,7 @@ class HealthWatchTest {
   private final HealthWatch watch = new HealthWatch();
   private long lateRecords;
 
-  private TaskHealth look(int second, long read, int queuePercent, TimeReached watermark) {
+  private TaskHealth look(int second, long read, int queuePercent, ChainWatermark watermark) {
     TaskLoad.StreamClock time = new TaskLoad.StreamClock(watermark, 0);
     TaskLoad load = new TaskLoad(1, 1, "daily/0", read, 0, 0, 0, 0, null, time, queuePercent);
     return watch.look(
@@ -21,13 +21,13 @@ class HealthWatchTest {
         TimeUnit.SECONDS.toNanos(second));
   }
 
-  private long heldSeconds(int second, long read, int queuePercent, TimeReached watermark) {
+  private long heldSeconds(int second, long read, int queuePercent, ChainWatermark watermark) {
     return TimeUnit.NANOSECONDS.toSeconds(
         look(second, read, queuePercent, watermark).watermarkHeldNanos());
   }
 
-  private static TimeReached at(long millis) {
-    return new TimeReached(millis, 0, "");
+  private static ChainWatermark at(long millis) {
+    return new ChainWatermark(millis, 0, "");
   }
 
   @Test
@@ -50,7 +50,7 @@ class HealthWatchTest {
   void aWatermarkThatStandsBecauseAllInputIsIdleIsTheJobsChoice() {
     assertEquals(0, heldSeconds(0, 1, 0, at(5)));
     assertEquals(0, heldSeconds(2, 2, 0, at(5)));
-    assertEquals(0, heldSeconds(20, 2, 0, new TimeReached(5, 0, "", true, 0)));
+    assertEquals(0, heldSeconds(20, 2, 0, new ChainWatermark(5, 0, "", true, 0)));
     assertEquals(0, heldSeconds(600, 3, 0, at(5)), "another record that is older than the newest");
   }
 

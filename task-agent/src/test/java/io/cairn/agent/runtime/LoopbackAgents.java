@@ -97,7 +97,7 @@ final class LoopbackAgents implements AutoCloseable {
                   planes.get(i),
                   resources,
                   Map.of(),
-                  new JobFigures(),
+                  new UserMetrics(),
                   localStages,
                   Duration.ofSeconds(10)),
               directories(attempt),

@@ -225,7 +225,7 @@ final class SequenceJob implements Job {
     @Override
     public void open(TaskContext context) {
       speed = new Speed(context);
-      context.restored().ifPresent(octets -> count = ByteBuffer.wrap(octets).getLong());
+      context.restored().ifPresent(bytes -> count = ByteBuffer.wrap(bytes).getLong());
     }
 
     @Override

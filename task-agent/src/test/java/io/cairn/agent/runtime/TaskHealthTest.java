@@ -130,9 +130,9 @@ class TaskHealthTest {
     agents.close();
   }
 
-  private TaskMovement await(int task, Predicate<TaskMovement> condition) throws Exception {
+  private TaskActivity await(int task, Predicate<TaskActivity> condition) throws Exception {
     while (!Thread.interrupted()) {
-      for (TaskMovement seen : running.runtimes().get(0).movement()) {
+      for (TaskActivity seen : running.runtimes().get(0).movement()) {
         if (seen.load().number() == task && condition.test(seen)) {
           return seen;
         }

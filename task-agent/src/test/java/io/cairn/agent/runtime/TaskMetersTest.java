@@ -61,8 +61,8 @@ class TaskMetersTest {
     return metrics.page().lines().filter(line -> line.startsWith("cairn_user_")).toList();
   }
 
-  private static JobFigures on(Metrics metrics) {
-    JobFigures figures = new JobFigures();
+  private static UserMetrics on(Metrics metrics) {
+    UserMetrics figures = new UserMetrics();
     metrics.append(figures::page);
     return figures;
   }
@@ -116,7 +116,7 @@ class TaskMetersTest {
   void jobsThatMeanDifferentThingsByOneNameAreShownAll() {
     try (Metrics metrics = Metrics.ofThisProcess()) {
       String own = metrics.page();
-      JobFigures figures = on(metrics);
+      UserMetrics figures = on(metrics);
       try (TaskMeters one = new TaskMeters(figures, task(1));
           TaskMeters other = new TaskMeters(figures, task(2));
           TaskMeters third = new TaskMeters(figures, task(3))) {

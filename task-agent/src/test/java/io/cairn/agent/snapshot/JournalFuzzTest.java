@@ -34,13 +34,13 @@ final class JournalFuzzTest {
   @FuzzTest(maxDuration = "1m")
   void aRecordOfASmallSnapshotIsReadOrCorrupt(byte[] body) throws IOException {
     byte[] sealed = SealedBytes.seal("CRNSMAL1", out -> out.write(body));
-    byte[] octets =
+    byte[] bytes =
         ByteBuffer.allocate(Integer.BYTES + sealed.length)
             .putInt(sealed.length)
             .put(sealed)
             .array();
     try {
-      assertArrayEquals(octets, SmallRecord.read(octets, Path.of("f.journal"), 0).encode());
+      assertArrayEquals(bytes, SmallRecord.read(bytes, Path.of("f.journal"), 0).encode());
     } catch (CorruptSnapshotException corrupt) {
       assertTrue(corrupt.getMessage().contains("f.journal"), corrupt::getMessage);
     }

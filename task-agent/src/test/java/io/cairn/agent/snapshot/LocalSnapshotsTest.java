@@ -53,9 +53,9 @@ class LocalSnapshotsTest {
     take(other);
     snapshots.record(other);
     Path journal = directory.resolveSibling(directory.getFileName() + ".journal");
-    byte[] octets = Files.readAllBytes(journal);
-    for (int i = 0; i < octets.length; i++) {
-      byte[] damaged = octets.clone();
+    byte[] bytes = Files.readAllBytes(journal);
+    for (int i = 0; i < bytes.length; i++) {
+      byte[] damaged = bytes.clone();
       damaged[i] ^= 0x40;
       Files.createDirectories(directory);
       Files.write(journal, damaged);

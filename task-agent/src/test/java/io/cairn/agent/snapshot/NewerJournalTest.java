@@ -32,11 +32,11 @@ class NewerJournalTest {
   @Test
   void aSmallSnapshot() {
     byte[] sealed = SealedBytes.seal("CRNSMAL2", out -> out.writeInt(0));
-    byte[] octets =
+    byte[] bytes =
         ByteBuffer.allocate(Integer.BYTES + sealed.length)
             .putInt(sealed.length)
             .put(sealed)
             .array();
-    assertNewer("CRNSMAL2", () -> SmallRecord.read(octets, directory, 0));
+    assertNewer("CRNSMAL2", () -> SmallRecord.read(bytes, directory, 0));
   }
 }

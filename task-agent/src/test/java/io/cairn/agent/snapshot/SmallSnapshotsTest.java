@@ -127,9 +127,9 @@ final class SmallSnapshotsTest {
       Files.write(file, damaged);
       LocalSnapshots after = LocalSnapshots.open(root);
       List<SnapshotId> left = after.ofJob(7);
-      assertTrue(left.size() < 3, "octet " + i);
+      assertTrue(left.size() < 3, "byte " + i);
       boolean inContent = i % (whole.length / 3) >= Integer.BYTES;
-      assertTrue(!inContent || left.size() == 2, "octet " + i + " leaves " + left);
+      assertTrue(!inContent || left.size() == 2, "byte " + i + " leaves " + left);
       for (SnapshotId id : left) {
         assertEquals(content(id), find(after, id));
       }

@@ -20,9 +20,9 @@ import io.cairn.storage.snapshot.UploadRequest;
 import io.cairn.storage.snapshot.UploadSettings;
 import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.KeyedStateStore;
+import io.cairn.storage.state.OperatorStateStore;
 import io.cairn.storage.state.StateResources;
 import io.cairn.storage.state.StateSettings;
-import io.cairn.storage.state.TaskState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,8 +68,8 @@ class TaskRestorerTest {
           ValueState<Long> value = store.value("v", Serializers.longs());
           store.forEachKey(
               "v", (key, group) -> found.merge(new String(key, UTF_8), value.get(), Long::sum));
-          store.taskState().getList("splits").forEach(s -> splits.add(new String(s, UTF_8)));
-          assertArrayEquals(new byte[] {1}, store.taskState().get("ended"));
+          store.operatorState().getList("splits").forEach(s -> splits.add(new String(s, UTF_8)));
+          assertArrayEquals(new byte[] {1}, store.operatorState().get("ended"));
         }
       }
       assertEquals(KEYS, found.size());
@@ -130,8 +130,10 @@ class TaskRestorerTest {
         }
       }
       byte[] split = Integer.toString(instance).getBytes(UTF_8);
-      store.taskState().putList("splits", TaskState.Redistribution.SPLIT, List.of(split));
-      store.taskState().put("ended", new byte[] {1});
+      store
+          .operatorState()
+          .putList("splits", OperatorStateStore.Redistribution.SPLIT, List.of(split));
+      store.operatorState().put("ended", new byte[] {1});
       String name = "count/" + instance;
       LocalSnapshot local = store.snapshotLocal(root.resolve("snapshot-" + instance));
       UploadRequest request =

@@ -10,14 +10,14 @@ import java.io.IOException;
 final class ElementsFuzzTest {
 
   @FuzzTest(maxDuration = "1m")
-  void aBufferHoldsElementsOrIsRefused(byte[] octets) {
+  void aBufferHoldsElementsOrIsRefused(byte[] bytes) {
     ElementReader reader = new ElementReader();
-    reader.start(new ChannelBuffer(octets, octets.length));
-    int left = octets.length;
+    reader.start(new ChannelBuffer(bytes, bytes.length));
+    int left = bytes.length;
     try {
       while (reader.hasNext()) {
         left--;
-        assertTrue(left >= 0, "each element takes an octet");
+        assertTrue(left >= 0, "each element takes a byte");
         if (reader.next() == ElementReader.Kind.BARRIER) {
           reader.barrier();
         } else {

@@ -69,7 +69,7 @@ class ElementsTest {
             .open(new Listening(new ArrayDeque<>()));
     Exception e =
         assertThrows(IllegalArgumentException.class, () -> older.record(new byte[size], size));
-    assertTrue(e.getMessage().contains("1,048,576 octets"), e.getMessage());
+    assertTrue(e.getMessage().contains("1,048,576 bytes"), e.getMessage());
     assertTrue(e.getMessage().contains("run this release on each process"), e.getMessage());
   }
 
@@ -99,10 +99,10 @@ class ElementsTest {
   void damagedBuffersAreAnErrorAndNothingElse() {
     Random random = new Random(3);
     for (int i = 0; i < 20_000; i++) {
-      byte[] octets = new byte[random.nextInt(40)];
-      random.nextBytes(octets);
+      byte[] bytes = new byte[random.nextInt(40)];
+      random.nextBytes(bytes);
       ElementReader reader = new ElementReader();
-      reader.start(new ChannelBuffer(octets, octets.length));
+      reader.start(new ChannelBuffer(bytes, bytes.length));
       try {
         while (reader.hasNext()) {
           if (reader.next() == ElementReader.Kind.BARRIER) {

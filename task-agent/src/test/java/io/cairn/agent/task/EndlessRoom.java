@@ -2,15 +2,15 @@ package io.cairn.agent.task;
 
 /** What waits may take all there is; counts it. */
 final class EndlessRoom implements ChainOutputs.Room {
-  long octets;
+  long bytes;
 
   @Override
   public void take(int more) {
-    octets += more;
+    bytes += more;
   }
 
   @Override
   public void give(int fewer) {
-    octets -= fewer;
+    bytes -= fewer;
   }
 }

@@ -6,9 +6,9 @@ import static io.cairn.agent.task.PolledSource.YEAR_2099;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
 import io.cairn.protocol.FormatLevel;
-import io.cairn.storage.state.TaskState;
+import io.cairn.storage.state.OperatorStateStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -23,7 +23,7 @@ class FutureTimestampsTest {
   private static final String OTHER_NOW = "01000001a3185c500000056f74686572";
 
   private PolledSource source = new PolledSource(DEFAULTS);
-  private InputPart first = source.time.part("first");
+  private InputSplit first = source.time.part("first");
 
   FutureTimestampsTest() throws IOException {}
 
@@ -35,8 +35,8 @@ class FutureTimestampsTest {
   private void restore(boolean rewinds, String... splits) throws IOException {
     Lists state = new Lists();
     state.putList(
-        TaskStateNames.PARTS,
-        TaskState.Redistribution.UNION,
+        OperatorStateNames.PARTS,
+        OperatorStateStore.Redistribution.UNION,
         Arrays.stream(splits).map(HexFormat.of()::parseHex).toList());
     use(new PolledSource(DEFAULTS, state, rewinds, FormatLevel.NEWEST));
   }
@@ -57,7 +57,7 @@ class FutureTimestampsTest {
   @Test
   void neitherDoFirstRecordsWithWildDatesHoweverLongNothingFollows() {
     source.poll(0, () -> source.emit(first, YEAR_2099, YEAR_2099, 2 * YEAR_2099, 3 * YEAR_2099));
-    assertEquals(StreamTime.UNKNOWN, source.idleUntil(600_000));
+    assertEquals(WatermarkValues.UNKNOWN, source.idleUntil(600_000));
     assertEquals(600_000, emitUntil(601_000, 0));
   }
 
@@ -69,7 +69,7 @@ class FutureTimestampsTest {
 
   @Test
   void aStreamThatLivesInTheFutureIsTrustedAlsoAfterARestart() throws Exception {
-    assertEquals(StreamTime.UNKNOWN, emitUntil(9_000, YEAR_2099));
+    assertEquals(WatermarkValues.UNKNOWN, emitUntil(9_000, YEAR_2099));
     assertEquals(YEAR_2099 + 19_000, emitUntil(20_000, YEAR_2099));
     use(source.restarted(DEFAULTS));
     assertEquals(YEAR_2099 + DAY, emitUntil(1_000, YEAR_2099 + DAY));
@@ -94,7 +94,7 @@ class FutureTimestampsTest {
   @Test
   void aLimitThatTheJobSetsIsFirm() throws Exception {
     use(new PolledSource(DEFAULTS.maxAheadOfClock(Duration.ofSeconds(30))));
-    assertEquals(StreamTime.UNKNOWN, emitUntil(60_000, 31_000));
+    assertEquals(WatermarkValues.UNKNOWN, emitUntil(60_000, 31_000));
     assertEquals(90_000, emitUntil(61_000, 30_000));
   }
 

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 class HaltedMachineTest {
   private static final int RECORDS = 10;
   private static final Serializer<Long> LONGS = Serializers.longs();
-  private static final Overtaken.Origin ORIGIN = new Overtaken.Origin(0, "read", LONGS.schema());
+  private static final InFlightRecords.Origin ORIGIN =
+      new InFlightRecords.Origin(0, "read", LONGS.schema());
 
   private final List<Long> read = new ArrayList<>();
   private final Queue<ChannelBuffer> come = new ArrayDeque<>();
@@ -73,17 +74,17 @@ class HaltedMachineTest {
     }
   }
 
-  private static Overtaken records() throws Exception {
+  private static InFlightRecords records() throws Exception {
     Queue<ChannelBuffer> sent = new ArrayDeque<>();
     ChainOutputs outputs = new ChainOutputs(new EndlessRoom(), 1);
     OutputPort port = outputs.open(new Listening(sent));
     RecordEncoder<Long> encoder = new RecordEncoder<>(LONGS);
     for (long number = 0; number < RECORDS; number++) {
       encoder.encode(number);
-      port.record(encoder.octets(), encoder.length());
+      port.record(encoder.bytes(), encoder.length());
     }
     outputs.flush();
-    return new Overtaken(ORIGIN, sent.remove());
+    return new InFlightRecords(ORIGIN, sent.remove());
   }
 
   @Test
@@ -129,6 +130,6 @@ class HaltedMachineTest {
       machine.step(now, 0, 3);
     }
     assertEquals(before, read.size(), "records that are read again elsewhere");
-    assertEquals(RECORDS - before, Overtaken.records(state, LONGS).size());
+    assertEquals(RECORDS - before, InFlightRecords.records(state, LONGS).size());
   }
 }

@@ -3,13 +3,13 @@ package io.cairn.agent.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
-import io.cairn.api.TaskList;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
+import io.cairn.storage.state.OperatorStateStore;
 import io.cairn.storage.state.StateResources;
 import io.cairn.storage.state.StateSettings;
-import io.cairn.storage.state.TaskState;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,9 +23,9 @@ class HeldListTest {
     try (StateResources resources = new StateResources(8 << 20, 16 << 20)) {
       StateSettings settings = StateSettings.of(resources, 8, 0, 1);
       try (KeyedStateStore store = KeyedStateStore.open(directory.resolve("s"), settings)) {
-        TaskState state = store.taskState();
+        OperatorStateStore state = store.operatorState();
         HeldList<Long> list =
-            HeldList.open("list/a", Serializers.longs(), TaskList.Sharing.DEALT, state);
+            HeldList.open("list/a", Serializers.longs(), OperatorState.Redistribution.SPLIT, state);
         assertEquals(List.of(), list.get());
         list.set(List.of(1L, 2L));
         list.add(3L);
@@ -34,11 +34,14 @@ class HeldListTest {
         assertEquals(List.of(1L, 2L, 3L, 4L), list.get());
         assertEquals(
             List.of(1L, 2L, 3L),
-            HeldList.open("list/a", Serializers.longs(), TaskList.Sharing.DEALT, state).get());
-        state.putList("list/b", TaskState.Redistribution.UNION, List.of(new byte[9]));
+            HeldList.open("list/a", Serializers.longs(), OperatorState.Redistribution.SPLIT, state)
+                .get());
+        state.putList("list/b", OperatorStateStore.Redistribution.UNION, List.of(new byte[9]));
         assertThrows(
             IncompatibleStateException.class,
-            () -> HeldList.open("list/b", Serializers.longs(), TaskList.Sharing.TO_ALL, state));
+            () ->
+                HeldList.open(
+                    "list/b", Serializers.longs(), OperatorState.Redistribution.UNION, state));
       }
     }
   }

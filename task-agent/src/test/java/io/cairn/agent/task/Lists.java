@@ -1,6 +1,6 @@
 package io.cairn.agent.task;
 
-import io.cairn.storage.state.TaskState;
+import io.cairn.storage.state.OperatorStateStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +8,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a task that has only lists. */
-final class Lists implements TaskState {
+final class Lists implements OperatorStateStore {
   private final Map<String, List<byte[]>> lists = new HashMap<>();
 
   @Override

@@ -27,8 +27,8 @@ class OutputPortTest {
   private final ChainOutputs outputs = new ChainOutputs(room, 1);
   private final OutputPort port = outputs.open(channel);
 
-  private void record(int octets) throws Exception {
-    port.record(new byte[octets], octets);
+  private void record(int bytes) throws Exception {
+    port.record(new byte[bytes], bytes);
   }
 
   @Test
@@ -38,7 +38,7 @@ class OutputPortTest {
       record(ChannelLimits.BUFFER_BYTES);
     }
     assertTrue(outputs.isBlocked());
-    assertTrue(room.octets > 4 * ChannelLimits.BUFFER_BYTES);
+    assertTrue(room.bytes > 4 * ChannelLimits.BUFFER_BYTES);
     channel.credits = 3;
     outputs.credited(0, 0);
     assertEquals(3, sent.size());
@@ -46,7 +46,7 @@ class OutputPortTest {
     channel.credits = 3;
     outputs.credited(0, 0);
     assertFalse(outputs.isBlocked());
-    assertEquals(0, room.octets);
+    assertEquals(0, room.bytes);
   }
 
   private String sentAfter(long watermark, long idleAsOf) throws Exception {
@@ -54,15 +54,15 @@ class OutputPortTest {
     outputs.time(watermark, idleAsOf, 0);
     outputs.flushIfDue(TimeUnit.SECONDS.toNanos(1));
     ChannelBuffer buffer = sent.remove();
-    return HexFormat.of().formatHex(buffer.octets(), 0, buffer.length());
+    return HexFormat.of().formatHex(buffer.bytes(), 0, buffer.length());
   }
 
   @Test
   void idlenessFollowsTheWatermarkAndTheNextWatermarkEndsIt() throws Exception {
     assertEquals("00000000000000000502" + "00000000000000010004", sentAfter(5, 256));
     assertEquals("00000000000000020004", sentAfter(5, 512));
-    assertEquals("00000000000000000502", sentAfter(5, StreamTime.ACTIVE));
-    assertEquals("00800000000000000102", sentAfter(5, StreamTime.UNTIL_FURTHER_NOTICE));
+    assertEquals("00000000000000000502", sentAfter(5, WatermarkValues.ACTIVE));
+    assertEquals("00800000000000000102", sentAfter(5, WatermarkValues.UNTIL_FURTHER_NOTICE));
   }
 
   @Test
@@ -153,8 +153,8 @@ class OutputPortTest {
       }
       int underWay = receiver.come.stream().mapToInt(ChannelBuffer::length).sum();
       long millis = underWay / bytesPerMilli;
-      assertTrue(millis <= 500, bytesPerMilli + " octets/ms: " + millis + " ms under way");
-      assertTrue(millis >= 30, bytesPerMilli + " octets/ms: " + millis + " ms under way");
+      assertTrue(millis <= 500, bytesPerMilli + " bytes/ms: " + millis + " ms under way");
+      assertTrue(millis >= 30, bytesPerMilli + " bytes/ms: " + millis + " ms under way");
     }
   }
 

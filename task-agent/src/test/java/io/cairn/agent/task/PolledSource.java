@@ -1,7 +1,7 @@
 package io.cairn.agent.task;
 
 import io.cairn.api.EventTime;
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
 import io.cairn.api.Watermarks;
 import io.cairn.protocol.FormatLevel;
 import java.io.IOException;
@@ -43,7 +43,7 @@ final class PolledSource {
     return new PolledSource(settings, state, false, FormatLevel.NEWEST);
   }
 
-  void emit(InputPart split, long... timestamps) {
+  void emit(InputSplit split, long... timestamps) {
     split.begin();
     for (long timestamp : timestamps) {
       var unused = time.record(NOW + timestamp);
@@ -81,11 +81,11 @@ final class PolledSource {
   }
 
   boolean isIdle() {
-    return time.idleAsOf() != StreamTime.ACTIVE;
+    return time.idleAsOf() != WatermarkValues.ACTIVE;
   }
 
   private long watermark() {
-    return StreamTime.isKnown(watermark) ? watermark - NOW : watermark;
+    return WatermarkValues.isKnown(watermark) ? watermark - NOW : watermark;
   }
 
   private void step() {

@@ -10,24 +10,24 @@ import java.util.List;
 final class PreparedTransactionsFuzzTest {
 
   @FuzzTest(maxDuration = "2m")
-  void aListOfTransactionsIsReadOrRefused(byte[] octets) throws IOException {
+  void aListOfTransactionsIsReadOrRefused(byte[] bytes) throws IOException {
     PreparedTransactions read;
     try {
-      read = PreparedTransactions.decode(octets);
+      read = PreparedTransactions.decode(bytes);
     } catch (IOException refused) {
       return;
     }
-    assertArrayEquals(octets, read.encode(), "something is lost");
+    assertArrayEquals(bytes, read.encode(), "something is lost");
   }
 
   @FuzzTest(maxDuration = "2m")
-  void whatAnOlderInstanceLeftIsReadOrRefused(byte[] octets) throws IOException {
+  void whatAnOlderInstanceLeftIsReadOrRefused(byte[] bytes) throws IOException {
     try {
-      PreparedTransactions.decode(List.of(octets), instance -> true);
+      PreparedTransactions.decode(List.of(bytes), instance -> true);
     } catch (IOException refused) {
       return;
     }
-    PreparedTransactions others = PreparedTransactions.decode(List.of(octets), instance -> false);
+    PreparedTransactions others = PreparedTransactions.decode(List.of(bytes), instance -> false);
     assertArrayEquals(new PreparedTransactions().encode(), others.encode());
   }
 }

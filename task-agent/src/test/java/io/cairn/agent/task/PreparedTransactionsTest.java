@@ -54,19 +54,18 @@ class PreparedTransactionsTest {
     String golden =
         "000000010100000002000000000000000300000006706172742d33"
             + "000000000000000500000006706172742d35";
-    byte[] octets = HexFormat.of().parseHex(golden);
-    PreparedTransactions read = PreparedTransactions.decode(List.of(octets), older -> older == 1);
+    byte[] bytes = HexFormat.of().parseHex(golden);
+    PreparedTransactions read = PreparedTransactions.decode(List.of(bytes), older -> older == 1);
     assertArrayEquals("part-3".getBytes(StandardCharsets.US_ASCII), read.oldestUpTo(4));
     assertEquals(2, read.all().size());
-    assertArrayEquals(octets, read.encode(1));
+    assertArrayEquals(bytes, read.encode(1));
   }
 
   @Test
   void aListOfANewerReleaseIsNamedSo() throws Exception {
-    byte[] octets = new PreparedTransactions().encode();
-    octets[0] = 2;
-    IOException refused =
-        assertThrows(IOException.class, () -> PreparedTransactions.decode(octets));
+    byte[] bytes = new PreparedTransactions().encode();
+    bytes[0] = 2;
+    IOException refused = assertThrows(IOException.class, () -> PreparedTransactions.decode(bytes));
     assertTrue(refused.getMessage().contains("newer release of Cairn"), refused.getMessage());
   }
 
@@ -74,9 +73,9 @@ class PreparedTransactionsTest {
   void aTruncatedListIsRefused() throws Exception {
     PreparedTransactions prepared = new PreparedTransactions();
     prepared.add(3, new byte[100]);
-    byte[] octets = prepared.encode();
-    for (int length = 0; length < octets.length; length++) {
-      byte[] part = Arrays.copyOf(octets, length);
+    byte[] bytes = prepared.encode();
+    for (int length = 0; length < bytes.length; length++) {
+      byte[] part = Arrays.copyOf(bytes, length);
       assertThrows(IOException.class, () -> PreparedTransactions.decode(part));
     }
   }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The watermark of a source whose splits are active, idle, or out of reach. */
 class SourceTimeTest {
   private PolledSource source = new PolledSource(DEFAULTS);
-  private InputPart first = source.time.part("first");
+  private InputSplit first = source.time.part("first");
 
   SourceTimeTest() throws IOException {}
 
@@ -25,13 +25,13 @@ class SourceTimeTest {
     first = other.time.part("first");
   }
 
-  private void emitNow(InputPart split) {
+  private void emitNow(InputSplit split) {
     source.emit(split, source.now());
   }
 
   @Test
   void recordsMayBeSoMuchOlderThanTheNewestOne() {
-    assertEquals(StreamTime.UNKNOWN, source.poll(0, false, () -> {}));
+    assertEquals(WatermarkValues.UNKNOWN, source.poll(0, false, () -> {}));
     assertEquals(49_000, source.poll(1, false, () -> source.emit(first, 50_000, 49_500, 20_000)));
     assertEquals(49_000, source.poll(2, false, () -> source.emit(first, 49_900)));
     assertEquals(59_000, source.poll(3, false, () -> source.emit(first, 60_000)));
@@ -81,17 +81,17 @@ class SourceTimeTest {
 
   @Test
   void anIdleSplitHoldsNothingBackHoweverOldItsLastRecordIs() {
-    InputPart old = source.time.part("old");
+    InputSplit old = source.time.part("old");
     var unused = source.time.part("empty");
     source.poll(0, () -> source.emit(old, -DAY));
-    assertEquals(StreamTime.UNKNOWN, source.pollUntil(9_900, () -> emitNow(first)));
+    assertEquals(WatermarkValues.UNKNOWN, source.pollUntil(9_900, () -> emitNow(first)));
     assertEquals(18_900, source.pollUntil(20_000, () -> emitNow(first)));
     assertEquals(49_000, source.idleUntil(60_000), "nor when all are idle");
   }
 
   @Test
   void anIdleSplitThatWakesIsWaitedForAgain() {
-    InputPart second = source.time.part("second");
+    InputSplit second = source.time.part("second");
     assertEquals(18_900, source.pollUntil(20_000, () -> emitNow(first)));
     source.poll(20_100, () -> source.emit(second, 20_050));
     assertEquals(19_050, source.pollUntil(25_000, () -> emitNow(first)));
@@ -118,7 +118,7 @@ class SourceTimeTest {
 
   @Test
   void anOldProofLetsTheOthersGoOnlyAsFarAsTheyWereThen() {
-    InputPart second = source.time.part("second");
+    InputSplit second = source.time.part("second");
     source.pollUntil(20_000, () -> emitNow(first));
     long watermark =
         source.pollUntil(
@@ -143,10 +143,10 @@ class SourceTimeTest {
   @Test
   void aSplitThatHadNoRecordIsWaitedForAfterARestoreToo() throws Exception {
     var unused = source.time.part("second");
-    assertEquals(StreamTime.UNKNOWN, source.poll(0, false, () -> source.emit(first, 5_000)));
+    assertEquals(WatermarkValues.UNKNOWN, source.poll(0, false, () -> source.emit(first, 5_000)));
     use(source.restarted(DEFAULTS));
-    InputPart second = source.time.part("second");
-    assertEquals(StreamTime.UNKNOWN, source.poll(0, false, () -> {}));
+    InputSplit second = source.time.part("second");
+    assertEquals(WatermarkValues.UNKNOWN, source.poll(0, false, () -> {}));
     assertEquals(1_000, source.poll(1, false, () -> source.emit(second, 2_000)));
   }
 
@@ -182,9 +182,9 @@ class SourceTimeTest {
   void whileOlderAgentsMayReceiveNoProofIsSent() throws Exception {
     use(new PolledSource(DEFAULTS, new Lists(), false, 6));
     source.idleUntil(20_000);
-    assertEquals(StreamTime.UNTIL_FURTHER_NOTICE, source.time.idleAsOf());
+    assertEquals(WatermarkValues.UNTIL_FURTHER_NOTICE, source.time.idleAsOf());
     source.poll(20_100, () -> emitNow(first));
     assertEquals(49_000, source.idleUntil(60_000));
-    assertEquals(StreamTime.ACTIVE, source.time.idleAsOf());
+    assertEquals(WatermarkValues.ACTIVE, source.time.idleAsOf());
   }
 }

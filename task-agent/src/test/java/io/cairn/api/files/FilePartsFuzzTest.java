@@ -9,10 +9,10 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 final class FilePartsFuzzTest {
 
   @FuzzTest(maxDuration = "2m")
-  void aPartOfAFileIsReadOrRefused(byte[] octets) {
+  void aPartOfAFileIsReadOrRefused(byte[] bytes) {
     try {
-      FileSplit read = FileSplit.decode(octets);
-      assertArrayEquals(octets, read.encode());
+      FileSplit read = FileSplit.decode(bytes);
+      assertArrayEquals(bytes, read.encode());
       assertTrue(read.left() >= 0);
     } catch (IllegalArgumentException refused) {
       assertTrue(String.valueOf(refused.getMessage()).startsWith("not a part of a file source"));

@@ -124,11 +124,11 @@ class FileTailTest {
       if (!Files.exists(file(older)) || Files.exists(packed(older))) {
         return;
       }
-      ByteArrayOutputStream octets = new ByteArrayOutputStream();
-      try (GZIPOutputStream out = new GZIPOutputStream(octets)) {
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
         out.write(Files.readAllBytes(file(older)));
       }
-      byte[] all = octets.toByteArray();
+      byte[] all = bytes.toByteArray();
       Files.write(packed(older), Arrays.copyOf(all, all.length / 2));
       reader.maybePoll();
       Files.write(packed(older), all, StandardOpenOption.TRUNCATE_EXISTING);
@@ -335,8 +335,8 @@ class FileTailTest {
   }
 
   private static <R extends Record> String stored(Class<R> type, R record) throws IOException {
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
-    Serializers.records(type).write(record, new DataOutputStream(octets));
-    return HexFormat.of().formatHex(octets.toByteArray());
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    Serializers.records(type).write(record, new DataOutputStream(bytes));
+    return HexFormat.of().formatHex(bytes.toByteArray());
   }
 }

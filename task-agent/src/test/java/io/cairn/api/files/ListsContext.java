@@ -1,8 +1,8 @@
 package io.cairn.api.files;
 
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The context of a source that keeps lists in its checkpoints, as octets. */
+/** The context of a source that keeps lists in its checkpoints, as bytes. */
 final class ListsContext {
   private final Map<String, List<byte[]>> lists = new HashMap<>();
   private final Map<String, Runnable> keep = new HashMap<>();
@@ -56,19 +56,19 @@ final class ListsContext {
             new Class<?>[] {TaskContext.class},
             (proxy, method, arguments) ->
                 switch (method.getName()) {
-                  case "taskList" -> list((String) arguments[0], (Serializer<?>) arguments[1]);
+                  case "operatorState" -> list((String) arguments[0], (Serializer<?>) arguments[1]);
                   case "restored" -> restored ? Optional.of(new byte[0]) : Optional.empty();
                   default -> method.invoke(context, arguments);
                 });
   }
 
-  private <V> TaskList<V> list(String name, Serializer<V> form) throws IOException {
+  private <V> OperatorState<V> list(String name, Serializer<V> form) throws IOException {
     List<V> elements = new ArrayList<>();
-    for (byte[] octets : lists.getOrDefault(name, List.of())) {
-      elements.add(form.read(new DataInputStream(new ByteArrayInputStream(octets))));
+    for (byte[] bytes : lists.getOrDefault(name, List.of())) {
+      elements.add(form.read(new DataInputStream(new ByteArrayInputStream(bytes))));
     }
-    keep.put(name, () -> lists.put(name, elements.stream().map(one -> octets(one, form)).toList()));
-    return new TaskList<>() {
+    keep.put(name, () -> lists.put(name, elements.stream().map(one -> bytes(one, form)).toList()));
+    return new OperatorState<>() {
       @Override
       public List<V> get() {
         return List.copyOf(elements);
@@ -87,13 +87,13 @@ final class ListsContext {
     };
   }
 
-  private static <V> byte[] octets(V element, Serializer<V> form) {
-    ByteArrayOutputStream octets = new ByteArrayOutputStream();
+  private static <V> byte[] bytes(V element, Serializer<V> form) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {
-      form.write(element, new DataOutputStream(octets));
+      form.write(element, new DataOutputStream(bytes));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return octets.toByteArray();
+    return bytes.toByteArray();
   }
 }

@@ -5,9 +5,9 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -110,7 +110,9 @@ class LogRotationTest {
     TaskContext restored = lists.checkpoint().of(TestContext.of(0, 2), true);
     assertEquals(
         List.of("/"),
-        restored.taskList("tailed-logs", Serializers.string(), TaskList.Sharing.TO_ALL).get());
+        restored
+            .operatorState("tailed-logs", Serializers.string(), OperatorState.Redistribution.UNION)
+            .get());
   }
 
   @ParameterizedTest

@@ -2,9 +2,9 @@ package io.cairn.api.files;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import java.io.OutputStream;
 import java.lang.reflect.Proxy;
 import java.net.URI;
@@ -35,7 +35,7 @@ class SinkVersionTest {
     }
 
     @Override
-    public RecordWriter<String> begin(OutputStream octets) {
+    public RecordWriter<String> begin(OutputStream bytes) {
       throw new UnsupportedOperationException();
     }
   }
@@ -72,14 +72,14 @@ class SinkVersionTest {
             SinkVersionTest.class.getClassLoader(),
             new Class<?>[] {TaskContext.class},
             (proxy, method, arguments) ->
-                method.getName().equals("taskList")
+                method.getName().equals("operatorState")
                     ? list(lists, (String) arguments[0], (Serializer<?>) arguments[1])
                     : method.invoke(plain, arguments));
   }
 
-  private static TaskList<String> list(
+  private static OperatorState<String> list(
       Map<String, List<String>> lists, String name, Serializer<?> unused) {
-    return new TaskList<>() {
+    return new OperatorState<>() {
       @Override
       public List<String> get() {
         return lists.getOrDefault(name, List.of());

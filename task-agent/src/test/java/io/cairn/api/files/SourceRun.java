@@ -8,7 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.BadRecordPolicy;
-import io.cairn.api.InputPart;
+import io.cairn.api.InputSplit;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.SideOutput;
@@ -97,7 +97,7 @@ final class SourceRun implements AutoCloseable {
             (proxy, method, arguments) ->
                 switch (method.getName()) {
                   case "badRecordPolicy" -> set;
-                  case "inputPart" -> new Part((String) arguments[0]);
+                  case "inputSplit" -> new Part((String) arguments[0]);
                   default -> method.invoke(context, arguments);
                 });
   }
@@ -179,7 +179,7 @@ final class SourceRun implements AutoCloseable {
     }
   }
 
-  private final class Part implements InputPart {
+  private final class Part implements InputSplit {
     private final String id;
 
     Part(String id) {

@@ -104,7 +104,7 @@ class TextAsSavedTest {
     return read;
   }
 
-  private URI write(byte[] octets) throws IOException {
-    return Files.write(Files.createTempFile(directory, "lines", ""), octets).toUri();
+  private URI write(byte[] bytes) throws IOException {
+    return Files.write(Files.createTempFile(directory, "lines", ""), bytes).toUri();
   }
 }

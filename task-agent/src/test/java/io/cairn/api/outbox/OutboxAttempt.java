@@ -3,11 +3,11 @@ package io.cairn.api.outbox;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.JobArguments;
 import io.cairn.api.KeyGroupRange;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskBlocks;
 import io.cairn.api.TaskContext;
-import io.cairn.api.TaskList;
 import io.cairn.storage.blob.BlobStore;
 import java.net.URI;
 import java.util.ArrayList;
@@ -104,9 +104,10 @@ final class OutboxAttempt implements TaskContext {
 
   @Override
   @SuppressWarnings("unchecked")
-  public <V> TaskList<V> taskList(String name, Serializer<V> form, TaskList.Sharing sharing) {
+  public <V> OperatorState<V> operatorState(
+      String name, Serializer<V> form, OperatorState.Redistribution sharing) {
     List<V> list = (List<V>) state.lists().computeIfAbsent(name, none -> new ArrayList<>());
-    return new TaskList<>() {
+    return new OperatorState<>() {
       @Override
       public List<V> get() {
         return List.copyOf(list);

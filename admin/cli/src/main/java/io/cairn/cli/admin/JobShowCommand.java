@@ -39,7 +39,7 @@ final class JobShowCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     String path = AdminOptions.ofJob(job, "");
-    admin.show(spec, admin.ask(client -> JobMovement.with(client, path)), JobShowCommand::lines);
+    admin.show(spec, admin.ask(client -> JobProgress.with(client, path)), JobShowCommand::lines);
     return ExitCode.OK;
   }
 
@@ -114,7 +114,7 @@ final class JobShowCommand implements Callable<Integer> {
       lines.add("no tasks are placed");
       return lines;
     }
-    JobMovement.table(placement, job.path("movement"), look).forEach(lines::add);
+    JobProgress.table(placement, job.path("movement"), look).forEach(lines::add);
     return lines;
   }
 

@@ -90,9 +90,9 @@ public final class ShowFileCommand implements Callable<Integer> {
     String typed = uri.getPath().substring(uri.getPath().lastIndexOf('/') + 1);
     try (BlobStore store = BlobStores.open(uri.resolve("."), hadoop)) {
       String name = typed.isEmpty() ? first(store) : typed;
-      try (BlobInput octets = store.openForeign(name)) {
+      try (BlobInput bytes = store.openForeign(name)) {
         String last = name.substring(name.lastIndexOf('/') + 1);
-        output.show(spec, json(name, FileContent.of(octets, last, rows, encoding)), this::lines);
+        output.show(spec, json(name, FileContent.of(bytes, last, rows, encoding)), this::lines);
         return ExitCode.OK;
       }
     } catch (NoSuchFileException | FileNotFoundException e) {

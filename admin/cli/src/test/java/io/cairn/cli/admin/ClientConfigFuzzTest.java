@@ -15,10 +15,10 @@ import java.util.Optional;
 final class ClientConfigFuzzTest {
 
   @FuzzTest(maxDuration = "2m")
-  void anyFileNamesCoordinatorsOrIsRefusedInOneLine(byte[] octets) throws IOException {
+  void anyFileNamesCoordinatorsOrIsRefusedInOneLine(byte[] bytes) throws IOException {
     Path file = Files.createTempFile("fuzz", ".yaml");
     try {
-      Files.write(file, octets);
+      Files.write(file, bytes);
       Map<String, String> environment = Map.of(ClientConfig.VARIABLE, file.toString());
       Optional<String> named = ClientConfig.coordinators(environment, file);
       named.ifPresent(ClientConfigFuzzTest::parse);
@@ -31,8 +31,8 @@ final class ClientConfigFuzzTest {
   }
 
   @FuzzTest(maxDuration = "2m")
-  void anyAddressesAreReadOrRefusedInOneLine(byte[] octets) {
-    parse(new String(octets, StandardCharsets.UTF_8));
+  void anyAddressesAreReadOrRefusedInOneLine(byte[] bytes) {
+    parse(new String(bytes, StandardCharsets.UTF_8));
   }
 
   private static void parse(String addresses) {

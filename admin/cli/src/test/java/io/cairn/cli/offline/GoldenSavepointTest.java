@@ -74,7 +74,7 @@ final class GoldenSavepointTest {
             readCounts(state, totals);
           } else {
             String list = task == 0 ? "splits" : "prepared";
-            assertEquals(task == 0 ? 2 : 1, state.taskState().getList(list).size());
+            assertEquals(task == 0 ? 2 : 1, state.operatorState().getList(list).size());
           }
         }
       }
@@ -92,8 +92,9 @@ final class GoldenSavepointTest {
 
   private static void readCounts(KeyedStateStore state, Map<String, Long> totals) {
     assertArrayEquals(
-        "what snapshot() gave".getBytes(StandardCharsets.US_ASCII), state.taskState().get("user"));
-    assertEquals(2, state.taskState().getList("list/seen").size());
+        "what snapshot() gave".getBytes(StandardCharsets.US_ASCII),
+        state.operatorState().get("user"));
+    assertEquals(2, state.operatorState().getList("list/seen").size());
     ValueState<Long> total = state.value("totals", Serializers.longs());
     ListState<String> last = state.list("last", Serializers.string());
     MapState<String, Long> byDay = state.map("by-day", Serializers.string(), Serializers.longs());

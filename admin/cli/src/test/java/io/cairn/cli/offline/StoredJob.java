@@ -90,7 +90,7 @@ final class StoredJob {
   private static byte[] source(Path work, StateResources resources) throws IOException {
     StateSettings settings = StateSettings.of(resources, 128, 0, 1);
     try (KeyedStateStore store = KeyedStateStore.open(work.resolve("in"), settings)) {
-      store.taskState().put("position", new byte[] {7});
+      store.operatorState().put("position", new byte[] {7});
       Path directory = work.resolve("in-2");
       var unused = store.snapshotLocal(directory);
       return Files.readAllBytes(directory.resolve(LocalSnapshot.TASK_STATE_FILE));

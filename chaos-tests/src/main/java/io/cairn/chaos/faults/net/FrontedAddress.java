@@ -14,7 +14,7 @@ public record FrontedAddress(HostPort bind, HostPort front) {
 
   private static final int HIGHEST_PORT = 32_000;
 
-  /** Numbers from 1 on; the last octet of an address. */
+  /** Numbers from 1 on; the last byte of an address. */
   private static final int HIGHEST_NUMBER = 254;
 
   /** A free port on two addresses of the loopback device, which belong to this process alone. */

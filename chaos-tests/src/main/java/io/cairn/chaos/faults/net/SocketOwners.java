@@ -67,9 +67,9 @@ final class SocketOwners {
     if (!(address.getAddress() instanceof Inet4Address four)) {
       throw new IllegalArgumentException("no IPv4 address: " + address);
     }
-    byte[] octets = four.getAddress();
+    byte[] bytes = four.getAddress();
     return String.format(
-        "%02X%02X%02X%02X:%04X", octets[3], octets[2], octets[1], octets[0], address.getPort());
+        "%02X%02X%02X%02X:%04X", bytes[3], bytes[2], bytes[1], bytes[0], address.getPort());
   }
 
   private static boolean holds(long pid, String link) {

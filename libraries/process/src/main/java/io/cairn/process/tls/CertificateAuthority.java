@@ -31,8 +31,8 @@ import javax.security.auth.x500.X500Principal;
 public final class CertificateAuthority {
   private static final String SIGNATURE = "SHA256withECDSA";
   private static final byte[] SIGNATURE_ID = Der.sequence(Der.oid("1.2.840.10045.4.3.2"));
-  private static final int SERIAL_BITS = 127; // positive, at most 20 octets
-  private static final int KEY_ID_OCTETS = 20; // RFC 7093, section 2, method 1
+  private static final int SERIAL_BITS = 127; // positive, at most 20 bytes
+  private static final int KEY_ID_BYTES = 20; // RFC 7093, section 2, method 1
   private static final int SIGNS_CERTIFICATES = 0b0000_0110;
   private static final int SIGNS = 0b1000_0000;
 
@@ -69,7 +69,7 @@ public final class CertificateAuthority {
     List<byte[]> extensions = new ArrayList<>();
     extensions.add(extension("2.5.29.19", true, Der.sequence(Der.bool(true))));
     extensions.add(extension("2.5.29.15", true, Der.flags(SIGNS_CERTIFICATES)));
-    extensions.add(extension("2.5.29.14", false, Der.octets(keyId(pair.getPublic()))));
+    extensions.add(extension("2.5.29.14", false, Der.bytes(keyId(pair.getPublic()))));
     Body body = new Body(subject, pair.getPublic(), validity, extensions);
     return new CertificateAuthority(
         new Issued(body.signed(subject, pair.getPrivate()), pair.getPrivate()));
@@ -120,7 +120,7 @@ public final class CertificateAuthority {
       extensions.add(extension("2.5.29.17", false, Der.sequence(hosts)));
     }
     byte[] issuerKey = keyId(self.certificate().getPublicKey());
-    extensions.add(extension("2.5.29.14", false, Der.octets(keyId(pair.getPublic()))));
+    extensions.add(extension("2.5.29.14", false, Der.bytes(keyId(pair.getPublic()))));
     extensions.add(extension("2.5.29.35", false, Der.sequence(Der.implicit(0, issuerKey))));
     Body body = new Body(subject, pair.getPublic(), validity, extensions);
     X500Principal issuer = self.certificate().getSubjectX500Principal();
@@ -152,7 +152,7 @@ public final class CertificateAuthority {
   }
 
   private static byte[] extension(String id, boolean critical, byte[] value) {
-    byte[] content = Der.octets(value);
+    byte[] content = Der.bytes(value);
     return critical
         ? Der.sequence(Der.oid(id), Der.bool(true), content)
         : Der.sequence(Der.oid(id), content);
@@ -171,7 +171,7 @@ public final class CertificateAuthority {
   private static byte[] keyId(PublicKey key) {
     try {
       byte[] hash = MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
-      return Arrays.copyOf(hash, KEY_ID_OCTETS);
+      return Arrays.copyOf(hash, KEY_ID_BYTES);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }

@@ -36,18 +36,18 @@ final class Der {
     return value(0x02, value.toByteArray());
   }
 
-  /** Whole octets. */
-  static byte[] bits(byte[] octets) {
-    return value(0x03, join(new byte[1], octets));
+  /** Whole bytes. */
+  static byte[] bits(byte[] bytes) {
+    return value(0x03, join(new byte[1], bytes));
   }
 
-  /** Named bits: the first is the octet's highest. */
+  /** Named bits: the first is the byte's highest. */
   static byte[] flags(int octet) {
     return value(0x03, new byte[] {(byte) Integer.numberOfTrailingZeros(octet), (byte) octet});
   }
 
-  static byte[] octets(byte[] octets) {
-    return value(0x04, octets);
+  static byte[] bytes(byte[] bytes) {
+    return value(0x04, bytes);
   }
 
   /** Of a dotted name. */

@@ -10,9 +10,9 @@ import java.time.Duration;
 final class ConfigFuzzTest {
 
   @FuzzTest(maxDuration = "2m")
-  void anyTextIsReadOrRefusedInOneLine(byte[] octets) {
+  void anyTextIsReadOrRefusedInOneLine(byte[] bytes) {
     try {
-      read(ConfigFile.parse("c1.yaml", new String(octets, StandardCharsets.UTF_8)));
+      read(ConfigFile.parse("c1.yaml", new String(bytes, StandardCharsets.UTF_8)));
     } catch (ConfigException refused) {
       String line = String.valueOf(refused.getMessage());
       assertTrue(line.startsWith("c1.yaml:"), line);

@@ -95,7 +95,7 @@ final class FramedPipeline<I extends MessageLite, O extends MessageLite>
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf frame, List<Object> out)
         throws IOException {
-      // From memory: protobuf reads a stream at half the speed, octet by octet.
+      // From memory: protobuf reads a stream at half the speed, byte by byte.
       out.add(parser.parseFrom(frame.nioBuffer()));
     }
   }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * the connection only then becomes active. Sent, in this order:
  *
  * <pre>
- * connecting  preamble of protocol A (8 octets), random number (32)
+ * connecting  preamble of protocol A (8 bytes), random number (32)
  * accepting   preamble of protocol A (8), random number (32)
  * connecting  proof (32)
  * accepting   proof (32)

@@ -24,25 +24,25 @@ import org.slf4j.LoggerFactory;
 final class FramedChannelFuzzTest {
 
   @FuzzTest(maxDuration = "2m")
-  void anyBytesAreMessagesOrEndTheConnection(byte[] octets) throws Exception {
-    serve(Unpooled.wrappedBuffer(octets));
+  void anyBytesAreMessagesOrEndTheConnection(byte[] bytes) throws Exception {
+    serve(Unpooled.wrappedBuffer(bytes));
   }
 
   @FuzzTest(maxDuration = "2m")
-  void anyFramesAreMessagesOrEndTheConnection(byte[] octets) throws Exception {
-    serve(Unpooled.wrappedBuffer(FramedPreamble.SESSION.toBytes(), Unpooled.wrappedBuffer(octets)));
+  void anyFramesAreMessagesOrEndTheConnection(byte[] bytes) throws Exception {
+    serve(Unpooled.wrappedBuffer(FramedPreamble.SESSION.toBytes(), Unpooled.wrappedBuffer(bytes)));
   }
 
-  /** The whole at once, and in pieces whose length the first octet gives. */
-  private static void serve(ByteBuf octets) throws Exception {
-    Heard atOnce = serve(octets.duplicate(), Integer.MAX_VALUE);
-    int piece = octets.isReadable() ? 1 + (octets.getByte(octets.writerIndex() - 1) & 0x1f) : 1;
-    Heard inPieces = serve(octets.duplicate(), piece);
+  /** The whole at once, and in pieces whose length the first byte gives. */
+  private static void serve(ByteBuf bytes) throws Exception {
+    Heard atOnce = serve(bytes.duplicate(), Integer.MAX_VALUE);
+    int piece = bytes.isReadable() ? 1 + (bytes.getByte(bytes.writerIndex() - 1) & 0x1f) : 1;
+    Heard inPieces = serve(bytes.duplicate(), piece);
     assertEquals(atOnce.messages, inPieces.messages);
     assertEquals(atOnce.closed, inPieces.closed);
   }
 
-  private static Heard serve(ByteBuf octets, int piece) throws InvalidProtocolBufferException {
+  private static Heard serve(ByteBuf bytes, int piece) throws InvalidProtocolBufferException {
     ListAppender<ILoggingEvent> lines = new ListAppender<>();
     lines.start();
     Logger log = (Logger) LoggerFactory.getLogger("io.cairn.protocol.channel");
@@ -53,9 +53,9 @@ final class FramedChannelFuzzTest {
         new EmbeddedChannel(
             new FramedPipeline<>(FramedPreamble.SESSION, AgentMessage.parser(), () -> heard));
     try {
-      while (octets.isReadable() && channel.isOpen()) {
-        int length = Math.min(piece, octets.readableBytes());
-        channel.writeInbound(octets.readSlice(length).copy());
+      while (bytes.isReadable() && channel.isOpen()) {
+        int length = Math.min(piece, bytes.readableBytes());
+        channel.writeInbound(bytes.readSlice(length).copy());
       }
       boolean open = channel.isOpen();
       assertEquals(open ? 0 : 1, lines.list.size(), () -> "lines: " + lines.list);

@@ -168,7 +168,7 @@ class ProofGateTest {
   }
 
   @Test
-  void strangers_hear_not_one_octet() throws Exception {
+  void strangers_hear_not_one_byte() throws Exception {
     for (String sent :
         new String[] {"GET / HTTP/1.1\r\n\r\n", "CAIRNS\0\1", "CAIRNA\0\2 and more"}) {
       try (Socket socket = open()) {

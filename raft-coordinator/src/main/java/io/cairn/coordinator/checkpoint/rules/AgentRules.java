@@ -136,8 +136,8 @@ final class AgentRules {
         boolean live = job.status().hasLiveAttempt();
         next =
             live
-                ? PartRules.fail(next, job, failed, cause, salvage)
-                : PartRules.failMore(next, job, failed);
+                ? RegionRules.fail(next, job, failed, cause, salvage)
+                : RegionRules.failMore(next, job, failed);
       }
     }
     return next;

@@ -1,7 +1,7 @@
 package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.event.Event;
-import io.cairn.coordinator.checkpoint.graph.GraphParts;
+import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.member.CounterFloors;
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
@@ -187,7 +187,7 @@ public final class CheckpointRules {
         || !graph.hasTask(task)) {
       return began;
     }
-    int part = new GraphParts(graph).of(task);
+    int part = new FailoverRegions(graph).of(task);
     return attempt.parts().attempt(part).equals(began) ? checkpoint.attempt() : Attempt.NONE;
   }
 

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.checkpoint.rules;
 
-import io.cairn.coordinator.checkpoint.graph.GraphParts;
+import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -83,7 +83,7 @@ public final class Slots {
     if (!attempt.isPartlyDown()) {
       return List.of();
     }
-    GraphParts parts = new GraphParts(graph);
+    FailoverRegions parts = new FailoverRegions(graph);
     List<Placement> places = new ArrayList<>();
     for (Placement place : attempt.placement()) {
       boolean down = attempt.parts().isDown(parts.of(places.size()));

@@ -33,7 +33,7 @@ final class TaskRules {
     }
     AttemptTask known = attempt.tasks().get(event.task());
     if (event.phase() == TaskPhase.FAILED && !attempt.status().isLive()) {
-      return Verdict.accepted(PartRules.failMore(state, job, task -> task == event.task()));
+      return Verdict.accepted(RegionRules.failMore(state, job, task -> task == event.task()));
     }
     if (event.phase() == TaskPhase.FAILED) {
       JobState kept = RescaleRules.takenBack(job);
@@ -49,7 +49,8 @@ final class TaskRules {
         return Verdict.accepted(JobRules.failForGood(next, kept, cause));
       }
       return Verdict.accepted(
-          PartRules.fail(next, kept, task -> back || task == event.task(), cause, event.salvage()));
+          RegionRules.fail(
+              next, kept, task -> back || task == event.task(), cause, event.salvage()));
     }
     boolean atEnd = event.phase() == TaskPhase.END_OF_INPUT;
     if (atEnd && !graph.isSource(event.task())) {
@@ -71,7 +72,7 @@ final class TaskRules {
 
   /** It has completed nothing yet; what has run before is never given up at once. */
   private static boolean isNew(ClusterState state, JobState job) {
-    return state.members().format() >= PartRules.LEVEL
+    return state.members().format() >= RegionRules.LEVEL
         && job.status() == JobStatus.DEPLOYING
         && job.newestCompleted().isNone();
   }

@@ -22,7 +22,7 @@ public final class SegmentPath implements Comparable<SegmentPath>, Hashed {
       Pattern.compile("segments/[0-9]{1,19}-[0-9]{1,19}-[A-Za-z0-9._-]+");
 
   private final String value;
-  private final byte[] octets;
+  private final byte[] bytes;
   private final long textHash;
 
   /** Checks the syntax. */
@@ -32,7 +32,7 @@ public final class SegmentPath implements Comparable<SegmentPath>, Hashed {
           "segment path must match " + SYNTAX + ", is " + Text.cut(value, MAX_LENGTH));
     }
     this.value = value;
-    this.octets = value.getBytes(StandardCharsets.US_ASCII);
+    this.bytes = value.getBytes(StandardCharsets.US_ASCII);
     this.textHash = Hash64.textHash(value);
   }
 
@@ -47,8 +47,8 @@ public final class SegmentPath implements Comparable<SegmentPath>, Hashed {
   }
 
   /** The path as it is written, for all tasks that name it; nobody changes them. */
-  public byte[] octets() {
-    return octets;
+  public byte[] bytes() {
+    return bytes;
   }
 
   /** Whether this was written for the checkpoint, in the attempt. */

@@ -10,8 +10,8 @@ import java.util.Arrays;
  * @param alignMillis from the first barrier to the last; of a checkpoint, the longest
  * @param localMillis of the local snapshot, on the task's thread; of a checkpoint, the longest
  * @param uploadMillis of the upload; of a checkpoint, the longest
- * @param uploadedBytes octets that went to the blob store
- * @param overtakenBytes octets of records that barriers have overtaken; not hashed
+ * @param uploadedBytes bytes that went to the blob store
+ * @param overtakenBytes bytes of records that barriers have overtaken; not hashed
  * @param costMicros by which it held the job up, as far as that can be told; not hashed
  */
 public record SnapshotStats(

@@ -1,8 +1,8 @@
 package io.cairn.coordinator.checkpoint.state;
 
-import io.cairn.coordinator.checkpoint.graph.AttemptParts;
-import io.cairn.coordinator.checkpoint.graph.GraphParts;
+import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.RegionAttempts;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Attempt;
 import io.cairn.coordinator.checkpoint.value.AttemptTask;
@@ -50,7 +50,7 @@ public record AttemptState(
     @Field(8) int sinksDone,
     @Field(9) int checkpointFailures,
     @Field(10) boolean relocating,
-    @Field(level = 5) AttemptParts parts)
+    @Field(level = 5) RegionAttempts parts)
     implements Hashed, AttemptStateEdit.With {
 
   /** A new attempt in DEPLOYING. */
@@ -70,7 +70,7 @@ public record AttemptState(
         0,
         0,
         false,
-        AttemptParts.of(number));
+        RegionAttempts.of(number));
   }
 
   /**
@@ -92,7 +92,7 @@ public record AttemptState(
 
   /** It has failed, but only in these parts; the others go on. */
   public AttemptState partlyDown(Set<Integer> down, JobGraph graph) {
-    GraphParts all = new GraphParts(graph);
+    FailoverRegions all = new FailoverRegions(graph);
     HashedMap<Integer, AttemptTask> left = tasks;
     for (AttemptTask task : tasks.values()) {
       left = down.contains(all.of(task.task())) ? left.minus(task.task()) : left;
@@ -128,7 +128,7 @@ public record AttemptState(
     if (parts.isWhole()) {
       return status.isLive() && number.equals(began);
     }
-    int part = new GraphParts(graph).of(task);
+    int part = new FailoverRegions(graph).of(task);
     return parts.attempt(part).equals(began)
         && (status.isLive() || (isPartlyDown() && !parts.isDown(part)));
   }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * to be of a recycled file. Raft's log recycles none, so that such a record is damaged; one flipped
  * bit of an ordinary one is enough. All other damage is left to RocksDB, which knows the checksums.
  *
- * <p>A journal consists of blocks, and those of records with a header each: checksum (4 octets),
+ * <p>A journal consists of blocks, and those of records with a header each: checksum (4 bytes),
  * length (2, little-endian), kind (1). See RocksDB's {@code db/log_format.h}.
  */
 final class RecordKinds {

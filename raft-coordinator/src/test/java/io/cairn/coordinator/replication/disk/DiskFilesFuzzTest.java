@@ -20,12 +20,12 @@ final class DiskFilesFuzzTest {
   private static final int SLOT_CHECKED_BYTES = 32;
 
   @FuzzTest(maxDuration = "2m")
-  void aVoteIsReadOrDamaged(byte[] octets) throws IOException {
+  void aVoteIsReadOrDamaged(byte[] bytes) throws IOException {
     Path file = Files.createTempFile("fuzz", ".vote");
     try {
-      vote(file, octets);
-      vote(file, withChecksum(octets, octets.length));
-      vote(file, withChecksum(after("CRNVOTE1", octets), 8 + octets.length));
+      vote(file, bytes);
+      vote(file, withChecksum(bytes, bytes.length));
+      vote(file, withChecksum(after("CRNVOTE1", bytes), 8 + bytes.length));
     } finally {
       Files.deleteIfExists(file);
     }
@@ -44,11 +44,11 @@ final class DiskFilesFuzzTest {
 
   /** The input: of each slot what is under the checksum, where there is so much. */
   @FuzzTest(maxDuration = "2m")
-  void aMarkIsReadOrDamaged(byte[] octets) throws IOException, DamageException {
+  void aMarkIsReadOrDamaged(byte[] bytes) throws IOException, DamageException {
     Path file = Files.createTempFile("fuzz", ".mark");
     try {
-      mark(file, octets);
-      byte[] slots = Arrays.copyOf(octets, 2 * LogWatermark.SLOT_BYTES);
+      mark(file, bytes);
+      byte[] slots = Arrays.copyOf(bytes, 2 * LogWatermark.SLOT_BYTES);
       mark(file, slots);
       for (int start = 0; start < slots.length; start += LogWatermark.SLOT_BYTES) {
         byte[] slot = Arrays.copyOfRange(slots, start, start + SLOT_CHECKED_BYTES);
@@ -80,14 +80,14 @@ final class DiskFilesFuzzTest {
   }
 
   @FuzzTest(maxDuration = "2m")
-  void aTableOfASnapshotIsWholeOrDamaged(byte[] octets) throws IOException {
+  void aTableOfASnapshotIsWholeOrDamaged(byte[] bytes) throws IOException {
     Path directory = Files.createTempDirectory("fuzz");
     Path file = directory.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE);
     try {
-      table(directory, file, octets);
+      table(directory, file, bytes);
       byte[] name = "jraft.LocalSnapshotPbMeta".getBytes(StandardCharsets.US_ASCII);
-      ByteBuffer framed = ByteBuffer.allocate(4 + name.length + octets.length);
-      table(directory, file, framed.putInt(name.length).put(name).put(octets).array());
+      ByteBuffer framed = ByteBuffer.allocate(4 + name.length + bytes.length);
+      table(directory, file, framed.putInt(name.length).put(name).put(bytes).array());
     } finally {
       Files.deleteIfExists(file);
       Files.deleteIfExists(directory);
@@ -107,13 +107,13 @@ final class DiskFilesFuzzTest {
     assertTrue(String.valueOf(damage.getMessage()).contains(file.toString()), damage::getMessage);
   }
 
-  private static byte[] after(String magic, byte[] octets) {
-    ByteBuffer all = ByteBuffer.allocate(magic.length() + octets.length);
-    return all.put(magic.getBytes(StandardCharsets.US_ASCII)).put(octets).array();
+  private static byte[] after(String magic, byte[] bytes) {
+    ByteBuffer all = ByteBuffer.allocate(magic.length() + bytes.length);
+    return all.put(magic.getBytes(StandardCharsets.US_ASCII)).put(bytes).array();
   }
 
-  private static byte[] withChecksum(byte[] octets, int checked) {
-    ByteBuffer all = ByteBuffer.allocate(octets.length + Integer.BYTES).put(octets);
-    return all.putInt(AtomicFiles.crc(octets, 0, checked)).array();
+  private static byte[] withChecksum(byte[] bytes, int checked) {
+    ByteBuffer all = ByteBuffer.allocate(bytes.length + Integer.BYTES).put(bytes);
+    return all.putInt(AtomicFiles.crc(bytes, 0, checked)).array();
   }
 }

@@ -5,9 +5,9 @@ import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
+import io.cairn.api.OperatorState;
 import io.cairn.api.Output;
 import io.cairn.api.Serializers;
-import io.cairn.api.TaskList;
 import io.cairn.api.ValueState;
 import io.cairn.api.files.FileSource;
 import io.cairn.api.files.TransactionalFileSink;
@@ -48,7 +48,7 @@ public final class TallyJob implements Job {
     @Override
     public void open(KeyedContext context) {
       context
-          .taskList("ballast", Serializers.string(), TaskList.Sharing.DEALT)
+          .operatorState("ballast", Serializers.string(), OperatorState.Redistribution.SPLIT)
           .set(List.of("x".repeat(BALLAST_CHARS)));
       count = context.value(state, Serializers.longs());
     }

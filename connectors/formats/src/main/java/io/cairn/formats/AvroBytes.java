@@ -1,0 +1,41 @@
+package io.cairn.formats;
+
+import io.cairn.storage.blob.BlobInput;
+import java.io.IOException;
+import org.apache.avro.file.SeekableInput;
+
+/** A file as Avro's library reads it. */
+final class AvroBytes implements SeekableInput {
+  private final long length;
+  private final SeekableBytes bytes;
+
+  AvroBytes(BlobInput bytes) throws IOException {
+    this.length = bytes.length();
+    this.bytes = new SeekableBytes(bytes);
+  }
+
+  @Override
+  public void seek(long to) throws IOException {
+    bytes.seek(to);
+  }
+
+  @Override
+  public long tell() {
+    return bytes.position();
+  }
+
+  @Override
+  public long length() {
+    return length;
+  }
+
+  @Override
+  public int read(byte[] into, int offset, int count) throws IOException {
+    return bytes.read(into, offset, count);
+  }
+
+  @Override
+  public void close() throws IOException {
+    bytes.close();
+  }
+}

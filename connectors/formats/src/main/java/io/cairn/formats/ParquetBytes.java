@@ -1,0 +1,87 @@
+package io.cairn.formats;
+
+import io.cairn.storage.blob.BlobInput;
+import java.io.IOException;
+import java.io.OutputStream;
+import org.apache.parquet.io.DelegatingSeekableInputStream;
+import org.apache.parquet.io.InputFile;
+import org.apache.parquet.io.OutputFile;
+import org.apache.parquet.io.PositionOutputStream;
+import org.apache.parquet.io.SeekableInputStream;
+
+/** Files as Parquet's library reads and writes them. */
+final class ParquetBytes {
+
+  private ParquetBytes() {}
+
+  /** One that is read. */
+  record In(BlobInput bytes) implements InputFile {
+
+    @Override
+    public long getLength() {
+      return bytes.length();
+    }
+
+    @Override
+    public SeekableInputStream newStream() throws IOException {
+      SeekableBytes in = new SeekableBytes(bytes);
+      return new DelegatingSeekableInputStream(in) {
+        @Override
+        public long getPos() {
+          return in.position();
+        }
+
+        @Override
+        public void seek(long to) throws IOException {
+          in.seek(to);
+        }
+      };
+    }
+  }
+
+  /** One that is written, and closed by whoever has opened it. */
+  record Out(OutputStream bytes) implements OutputFile {
+
+    @Override
+    public PositionOutputStream create(long blockSizeHint) {
+      return new PositionOutputStream() {
+        private long position;
+
+        @Override
+        public long getPos() {
+          return position;
+        }
+
+        @Override
+        public void write(int octet) throws IOException {
+          bytes.write(octet);
+          position++;
+        }
+
+        @Override
+        public void write(byte[] from, int offset, int length) throws IOException {
+          bytes.write(from, offset, length);
+          position += length;
+        }
+
+        @Override
+        public void close() {}
+      };
+    }
+
+    @Override
+    public PositionOutputStream createOrOverwrite(long blockSizeHint) {
+      return create(blockSizeHint);
+    }
+
+    @Override
+    public boolean supportsBlockSize() {
+      return false;
+    }
+
+    @Override
+    public long defaultBlockSize() {
+      return 0;
+    }
+  }
+}

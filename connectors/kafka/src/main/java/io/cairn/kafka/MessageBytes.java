@@ -1,0 +1,80 @@
+package io.cairn.kafka;
+
+import io.cairn.api.Serializer;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How messages wait for their checkpoint: topic, partition (4 bytes), time (8), key and value (each
+ * behind its length, which is -1 for null), and the headers behind their number.
+ */
+final class MessageBytes implements Serializer<Message> {
+  private static final int MOST_BYTES = 1 << 30;
+
+  /** The producer looks the topic up several times for a message: one string is hashed once. */
+  private String lastTopic = "";
+
+  @Override
+  public String schema() {
+    return "kafka-message/1";
+  }
+
+  @Override
+  public void write(Message message, DataOutput out) throws IOException {
+    out.writeUTF(message.topic());
+    out.writeInt(message.partition());
+    out.writeLong(message.millis());
+    writeBytes(message.key(), out);
+    writeBytes(message.value(), out);
+    out.writeShort(message.headers().size());
+    for (Map.Entry<String, byte[]> header : message.headers()) {
+      out.writeUTF(header.getKey());
+      writeBytes(header.getValue(), out);
+    }
+  }
+
+  private static void writeBytes(byte @Nullable [] bytes, DataOutput out) throws IOException {
+    out.writeInt(bytes == null ? -1 : bytes.length);
+    if (bytes != null) {
+      out.write(bytes);
+    }
+  }
+
+  @Override
+  public Message read(DataInput in) throws IOException {
+    String named = in.readUTF();
+    String last = lastTopic;
+    String topic = named.equals(last) ? last : named;
+    lastTopic = topic;
+    int partition = in.readInt();
+    long millis = in.readLong();
+    byte[] key = bytes(in);
+    byte[] value = bytes(in);
+    int count = in.readUnsignedShort();
+    List<Map.Entry<String, byte[]>> headers = count == 0 ? List.of() : new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      String name = in.readUTF();
+      byte[] content = bytes(in);
+      headers.add(Map.entry(name, content == null ? new byte[0] : content));
+    }
+    return new Message(topic, partition, 0, millis, key, value, headers);
+  }
+
+  private static byte @Nullable [] bytes(DataInput in) throws IOException {
+    int length = in.readInt();
+    if (length < 0) {
+      return null;
+    }
+    if (length > MOST_BYTES) {
+      throw new IOException("a message of " + length + " bytes");
+    }
+    byte[] bytes = new byte[length];
+    in.readFully(bytes);
+    return bytes;
+  }
+}

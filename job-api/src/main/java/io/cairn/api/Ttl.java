@@ -1,0 +1,45 @@
+package io.cairn.api;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/**
+ * The time to live (TTL) of keyed state: how long an entry stays visible after it was last written.
+ * Pass it to {@link KeyedContext#value(String, Serializer, Ttl)} or {@link KeyedContext#map(String,
+ * Serializer, Serializer, Ttl)}. This class is immutable.
+ */
+public final class Ttl {
+  private final long millis;
+  private final boolean processingTime;
+
+  private Ttl(long millis, boolean processingTime) {
+    this.millis = millis;
+    this.processingTime = processingTime;
+  }
+
+  /** Returns a TTL in event time: an entry expires when the watermark has advanced by this much. */
+  public static Ttl of(Duration time) {
+    if (time.toMillis() < 1) {
+      throw new JobDefinitionException(
+          "state that expires after " + time + " is never there; give a TTL of 1 ms or more");
+    }
+    return new Ttl(time.toMillis(), false);
+  }
+
+  /** Returns the same TTL in processing time, which the clock of the agent measures. */
+  public Ttl processingTime() {
+    return new Ttl(millis, true);
+  }
+
+  long millis() {
+    return millis;
+  }
+
+  LongSupplier clock(KeyedContext context) {
+    if (processingTime) {
+      return context.clock();
+    }
+    EventClock time = context.eventClock();
+    return time::lateBefore;
+  }
+}

@@ -1,0 +1,131 @@
+package io.cairn.coordinator.metrics;
+
+import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.CheckpointSchedule;
+import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Pace;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToDoubleBiFunction;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * A figure of a job. Names, units (milliseconds, bytes) and the -1 for "none yet" are Flink's where
+ * Flink has the same figure.
+ */
+record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, JobState> value) {
+  /** All of them. */
+  static final List<JobMetric> ALL =
+      List.of(
+          of(
+              "numberOfCompletedCheckpoints",
+              "Checkpoints COMPLETED",
+              job -> job.counters().completed()),
+          of("numberOfFailedCheckpoints", "Checkpoints ABORTED", job -> job.counters().aborted()),
+          of("numberOfInProgressCheckpoints", "Unfinished ones", job -> job.unfinished().size()),
+          of(
+              "totalNumberOfCheckpoints",
+              "Checkpoints requested",
+              job -> job.counters().lastCheckpoint().value()),
+          of("lastCompletedCheckpointId", "Newest COMPLETED", ofLast(c -> c.id().value())),
+          of(
+              "lastCheckpointDuration",
+              "Of the newest COMPLETED, from request to end, in milliseconds",
+              ofLast(CheckpointState::durationMillis)),
+          of(
+              "lastCheckpointSize",
+              "What the newest COMPLETED has uploaded, in bytes",
+              ofLast(checkpoint -> checkpoint.tally().stats().uploadedBytes())),
+          of(
+              "lastCheckpointFullSize",
+              "All that the newest COMPLETED refers to, in bytes",
+              ofLast(checkpoint -> checkpoint.tally().stateBytes())),
+          of(
+              "lastCheckpointAlignment",
+              "Longest alignment of a task in the newest COMPLETED, in milliseconds",
+              ofLast(checkpoint -> checkpoint.tally().stats().alignMillis())),
+          of(
+              "lastCheckpointSync",
+              "Longest local stage of a task in the newest COMPLETED, in milliseconds",
+              ofLast(checkpoint -> checkpoint.tally().stats().localMillis())),
+          of(
+              "lastCheckpointAsync",
+              "Longest upload of a task in the newest COMPLETED, in milliseconds",
+              ofLast(checkpoint -> checkpoint.tally().stats().uploadMillis())),
+          of(
+              "lastCheckpointTimestamp",
+              "When the newest COMPLETED was requested, in milliseconds since 1970",
+              ofLast(CheckpointState::requestedWallMillis)),
+          of(
+              "lastCheckpointRestoreTimestamp",
+              "When an attempt last began from a checkpoint, in milliseconds since 1970",
+              job ->
+                  job.counters().restores().count() == 0
+                      ? -1
+                      : job.counters().restores().lastWallMillis()),
+          of(
+              "numberOfRestoredCheckpoints",
+              "Attempts that began from a checkpoint",
+              job -> job.counters().restores().count()),
+          ofPace("checkpointInterval", "From one to the next, in milliseconds", Pace::everyMillis),
+          ofPace(
+              "replayAfterFailure",
+              "So much input at most is processed again, in milliseconds",
+              Pace::replayMillis),
+          ofPace("checkpointCostPercent", "Of the job's time", Pace::costPercent),
+          of("numRestarts", "Attempts that failed", job -> job.counters().restarts()),
+          of("numberOfRetainedCheckpoints", "Kept for a restore", job -> job.retained().size()),
+          of("attempt", "Number of the newest attempt", job -> job.attemptNumber().value()),
+          of("tasks", "Tasks of the job", job -> job.spec().graph().taskCount()),
+          of("runningTasks", "Tasks that have reported RUNNING", Slots::running),
+          new JobMetric(
+              "oldestInProgressCheckpointAge", "In milliseconds; -1: none", JobMetric::oldestAge),
+          of("pendingAcks", "Acks that unfinished ones wait for", JobMetric::pendingAcks));
+
+  private static JobMetric of(String shown, String what, Function<JobState, Number> value) {
+    return new JobMetric(shown, what, (state, job) -> value.apply(job).doubleValue());
+  }
+
+  /** -1 while no periodic checkpoints are taken, or none was completed yet. */
+  private static JobMetric ofPace(String shown, String what, ToDoubleFunction<Pace> value) {
+    return new JobMetric(
+        shown,
+        what,
+        (state, job) -> {
+          Pace pace = Pace.of(job, state.elapsedMillis());
+          boolean known = pace.measured() && job.schedule().mode() == CheckpointSchedule.Mode.ON;
+          return known ? value.applyAsDouble(pace) : -1;
+        });
+  }
+
+  /** As a meter. */
+  String meter() {
+    return "cairn.job." + shown;
+  }
+
+  double in(ClusterState state, JobState job) {
+    return value.applyAsDouble(state, job);
+  }
+
+  private static Function<JobState, Number> ofLast(Function<CheckpointState, Number> figure) {
+    return job -> {
+      CheckpointState last = job.checkpoint(job.newestCompleted());
+      return last == null ? -1 : figure.apply(last);
+    };
+  }
+
+  private static double oldestAge(ClusterState state, JobState job) {
+    List<CheckpointState> open = job.unfinished();
+    return open.isEmpty() ? -1 : state.elapsedMillis() - open.get(0).requestedElapsedMillis();
+  }
+
+  private static Number pendingAcks(JobState job) {
+    int pending = 0;
+    for (CheckpointState open : job.unfinished()) {
+      pending += open.taskCount() - open.acks();
+    }
+    return pending;
+  }
+}

@@ -1,0 +1,100 @@
+package io.cairn.coordinator.progress;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** How a job gets on, in a line for people. Pure. */
+public final class ProgressText {
+  private ProgressText() {}
+
+  /**
+   * Such as {@code clean/0 is busy 99 % at 950 records/s and holds up city/0, which has read 41 %
+   * of its input; caught up in 5 min}. Empty while nothing is known.
+   */
+  public static String of(JobProgress job) {
+    if (job.tasks().isEmpty()) {
+      return "";
+    }
+    Optional<JobProgress.Standstill> stands = job.standstill();
+    if (stands.isPresent()) {
+      return "it stands still: " + stands.get().why();
+    }
+    String who =
+        job.slowest()
+            .map(slowest -> slowest(job, slowest))
+            .orElse(job.isHeldUp() ? "records wait, though no task is busy" : "it keeps up");
+    String when = when(job);
+    return when.isEmpty() ? who : who + "; " + when;
+  }
+
+  /** The same for a job with troubles: it does not keep up while its output is delayed. */
+  public static String of(JobProgress job, List<Trouble> troubles) {
+    return troubles.stream()
+        .filter(trouble -> trouble.kind().delaysOutput())
+        .findFirst()
+        .map(trouble -> trouble.what() + ", for " + Spans.inWords(trouble.forMillis()) + " now")
+        .orElseGet(() -> of(job));
+  }
+
+  /** Such as {@code 1,204 so far, now 3.5 records/s}, or {@code 1 so far, the last 3 min ago}. */
+  static String count(JobHealth.Count count) {
+    String total = String.format(Locale.ROOT, "%,d so far, ", count.total());
+    return count.perSecond() > 0
+        ? total + "now " + rate(count.perSecond())
+        : total + "the last " + Spans.inWords(count.agoMillis()) + " ago";
+  }
+
+  private static String slowest(JobProgress job, JobProgress.Slowest slowest) {
+    TaskPace pace = job.tasks().get(slowest.task());
+    if (pace == null) {
+      return "";
+    }
+    boolean source = job.graph().isSource(slowest.task());
+    double records = source ? pace.lately().emittedPerSecond() : pace.lately().readPerSecond();
+    StringBuilder told =
+        new StringBuilder()
+            .append(job.graph().taskName(slowest.task()))
+            .append(" is busy ")
+            .append(pace.lately().busyPercent())
+            .append(" % at ")
+            .append(rate(records));
+    Integer held = slowest.heldUp();
+    if (held != null) {
+      told.append(" and holds up ").append(job.graph().taskName(held));
+      TaskPace heldUp = job.tasks().get(held);
+      TaskCounters.Input input = heldUp == null ? null : heldUp.now().input();
+      if (input != null) {
+        told.append(", which has read ").append(percent(input)).append(" % of its input");
+      }
+    }
+    return told.toString();
+  }
+
+  private static long percent(TaskCounters.Input input) {
+    double all = Math.max(1.0, (double) input.read() + input.left());
+    return (long) Math.floor(100 * input.read() / all);
+  }
+
+  private static String rate(double perSecond) {
+    return perSecond < 10
+        ? String.format(Locale.ROOT, "%.1f records/s", perSecond)
+        : String.format(Locale.ROOT, "%,d records/s", Math.round(perSecond));
+  }
+
+  private static String when(JobProgress job) {
+    TaskCounters.Input input = job.input();
+    if (input == null) {
+      return "";
+    }
+    if (input.left() == 0) {
+      return "all that is there is read";
+    }
+    OptionalLong millis = job.caughtUpInMillis();
+    if (millis.isPresent()) {
+      return "caught up in " + Spans.inWords(millis.getAsLong());
+    }
+    return job.fallsBehind() ? "its input grows faster than it reads" : "";
+  }
+}

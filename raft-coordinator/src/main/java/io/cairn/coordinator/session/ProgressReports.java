@@ -1,0 +1,83 @@
+package io.cairn.coordinator.session;
+
+import io.cairn.coordinator.progress.TaskCounters;
+import io.cairn.coordinator.progress.TaskHealth;
+import io.cairn.process.ShortLine;
+import io.cairn.protocol.v1.InputTrouble;
+import io.cairn.protocol.v1.RecordTally;
+import io.cairn.protocol.v1.SinkDelivery;
+import io.cairn.protocol.v1.TaskActivity;
+
+/** What a heartbeat says of a task, as the coordinator knows it. */
+final class ProgressReports {
+  /** Agents send no longer texts; the leader's memory is bounded also if one does. */
+  private static final int MAX_CHARS = 300;
+
+  private ProgressReports() {}
+
+  /** Throws {@link IllegalArgumentException} where no agent of ours says such a thing. */
+  static TaskCounters figures(TaskActivity task) {
+    TaskCounters.Doing doing =
+        switch (task.getDoing()) {
+          case DOING_WORKING -> TaskCounters.Doing.WORKING;
+          case DOING_BLOCKED -> TaskCounters.Doing.BLOCKED;
+          case DOING_IDLE, UNRECOGNIZED -> TaskCounters.Doing.IDLE;
+        };
+    return new TaskCounters(
+        task.getAttempt(),
+        task.getRead(),
+        task.getEmitted(),
+        task.getBusyMillis(),
+        task.getBlockedMillis(),
+        task.getIdleMillis(),
+        new TaskCounters.Still(task.getStillMillis(), doing, task.getLongestMillis()),
+        task.hasInput()
+            ? new TaskCounters.Input(task.getInput().getRead(), task.getInput().getLeft())
+            : null,
+        task.hasTime()
+            ? new TaskCounters.Time(
+                task.getTime().getMillis(),
+                task.getTime().getHeldBy() - 1,
+                task.getTime().getPart(),
+                task.getTime().getIdle(),
+                task.getTime().getFutureAllowed())
+            : null,
+        task.getQueuePercent(),
+        health(task));
+  }
+
+  private static TaskHealth health(TaskActivity task) {
+    InputTrouble trouble = task.getInputTrouble();
+    TaskHealth health =
+        new TaskHealth(
+            task.hasDelivery() ? delivery(task.getDelivery()) : null,
+            task.hasInputTrouble()
+                ? new TaskHealth.InputTrouble(line(trouble.getWhy()), trouble.getForMillis())
+                : null,
+            tally(task.getLate()),
+            tally(task.getFuture()),
+            tally(task.getBad()),
+            task.getWatermarkHeldMillis());
+    return health.equals(TaskHealth.NONE) ? TaskHealth.NONE : health; // most tasks share it
+  }
+
+  private static TaskHealth.Delivery delivery(SinkDelivery told) {
+    return new TaskHealth.Delivery(
+        line(told.getStore()),
+        told.getWaitingMillis(),
+        told.getPausedMillis(),
+        told.getWaitingBytes(),
+        told.getDeliveredRecords(),
+        line(told.getLastError()));
+  }
+
+  private static TaskHealth.Tally tally(RecordTally told) {
+    return told.getTotal() <= 0
+        ? TaskHealth.Tally.NONE
+        : new TaskHealth.Tally(told.getTotal(), told.getAgoMillis());
+  }
+
+  private static String line(String text) {
+    return ShortLine.cut(ShortLine.first(text), MAX_CHARS);
+  }
+}

@@ -1,0 +1,214 @@
+package io.cairn.coordinator.progress;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.cairn.coordinator.checkpoint.graph.Edge;
+import io.cairn.coordinator.checkpoint.graph.Edge.Partitioning;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode.Kind;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.progress.TaskCounters.Doing;
+import io.cairn.coordinator.progress.TaskCounters.Input;
+import io.cairn.coordinator.progress.TaskCounters.Still;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** What people are told of a job {@code city 1 -> clean 2 -> out 1}, by what its agents say. */
+final class JobProgressTest {
+  private static final JobId JOB = new JobId(1);
+  private static final int CITY = 0;
+  private static final int CLEAN = 1;
+  private static final int OUT = 3;
+  private static final JobGraph GRAPH =
+      new JobGraph(
+          List.of(
+              OperatorNode.of("city", Kind.SOURCE, 1),
+              OperatorNode.of("clean", Kind.TRANSFORM, 2),
+              OperatorNode.of("out", Kind.SINK, 1)),
+          List.of(
+              new Edge("city", "clean", Partitioning.HASH),
+              new Edge("clean", "out", Partitioning.REBALANCE)),
+          128);
+
+  private final AtomicLong nanos = new AtomicLong();
+  private final ReportedProgress live = new ReportedProgress(nanos::get);
+
+  private JobProgress job() {
+    return new JobProgress(GRAPH, live.of(JOB));
+  }
+
+  private String told() {
+    return ProgressText.of(job());
+  }
+
+  private void says(int task, TaskCounters figures) {
+    live.put(JOB, task, figures);
+  }
+
+  /** After so many seconds, of which it was busy and blocked for parts. */
+  private static TaskCounters after(
+      int seconds, long read, long emitted, double busy, double blocked, Input input) {
+    long millis = seconds * 1_000L;
+    long busyMillis = (long) (busy * millis);
+    long blockedMillis = (long) (blocked * millis);
+    return new TaskCounters(
+        1,
+        read,
+        emitted,
+        busyMillis,
+        blockedMillis,
+        millis - busyMillis - blockedMillis,
+        Still.NOT,
+        input,
+        null,
+        0,
+        TaskHealth.NONE);
+  }
+
+  private static TaskCounters standing(int seconds, Doing doing, int longest, Input input) {
+    Still still = new Still(seconds * 1_000L, doing, longest * 1_000L);
+    return new TaskCounters(
+        1, 5, 5, 0, 0, seconds * 1_000L, still, input, null, 0, TaskHealth.NONE);
+  }
+
+  @Test
+  void whoeverHasNoTimeLeftIsNamedWithWhomItHoldsUpAndWhenThatIsOver() {
+    says(CITY, after(10, 0, 1_000, 0.01, 0.9, new Input(1_000, 9_000)));
+    says(CLEAN, after(10, 500, 500, 0.99, 0, null));
+    says(CLEAN + 1, after(10, 500, 500, 0.2, 0, null));
+    says(CITY, after(20, 0, 4_100, 0.01, 0.9, new Input(4_100, 5_900)));
+    says(CLEAN, after(20, 10_000, 10_000, 0.99, 0, null));
+    says(CLEAN + 1, after(20, 600, 600, 0.2, 0, null));
+    assertEquals(
+        "clean/0 is busy 99 % at 950 records/s and holds up city/0, which has read 41 % of its"
+            + " input; caught up in 19 s",
+        told());
+  }
+
+  private static TaskCounters timed(long millis, int heldBy, String part) {
+    return new TaskCounters(
+        1,
+        0,
+        0,
+        0,
+        0,
+        1_000,
+        Still.NOT,
+        null,
+        new TaskCounters.Time(millis, heldBy, part),
+        0,
+        TaskHealth.NONE);
+  }
+
+  @Test
+  void whoHoldsTimeUpIsFoundAtItsSource() {
+    assertEquals("", WatermarkText.of(job(), 0));
+    says(CLEAN, timed(TaskCounters.Time.UNKNOWN, CITY, ""));
+    says(CITY, timed(TaskCounters.Time.UNKNOWN, -1, ""));
+    assertEquals(
+        "it has not begun; held by city/0, which has read no record yet",
+        WatermarkText.of(job(), 0));
+    says(CITY, timed(63_000, -1, "partition-7"));
+    says(CLEAN, timed(60_000, CITY, ""));
+    says(CLEAN + 1, timed(61_000, CITY, ""));
+    assertEquals(
+        "1970-01-01 00:01:00 UTC, 41 s behind; held by city/0: partition-7",
+        WatermarkText.of(job(), 101_000));
+    says(CITY, timed(TaskCounters.Time.ENDED, -1, ""));
+    says(CLEAN, timed(TaskCounters.Time.ENDED, CITY, ""));
+    says(CLEAN + 1, timed(TaskCounters.Time.ENDED, CITY, ""));
+    assertEquals("it has ended, with the input", WatermarkText.of(job(), 101_000));
+  }
+
+  @Test
+  void aSourceWhoseReceiversHaveTimeLeftIsTheSlowestItself() {
+    says(CITY, after(10, 0, 0, 0.95, 0, null));
+    says(CITY, after(20, 0, 30_000, 0.95, 0, null));
+    says(CLEAN, after(20, 30_000, 30_000, 0.3, 0, null));
+    assertEquals("city/0 is busy 95 % at 3,000 records/s", told());
+  }
+
+  @Test
+  void aJobWithTimeLeftKeepsUpAndItsInputMayGrowAllTheSame() {
+    says(CITY, after(10, 0, 100, 0.1, 0, new Input(100, 50)));
+    assertEquals("it keeps up", told());
+    says(CITY, after(20, 0, 200, 0.1, 0, new Input(200, 80)));
+    assertEquals("it keeps up; its input grows faster than it reads", told());
+    says(CITY, after(30, 0, 280, 0.1, 0, new Input(280, 0)));
+    assertEquals("it keeps up; all that is there is read", told());
+  }
+
+  @Test
+  void nothingIsSaidOfWhatNobodyHasHeardOfLately() {
+    says(CITY, after(10, 0, 100, 0.1, 0, null));
+    nanos.addAndGet(TimeUnit.SECONDS.toNanos(16));
+    assertEquals("", told());
+  }
+
+  @Test
+  void figuresOfARestartedTaskBeginAnew() {
+    says(CITY, after(100, 0, 1_000_000, 0.9, 0, null));
+    says(CITY, after(1, 0, 10, 0.1, 0, null));
+    says(CITY, after(21, 0, 410, 0.1, 0, null));
+    assertEquals(20, live.of(JOB).get(CITY).lately().emittedPerSecond());
+  }
+
+  @Test
+  void userCodeThatDoesNotReturnIsTheCauseAndNotThoseThatWaitForIt() {
+    says(CITY, standing(40, Doing.BLOCKED, 0, null));
+    says(CLEAN, standing(25, Doing.WORKING, 0, null));
+    says(CLEAN + 1, standing(25, Doing.IDLE, 0, null));
+    says(OUT, standing(25, Doing.IDLE, 0, null));
+    assertEquals(
+        "it stands still: clean/0 has been working for 25 s without reading or emitting a record",
+        told());
+  }
+
+  @Test
+  void slowIsNotStill() {
+    says(CITY, standing(19, Doing.BLOCKED, 0, null));
+    says(CLEAN, standing(19, Doing.WORKING, 0, null));
+    assertEquals(true, job().standstill().isEmpty(), "not long enough");
+    says(CITY, standing(80, Doing.BLOCKED, 0, null));
+    says(CLEAN, standing(80, Doing.WORKING, 30, null));
+    assertEquals(true, job().standstill().isEmpty(), "a record took 30 s before");
+    says(CLEAN, standing(91, Doing.WORKING, 30, null));
+    assertEquals(CLEAN, job().standstill().orElseThrow().task());
+  }
+
+  @Test
+  void aSenderThatNobodyWakesIsToldThoughNoTaskWorks() {
+    says(CITY, standing(35, Doing.BLOCKED, 0, null));
+    says(CLEAN, standing(25, Doing.IDLE, 0, null));
+    assertEquals(true, job().standstill().isEmpty(), "clean/1 may work");
+    says(CLEAN + 1, standing(25, Doing.IDLE, 0, null));
+    says(OUT, standing(25, Doing.IDLE, 0, null));
+    assertEquals(
+        "city/0 has waited for 35 s for those behind it, which are idle",
+        job().standstill().orElseThrow().why());
+  }
+
+  @Test
+  void aSourceThatIsSilentStandsStillOnlyIfThereIsMore() {
+    says(CITY, standing(25, Doing.IDLE, 0, null));
+    assertEquals(true, job().standstill().isEmpty());
+    says(CITY, standing(25, Doing.IDLE, 0, new Input(10, 0)));
+    assertEquals(true, job().standstill().isEmpty());
+    says(CITY, standing(25, Doing.IDLE, 0, new Input(10, 1)));
+    assertEquals(CITY, job().standstill().orElseThrow().task());
+  }
+
+  @Test
+  void whoWaitsForTheBarrierOfASourceThatDoesNotReturnIsNotTheCause() {
+    says(CITY, standing(30, Doing.WORKING, 0, null));
+    assertEquals(true, job().standstill().isEmpty(), "it may wait for its input");
+    says(CLEAN, standing(30, Doing.BLOCKED, 0, null));
+    says(CLEAN + 1, standing(30, Doing.IDLE, 0, null));
+    says(OUT, standing(30, Doing.IDLE, 0, null));
+    assertEquals(
+        "city/0 has not returned from 'poll' for 30 s", job().standstill().orElseThrow().why());
+  }
+}

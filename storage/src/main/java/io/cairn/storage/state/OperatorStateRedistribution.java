@@ -1,0 +1,97 @@
+package io.cairn.storage.state;
+
+import io.cairn.storage.snapshot.LocalSnapshot;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Shares out the task state of older tasks among another number of tasks. Pure but for files. */
+final class OperatorStateRedistribution {
+
+  private final int instance;
+  private final int parallelism;
+  private final List<InMemoryOperatorState> old;
+
+  private OperatorStateRedistribution(
+      int instance, int parallelism, List<InMemoryOperatorState> old) {
+    this.instance = instance;
+    this.parallelism = parallelism;
+    this.old = old;
+  }
+
+  /** Reads the task state of all parts and makes that of the new task. */
+  static InMemoryOperatorState of(RescaleRequest request) throws IOException {
+    List<InMemoryOperatorState> old = new ArrayList<>();
+    for (StatePart part : request.parts()) {
+      old.add(InMemoryOperatorState.read(part.directory().resolve(LocalSnapshot.TASK_STATE_FILE)));
+    }
+    return of(request.instance(), request.parallelism(), old);
+  }
+
+  /**
+   * Makes the task state of one new task.
+   *
+   * @param old that of the older tasks, in the order of their instances
+   */
+  static InMemoryOperatorState of(int instance, int parallelism, List<InMemoryOperatorState> old) {
+    OperatorStateRedistribution redistribution =
+        new OperatorStateRedistribution(instance, parallelism, old);
+    TreeSet<String> names = new TreeSet<>();
+    old.forEach(state -> names.addAll(state.entries().keySet()));
+    InMemoryOperatorState result = new InMemoryOperatorState();
+    names.forEach(name -> result.put(name, redistribution.entry(name)));
+    return result;
+  }
+
+  private OperatorStateEntry entry(String name) {
+    OperatorStateStore.@Nullable Redistribution how = null;
+    @Nullable OperatorStateEntry first = null;
+    List<byte[]> all = new ArrayList<>();
+    for (InMemoryOperatorState state : old) {
+      OperatorStateEntry entry = state.entries().get(name);
+      if (entry == null) {
+        continue;
+      }
+      if (first == null) {
+        first = entry;
+        how = entry.redistribution();
+      } else if (entry.redistribution() != how) {
+        throw refused(name, "it is a list in some tasks, of another kind in others");
+      }
+      all.addAll(entry.elements());
+    }
+    if (first == null) {
+      throw new IllegalStateException("no older task has the task state " + name);
+    }
+    if (how == null) {
+      return sameBlob(name, first);
+    }
+    return new OperatorStateEntry(
+        how, how == OperatorStateStore.Redistribution.UNION ? all : dealt(all));
+  }
+
+  private List<byte[]> dealt(List<byte[]> all) {
+    List<byte[]> mine = new ArrayList<>();
+    for (int i = instance; i < all.size(); i += parallelism) {
+      mine.add(all.get(i));
+    }
+    return mine;
+  }
+
+  private OperatorStateEntry sameBlob(String name, OperatorStateEntry first) {
+    for (InMemoryOperatorState state : old) {
+      OperatorStateEntry entry = state.entries().get(name);
+      if (entry == null || !entry.sameAs(first)) {
+        throw refused(name, "it is a blob that differs between the tasks; only lists are shared");
+      }
+    }
+    return first;
+  }
+
+  private IncompatibleStateException refused(String name, String why) {
+    return new IncompatibleStateException(
+        "task state " + name, "that of " + old.size() + " tasks", "that of " + parallelism, why);
+  }
+}

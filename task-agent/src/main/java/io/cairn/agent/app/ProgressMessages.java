@@ -1,0 +1,103 @@
+package io.cairn.agent.app;
+
+import io.cairn.agent.OneLine;
+import io.cairn.agent.runtime.TaskHealth;
+import io.cairn.agent.runtime.TaskLoad;
+import io.cairn.api.InputProgress;
+import io.cairn.process.ShortLine;
+import io.cairn.protocol.v1.InputLeft;
+import io.cairn.protocol.v1.InputTrouble;
+import io.cairn.protocol.v1.RecordTally;
+import io.cairn.protocol.v1.SinkDelivery;
+import io.cairn.protocol.v1.TaskActivity;
+import io.cairn.protocol.v1.WatermarkValues;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** What coordinators hear of a task that runs. */
+final class ProgressMessages {
+  /**
+   * With an error of 300 characters, at 3 bytes each at most, {@link ProgressToReport#MOST} sinks
+   * take 2.7 MB of a frame's 4 MiB.
+   */
+  private static final int MAX_STORE_CHARS = 150;
+
+  private ProgressMessages() {}
+
+  static TaskActivity of(io.cairn.agent.runtime.TaskActivity task, long attempt) {
+    TaskLoad load = task.load();
+    TaskActivity.Builder told =
+        TaskActivity.newBuilder()
+            .setJobId(load.jobId())
+            .setAttempt(attempt)
+            .setTask(load.number())
+            .setRead(load.read())
+            .setEmitted(load.emitted())
+            .setBusyMillis(millis(load.busyNanos()))
+            .setBlockedMillis(millis(load.backPressuredNanos()))
+            .setIdleMillis(millis(load.idleNanos()))
+            .setStillMillis(millis(task.stillNanos()))
+            .setLongestMillis(millis(task.longestNanos()))
+            .setQueuePercent(load.queuePercent())
+            .setDoing(
+                switch (task.doing()) {
+                  case IDLE -> TaskActivity.Doing.DOING_IDLE;
+                  case WORKING -> TaskActivity.Doing.DOING_WORKING;
+                  case BLOCKED -> TaskActivity.Doing.DOING_BLOCKED;
+                });
+    InputProgress input = load.input();
+    if (input != null) {
+      told.setInput(InputLeft.newBuilder().setRead(input.read()).setLeft(input.left()));
+    }
+    TaskLoad.StreamClock time = load.time();
+    if (time != null) {
+      told.setTime(
+          WatermarkValues.newBuilder()
+              .setMillis(time.reached().millis())
+              .setHeldBy(time.heldBy() + 1)
+              .setPart(time.reached().part())
+              .setIdle(time.reached().idle())
+              .setFutureAllowed(time.reached().maxAheadMillis() == Long.MAX_VALUE));
+    }
+    add(task.health(), told);
+    return told.build();
+  }
+
+  /** Leaves out what there is nothing to say about, which is nearly everything for most tasks. */
+  private static void add(TaskHealth health, TaskActivity.Builder told) {
+    TaskHealth.Delivery delivery = health.delivery();
+    if (delivery != null) {
+      told.setDelivery(
+          SinkDelivery.newBuilder()
+              .setStore(ShortLine.cut(delivery.store(), MAX_STORE_CHARS))
+              .setWaitingMillis(millis(delivery.waitingNanos()))
+              .setPausedMillis(millis(delivery.pausedNanos()))
+              .setWaitingBytes(delivery.waitingBytes())
+              .setDeliveredRecords(delivery.deliveredRecords())
+              .setLastError(OneLine.of(delivery.lastError())));
+    }
+    TaskHealth.InputTrouble trouble = health.inputTrouble();
+    if (trouble != null) {
+      told.setInputTrouble(
+          InputTrouble.newBuilder().setWhy(trouble.why()).setForMillis(millis(trouble.forNanos())));
+    }
+    add(health.late(), told::setLate);
+    add(health.future(), told::setFuture);
+    add(health.bad(), told::setBad);
+    told.setWatermarkHeldMillis(millis(health.watermarkHeldNanos()));
+  }
+
+  private static void add(TaskHealth.Tally tally, Consumer<RecordTally> field) {
+    if (tally.total() > 0) {
+      field.accept(
+          RecordTally.newBuilder()
+              .setTotal(tally.total())
+              .setAgoMillis(millis(tally.agoNanos()))
+              .build());
+    }
+  }
+
+  private static long millis(long nanos) {
+    return TimeUnit.NANOSECONDS.toMillis(nanos);
+  }
+}
