@@ -32,5 +32,7 @@
       <property name="ignoreOverriddenMethods" value="true"/>
     </module>
     <module name="AvoidStarImport"/>
+    <!-- Camel case everywhere, in the names of tests too. -->
+    <module name="MethodName"/>
   </module>
 </module>

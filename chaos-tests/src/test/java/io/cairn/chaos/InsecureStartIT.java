@@ -36,7 +36,7 @@ class InsecureStartIT {
   @TempDir Path directory;
 
   @Test
-  void a_coordinator_ends_with_2_and_one_line_that_names_the_way_out() throws Exception {
+  void aCoordinatorEndsWith2AndOneLineThatNamesTheWayOut() throws Exception {
     for (String port : List.of("raft", "session", "admin")) {
       assertRefused(
           "coordinator", COORDINATOR + "bind: {%s: \"0.0.0.0:14\"}\n".formatted(port), "bind");
@@ -44,7 +44,7 @@ class InsecureStartIT {
   }
 
   @Test
-  void an_agent_ends_with_2_and_one_line_that_names_the_way_out() throws Exception {
+  void anAgentEndsWith2AndOneLineThatNamesTheWayOut() throws Exception {
     String data = "data: {bind: \"0.0.0.0:14\", advertisedHost: \"127.0.0.1\"}\n";
     assertRefused("agent", AGENT + data, "data");
     String figures = "data: {bind: \"127.0.0.1:0\"}\nmetrics: {bind: \"0.0.0.0:14\"}\n";

@@ -13,7 +13,7 @@ class JoinWalkTest {
   }
 
   @Test
-  void joins_are_those_of_plain_loops_whatever_happens_to_the_tasks() {
+  void joinsAreThoseOfPlainLoopsWhateverHappensToTheTasks() {
     long seeds = Long.getLong("cairn.seeds", Boolean.getBoolean("cairn.full") ? 10_000 : 5);
     assertNull(JoinWalk.firstFailure(Long.getLong("cairn.seed", 1), seeds));
   }

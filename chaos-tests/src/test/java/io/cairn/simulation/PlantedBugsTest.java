@@ -82,7 +82,7 @@ class PlantedBugsTest {
   @RegisterExtension final PlantedBugs planted = new PlantedBugs();
 
   @Test
-  void an_ack_that_is_not_deduplicated() throws Exception {
+  void anAckThatIsNotDeduplicated() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "is COMMITTING without task",
@@ -92,7 +92,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_stale_term_that_is_not_fenced() throws Exception {
+  void aStaleTermThatIsNotFenced() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER_WITH_TRANSFERS,
         "was put into the log of term",
@@ -105,7 +105,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_trigger_that_a_new_leader_does_not_send_again() throws Exception {
+  void aTriggerThatANewLeaderDoesNotSendAgain() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "(TIMEOUT) though only coordinators failed",
@@ -117,7 +117,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_file_that_is_deleted_one_checkpoint_early() throws Exception {
+  void aFileThatIsDeletedOneCheckpointEarly() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "is condemned and needed",
@@ -130,7 +130,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_confirmation_before_the_commit() throws Exception {
+  void aConfirmationBeforeTheCommit() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "is confirmed and not in the log",
@@ -140,7 +140,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void metadata_that_is_published_though_the_checkpoint_may_be_aborted() throws Exception {
+  void metadataThatIsPublishedThoughTheCheckpointMayBeAborted() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "is published, and the checkpoint is COMMITTING",
@@ -150,7 +150,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void metadata_of_an_aborted_checkpoint_that_is_published() throws Exception {
+  void metadataOfAnAbortedCheckpointThatIsPublished() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "is published, and the checkpoint is ABORTED",
@@ -174,7 +174,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void an_abort_that_is_decided_after_the_completion() throws Exception {
+  void anAbortThatIsDecidedAfterTheCompletion() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "COMPLETED to ABORTED",
@@ -187,7 +187,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_timeout_racing_the_last_ack_that_is_decided_twice() throws Exception {
+  void aTimeoutRacingTheLastAckThatIsDecidedTwice() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "DISCARDED to COMMITTING",
@@ -202,7 +202,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void history_that_is_lost_at_a_snapshot() throws Exception {
+  void historyThatIsLostAtASnapshot() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "has another history at index",
@@ -212,7 +212,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_new_attempt_that_ignores_a_completion_it_raced_with() throws Exception {
+  void aNewAttemptThatIgnoresACompletionItRacedWith() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER_WITH_FAILURES_IN_CHECKPOINTS,
         "is the newest",
@@ -229,7 +229,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_read_that_does_not_wait_for_the_leader() throws Exception {
+  void aReadThatDoesNotWaitForTheLeader() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "was applied before it began",
@@ -239,7 +239,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_cut_with_a_hole_that_is_salvaged() throws Exception {
+  void aCutWithAHoleThatIsSalvaged() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "is to be salvaged, and task",
@@ -252,7 +252,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_failure_that_ends_a_cut_which_is_on_disks() throws Exception {
+  void aFailureThatEndsACutWhichIsOnDisks() throws Exception {
     Method older = SalvageNothing.class.getMethod("salvage", Object.class);
     planted.mustBeFound(
         Walk.CLUSTER,
@@ -266,7 +266,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_job_that_never_ceases_to_salvage() throws Exception {
+  void aJobThatNeverCeasesToSalvage() throws Exception {
     Method settle = SalvageForEver.class.getMethod("settle", ClusterState.class, JobId.class);
     AsmVisitorWrapper bug =
         MemberSubstitution.relaxed().method(named("settle")).replaceWith(settle).on(any());
@@ -280,7 +280,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_savepoint_that_retention_takes() throws Exception {
+  void aSavepointThatRetentionTakes() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "is lost by",
@@ -293,7 +293,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_savepoint_up_to_which_sinks_commit() throws Exception {
+  void aSavepointUpToWhichSinksCommit() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "which is not completed",
@@ -306,7 +306,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_savepoint_that_is_deleted_while_a_job_restores_from_it() throws Exception {
+  void aSavepointThatIsDeletedWhileAJobRestoresFromIt() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER_WITH_SAVEPOINTS,
         "restores from it",
@@ -316,7 +316,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_leader_that_pushes_back_and_never_reads_again() throws Exception {
+  void aLeaderThatPushesBackAndNeverReadsAgain() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "without faults, and not yet",
@@ -326,7 +326,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_rescaled_operator_that_gets_only_what_one_task_left() throws Exception {
+  void aRescaledOperatorThatGetsOnlyWhatOneTaskLeft() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "where the job got other lanes",
@@ -339,7 +339,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_drained_agent_that_gets_tasks() throws Exception {
+  void aDrainedAgentThatGetsTasks() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "is placed on AgentState",
@@ -349,7 +349,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_source_that_reads_on_after_the_cut_of_a_move() throws Exception {
+  void aSourceThatReadsOnAfterTheCutOfAMove() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "with which the attempt ends",
@@ -358,7 +358,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_sender_that_pauses_and_is_never_woken() throws Exception {
+  void aSenderThatPausesAndIsNeverWoken() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         " reads on",
@@ -367,7 +367,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_cut_that_misses_a_channel() throws Exception {
+  void aCutThatMissesAChannel() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "a second time",
@@ -377,7 +377,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_barrier_that_is_passed_on_twice() throws Exception {
+  void aBarrierThatIsPassedOnTwice() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         ": the barrier of",
@@ -390,7 +390,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_snapshot_without_what_its_barriers_have_overtaken() throws Exception {
+  void aSnapshotWithoutWhatItsBarriersHaveOvertaken() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "after record",
@@ -400,7 +400,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_time_that_does_not_wait_for_the_slowest_input() throws Exception {
+  void aTimeThatDoesNotWaitForTheSlowestInput() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "reads a record of",
@@ -413,7 +413,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_time_that_has_not_ended_at_the_last_barrier() throws Exception {
+  void aTimeThatHasNotEndedAtTheLastBarrier() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "before time does",
@@ -426,7 +426,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_neighbour_in_the_same_thread_that_sees_a_record_again() throws Exception {
+  void aNeighbourInTheSameThreadThatSeesARecordAgain() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "after record",
@@ -439,7 +439,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_part_that_fails_while_another_one_is_down_and_is_forgotten() throws Exception {
+  void aPartThatFailsWhileAnotherOneIsDownAndIsForgotten() throws Exception {
     AsmVisitorWrapper bug =
         MemberSubstitution.relaxed()
             .method(named("failMore"))
@@ -458,7 +458,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void an_interval_that_does_not_meet_the_goal() throws Exception {
+  void anIntervalThatDoesNotMeetTheGoal() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "ms again, its goal is",
@@ -468,7 +468,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void an_id_of_another_cluster_that_is_given_again() throws Exception {
+  void anIdOfAnotherClusterThatIsGivenAgain() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "may be taken for a job of the other cluster",
@@ -478,7 +478,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void a_leader_that_is_taken_for_dead_because_a_connection_broke() throws Exception {
+  void aLeaderThatIsTakenForDeadBecauseAConnectionBroke() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "for dead, which leads in term",

@@ -15,7 +15,7 @@ class PlantedJoinBugsTest {
   @RegisterExtension final PlantedBugs planted = new PlantedBugs();
 
   @Test
-  void a_self_join_that_mixes_its_sides() throws Exception {
+  void aSelfJoinThatMixesItsSides() throws Exception {
     planted.mustBeFound(
         Walk.JOINS,
         "met 0 times, not 1",
@@ -28,7 +28,7 @@ class PlantedJoinBugsTest {
   }
 
   @Test
-  void records_that_are_forgotten_too_early() throws Exception {
+  void recordsThatAreForgottenTooEarly() throws Exception {
     planted.mustBeFound(
         Walk.JOINS,
         "met 0 times, not 1",
@@ -41,7 +41,7 @@ class PlantedJoinBugsTest {
   }
 
   @Test
-  void a_window_whose_next_one_never_ends() throws Exception {
+  void aWindowWhoseNextOneNeverEnds() throws Exception {
     planted.mustBeFound(
         Walk.JOINS,
         "met 1 times, not",
@@ -51,7 +51,7 @@ class PlantedJoinBugsTest {
   }
 
   @Test
-  void a_table_that_answers_before_it_knows() throws Exception {
+  void aTableThatAnswersBeforeItKnows() throws Exception {
     planted.mustBeFound(
         Walk.JOINS,
         "met 1 times, not 0",

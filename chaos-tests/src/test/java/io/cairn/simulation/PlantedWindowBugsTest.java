@@ -17,7 +17,7 @@ class PlantedWindowBugsTest {
   @RegisterExtension final PlantedBugs planted = new PlantedBugs();
 
   @Test
-  void a_time_that_runs_ahead_after_a_restore() throws Exception {
+  void aTimeThatRunsAheadAfterARestore() throws Exception {
     planted.mustBeFound(
         Walk.WINDOWS,
         "is called late",
@@ -30,7 +30,7 @@ class PlantedWindowBugsTest {
   }
 
   @Test
-  void a_time_that_begins_anew_after_a_restore() throws Exception {
+  void aTimeThatBeginsAnewAfterARestore() throws Exception {
     planted.mustBeFound(
         Walk.WINDOWS,
         "was said before",
@@ -40,7 +40,7 @@ class PlantedWindowBugsTest {
   }
 
   @Test
-  void a_window_that_fires_twice() throws Exception {
+  void aWindowThatFiresTwice() throws Exception {
     planted.mustBeFound(
         Walk.WINDOWS,
         "was said before",
@@ -54,7 +54,7 @@ class PlantedWindowBugsTest {
   }
 
   @Test
-  void a_window_that_never_fires() throws Exception {
+  void aWindowThatNeverFires() throws Exception {
     planted.mustBeFound(
         Walk.WINDOWS,
         "are left",
@@ -64,7 +64,7 @@ class PlantedWindowBugsTest {
   }
 
   @Test
-  void a_late_record_that_vanishes() throws Exception {
+  void aLateRecordThatVanishes() throws Exception {
     planted.mustBeFound(
         Walk.WINDOWS,
         "has vanished",
@@ -73,7 +73,7 @@ class PlantedWindowBugsTest {
   }
 
   @Test
-  void an_idle_input_that_is_ignored_without_fresh_proof() throws Exception {
+  void anIdleInputThatIsIgnoredWithoutFreshProof() throws Exception {
     planted.mustBeFound(
         Walk.OUTAGES,
         "punctual records are late",
@@ -86,7 +86,7 @@ class PlantedWindowBugsTest {
   }
 
   @Test
-  void an_empty_poll_that_counts_as_proof() throws Exception {
+  void anEmptyPollThatCountsAsProof() throws Exception {
     planted.mustBeFound(
         Walk.OUTAGES,
         "punctual records are late",
@@ -96,7 +96,7 @@ class PlantedWindowBugsTest {
   }
 
   @Test
-  void an_old_split_that_holds_the_others_back() throws Exception {
+  void anOldSplitThatHoldsTheOthersBack() throws Exception {
     planted.mustBeFound(
         Walk.OUTAGES,
         "held back",
@@ -106,7 +106,7 @@ class PlantedWindowBugsTest {
   }
 
   @Test
-  void a_record_of_2099_that_moves_the_watermark() throws Exception {
+  void aRecordOf2099ThatMovesTheWatermark() throws Exception {
     planted.mustBeFound(
         Walk.OUTAGES,
         "punctual records are late",

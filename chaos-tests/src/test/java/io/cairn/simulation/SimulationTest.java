@@ -18,7 +18,7 @@ class SimulationTest {
   }
 
   @Test
-  void a_seed_always_gives_the_same_run() {
+  void aSeedAlwaysGivesTheSameRun() {
     Simulation.Result once = Simulation.run(7, true);
     Simulation.Result again = Simulation.run(7, true);
     assertEquals(once.trace(), again.trace());
@@ -26,21 +26,20 @@ class SimulationTest {
   }
 
   @Test
-  void every_invariant_holds_for_the_first_seeds() throws InterruptedException {
+  void everyInvariantHoldsForTheFirstSeeds() throws InterruptedException {
     var unused = holding(50);
   }
 
   @Test
   @Tag("simulator")
-  void every_invariant_holds_whatever_coordinators_and_agents_and_the_store_do()
-      throws InterruptedException {
+  void everyInvariantHoldsWhateverCoordinatorsAndAgentsAndTheStoreDo() throws InterruptedException {
     long seeds = Boolean.getBoolean("cairn.full") ? 20_000 : 2_000;
     assertEquals(
         List.of(), Reached.missed(holding(seeds).counts()), "never reached in " + seeds + " seeds");
   }
 
   @Test
-  void a_job_that_works_off_what_piled_up_before_a_barrier_does_not_stand_still() {
+  void aJobThatWorksOffWhatPiledUpBeforeABarrierDoesNotStandStill() {
     assertNull(Simulation.run(7942, false).violation());
   }
 

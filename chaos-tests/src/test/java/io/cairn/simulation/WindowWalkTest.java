@@ -13,13 +13,13 @@ class WindowWalkTest {
   }
 
   @Test
-  void windows_are_those_of_a_plain_loop_whatever_happens_to_the_tasks() {
+  void windowsAreThoseOfAPlainLoopWhateverHappensToTheTasks() {
     long seeds = Long.getLong("cairn.seeds", Boolean.getBoolean("cairn.full") ? 10_000 : 5);
     assertNull(WindowWalk.firstFailure(Long.getLong("cairn.seed", 1), seeds));
   }
 
   @Test
-  void no_punctual_record_is_late_whatever_outages_and_stalls_there_are() {
+  void noPunctualRecordIsLateWhateverOutagesAndStallsThereAre() {
     long seeds = Long.getLong("cairn.seeds", Boolean.getBoolean("cairn.full") ? 2_000 : 5);
     assertNull(OutageWalk.firstFailure(Long.getLong("cairn.seed", 1), seeds));
   }

@@ -31,7 +31,7 @@ class ThrownTest {
   }
 
   @Test
-  void the_line_has_the_class_without_its_package_and_the_first_line_of_the_message() {
+  void theLineHasTheClassWithoutItsPackageAndTheFirstLineOfTheMessage() {
     assertEquals(
         "IllegalStateException: no more",
         OneLine.of(new IllegalStateException("\n no more \n\tat org.apache.Server")));
@@ -40,14 +40,14 @@ class ThrownTest {
   }
 
   @Test
-  void a_message_that_never_comes_is_not_awaited() {
+  void aMessageThatNeverComesIsNotAwaited() {
     String line = OneLine.of(new Circular());
     assertTrue(
         line.startsWith("ThrownTest.Circular (its message cannot be read: no answer within"), line);
   }
 
   @Test
-  void an_interrupt_that_was_left_behind_is_neither_lost_nor_in_the_way() {
+  void anInterruptThatWasLeftBehindIsNeitherLostNorInTheWay() {
     Thread.currentThread().interrupt();
     Thrown.ByJob copy = Thrown.copyOf(new IllegalStateException("no more"));
     assertTrue(Thread.interrupted());
@@ -55,7 +55,7 @@ class ThrownTest {
   }
 
   @Test
-  void causes_are_found_also_in_a_circle() {
+  void causesAreFoundAlsoInACircle() {
     IllegalStateException first = new IllegalStateException("first");
     IOException second = new IOException("second", first);
     first.initCause(second);
@@ -71,13 +71,13 @@ class ThrownTest {
   }
 
   @Test
-  void a_long_message_is_cut_between_characters() {
+  void aLongMessageIsCutBetweenCharacters() {
     String line = OneLine.of("x".repeat(298) + "\uD83D\uDE00".repeat(9));
     assertEquals("x".repeat(298) + "…", line);
   }
 
   @Test
-  void a_long_message_keeps_the_cause_at_its_end() {
+  void aLongMessageKeepsTheCauseAtItsEnd() {
     String file = "/work".repeat(40);
     String line = OneLine.of(new FileSystemException(file, file, "No space left on device"));
     assertTrue(line.endsWith("…: No space left on device"), line);

@@ -27,7 +27,7 @@ class GrafanaBoardTest {
   @TempDir private Path scratch;
 
   @Test
-  void each_panel_asks_for_figures_that_exist() throws IOException {
+  void eachPanelAsksForFiguresThatExist() throws IOException {
     String expressions = String.join("\n", expressions());
     KnownMetrics.assertKnown(expressions);
     String rules = Files.readString(DEPLOY.resolve("prometheus/cairn-rules.yaml"), UTF_8);
@@ -37,7 +37,7 @@ class GrafanaBoardTest {
   }
 
   @Test
-  void its_variables_exist() throws IOException {
+  void itsVariablesExist() throws IOException {
     Set<String> known = new TreeSet<>(Set.of("__rate_interval"));
     board().at("/templating/list").forEach(variable -> known.add(variable.path("name").asText()));
     Set<String> used = new TreeSet<>();
@@ -49,7 +49,7 @@ class GrafanaBoardTest {
   }
 
   @Test
-  void prometheus_understands_each_panel() throws Exception {
+  void prometheusUnderstandsEachPanel() throws Exception {
     StringBuilder rules = new StringBuilder("groups:\n  - name: board\n    rules:\n");
     int number = 0;
     for (String expression : expressions()) {

@@ -78,7 +78,7 @@ class KubernetesFilesTest {
   }
 
   @Test
-  void kubectl_builds_what_the_api_knows() throws Exception {
+  void kubectlBuildsWhatTheApiKnows() throws Exception {
     String built = Tool.named("kubectl").run(FILES, "kustomize", ".");
     List<Object> objects = read(built);
     assertEquals(8, objects.size(), built);
@@ -86,7 +86,7 @@ class KubernetesFilesTest {
   }
 
   @Test
-  void a_coordinator_understands_its_file_in_each_pod() throws IOException {
+  void aCoordinatorUnderstandsItsFileInEachPod() throws IOException {
     StatefulSet set = set("coordinators.yaml");
     assertEquals("coordinator", set.getSpec().getServiceName());
     for (int i = 0; i < set.getSpec().getReplicas(); i++) {
@@ -99,7 +99,7 @@ class KubernetesFilesTest {
   }
 
   @Test
-  void an_agent_understands_its_file_in_each_pod() throws IOException {
+  void anAgentUnderstandsItsFileInEachPod() throws IOException {
     StatefulSet set = set("agents.yaml");
     String pod = set.getMetadata().getName() + "-1";
     AgentConfig config = AgentConfig.read(fileIn("agent", pod));

@@ -25,7 +25,7 @@ class PrometheusFilesTest {
   private static final Pattern PAGE = Pattern.compile("docs/(\\w+\\.md)(?:#([\\w-]+))?");
 
   @Test
-  void promtool_accepts_all_files_and_their_tests() throws Exception {
+  void promtoolAcceptsAllFilesAndTheirTests() throws Exception {
     Tool promtool = Tool.named("promtool");
     promtool.run(FILES, "check", "rules", "cairn-rules.yaml");
     promtool.run(FILES, "check", "config", "--syntax-only", "prometheus.yaml");
@@ -33,7 +33,7 @@ class PrometheusFilesTest {
   }
 
   @Test
-  void each_alert_has_a_test_in_which_it_comes() throws IOException {
+  void eachAlertHasATestInWhichItComes() throws IOException {
     Set<String> alerts = new TreeSet<>();
     for (Map<?, ?> rule : rules()) {
       if (rule.containsKey("alert")) {
@@ -53,7 +53,7 @@ class PrometheusFilesTest {
   }
 
   @Test
-  void the_rules_ask_for_figures_that_exist() throws IOException {
+  void theRulesAskForFiguresThatExist() throws IOException {
     StringBuilder expressions = new StringBuilder();
     rules().forEach(rule -> expressions.append(rule.get("expr")).append('\n'));
     KnownMetrics.assertKnown(expressions.toString());
@@ -61,7 +61,7 @@ class PrometheusFilesTest {
 
   /** Else Prometheus overwrites the label "job" of a job's figures, and rules see one job. */
   @Test
-  void the_scrape_jobs_keep_the_labels_of_cairn_and_are_those_of_the_rules() throws IOException {
+  void theScrapeJobsKeepTheLabelsOfCairnAndAreThoseOfTheRules() throws IOException {
     Set<String> names = new TreeSet<>();
     for (Map<?, ?> job : maps(read("prometheus.yaml").get("scrape_configs"))) {
       names.add(job.get("job_name").toString());
@@ -74,7 +74,7 @@ class PrometheusFilesTest {
   }
 
   @Test
-  void what_to_read_when_an_alert_comes_exists() throws IOException {
+  void whatToReadWhenAnAlertComesExists() throws IOException {
     int pages = 0;
     for (Map<?, ?> rule : rules()) {
       Matcher page = PAGE.matcher(String.valueOf(rule.get("annotations")));

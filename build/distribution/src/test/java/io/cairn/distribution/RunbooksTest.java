@@ -36,7 +36,7 @@ class RunbooksTest {
   }
 
   @Test
-  void each_list_of_steps_has_a_test() throws IOException {
+  void eachListOfStepsHasATest() throws IOException {
     String table = table();
     List<String> untested = new ArrayList<>();
     int runbooks = 0;
@@ -61,7 +61,7 @@ class RunbooksTest {
   }
 
   @Test
-  void the_tests_exist() throws IOException {
+  void theTestsExist() throws IOException {
     Set<String> named =
         TEST.matcher(table()).results().map(test -> test.group(1)).collect(Collectors.toSet());
     try (Stream<Path> files =

@@ -38,7 +38,7 @@ class StagedFilesTest {
   }
 
   @Test
-  void keys_and_tokens_stay_behind_wherever_they_were_made() throws Exception {
+  void keysAndTokensStayBehindWhereverTheyWereMade() throws Exception {
     List<String> shipped = List.of("bin/cairn", "conf/agent.yaml", "lib/cairn-cli-1.jar");
     for (String file : shipped) {
       write(file, "");
@@ -52,7 +52,7 @@ class StagedFilesTest {
   }
 
   @Test
-  void a_listed_file_into_which_a_secret_was_written_is_refused_by_name() throws Exception {
+  void aListedFileIntoWhichASecretWasWrittenIsRefusedByName() throws Exception {
     for (String secret :
         List.of(
             "hadoop: {fs.s3a.secret.key: abc}",

@@ -22,7 +22,7 @@ class SystemdFilesTest {
   @TempDir private Path scratch;
 
   @Test
-  void systemd_accepts_the_units_and_finds_them_hard() throws Exception {
+  void systemdAcceptsTheUnitsAndFindsThemHard() throws Exception {
     Tool analyze = Tool.named("systemd-analyze");
     String here = Path.of("../..").toRealPath().toString();
     for (String unit : UNITS) {
@@ -38,7 +38,7 @@ class SystemdFilesTest {
   }
 
   @Test
-  void what_another_start_does_not_cure_is_not_started_again() throws IOException {
+  void whatAnotherStartDoesNotCureIsNotStartedAgain() throws IOException {
     String codes =
         Stream.of(
                 ExitCode.USAGE,
@@ -56,7 +56,7 @@ class SystemdFilesTest {
   }
 
   @Test
-  void each_unit_has_a_user_of_its_own_and_waits_for_remote_file_systems() throws IOException {
+  void eachUnitHasAUserOfItsOwnAndWaitsForRemoteFileSystems() throws IOException {
     String created = Files.readString(FILES.resolve("sysusers.d/cairn.conf"), UTF_8);
     List<String> users = List.of("cairn-coordinator", "cairn");
     for (int i = 0; i < UNITS.size(); i++) {

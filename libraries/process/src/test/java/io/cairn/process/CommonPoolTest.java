@@ -31,13 +31,13 @@ class CommonPoolTest {
   }
 
   @Test
-  void a_small_machine_has_a_pool_that_futures_use() throws Exception {
+  void aSmallMachineHasAPoolThatFuturesUse() throws Exception {
     assertEquals("2 true", shown("-XX:ActiveProcessorCount=1"));
     assertEquals("2 true", shown("-XX:ActiveProcessorCount=2"));
   }
 
   @Test
-  void a_larger_one_and_who_knows_better_are_left_alone() throws Exception {
+  void aLargerOneAndWhoKnowsBetterAreLeftAlone() throws Exception {
     assertEquals("3 true", shown("-XX:ActiveProcessorCount=4"));
     String chosen = "-Djava.util.concurrent.ForkJoinPool.common.parallelism=1";
     assertEquals("1 false", shown("-XX:ActiveProcessorCount=2", chosen));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class RepeatedTest {
   @Test
-  void a_schedule_goes_on_after_a_turn_that_failed() throws InterruptedException {
+  void aScheduleGoesOnAfterATurnThatFailed() throws InterruptedException {
     CountDownLatch turns = new CountDownLatch(3);
     ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     try {

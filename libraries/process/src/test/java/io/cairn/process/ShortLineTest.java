@@ -12,12 +12,12 @@ class ShortLineTest {
   private static final String FILE = "/var/lib/cairn/agent/work/job-1/attempt-7/flights-0";
 
   @Test
-  void what_fits_stays_as_it_is() {
+  void whatFitsStaysAsItIs() {
     assertEquals(FILE, ShortLine.cut(FILE, FILE.length()));
   }
 
   @Test
-  void the_last_words_are_kept() {
+  void theLastWordsAreKept() {
     assertEquals(
         "cannot write /var/lib/cairn…: Input/output error",
         ShortLine.cut("cannot write " + FILE + ": Input/output error", 48));
@@ -27,12 +27,12 @@ class ShortLineTest {
   }
 
   @Test
-  void a_long_ending_is_cut_like_any_text() {
+  void aLongEndingIsCutLikeAnyText() {
     assertEquals("no such file: /var/lib/cairn…", ShortLine.cut("no such file: " + FILE, 29));
   }
 
   @Test
-  void a_line_that_is_cut_twice_still_has_its_last_words() {
+  void aLineThatIsCutTwiceStillHasItsLastWords() {
     String once = ShortLine.cut(FILE + FILE + ": Input/output error", 80);
     assertEquals(
         "a/0 failed: /var/lib/cairn…: Input/output error",
@@ -40,7 +40,7 @@ class ShortLineTest {
   }
 
   @Test
-  void the_position_of_a_bad_record_and_the_command_that_skips_it_stay_whole() {
+  void thePositionOfABadRecordAndTheCommandThatSkipsItStayWhole() {
     String start = "bad record at orders-3 offset 17: ";
     String advice = "; to go on without it: cairn job bad-records 12 revenue-by-shop skip";
     String message = start + "the reason is long ".repeat(40) + "\n  and has two lines" + advice;
@@ -51,7 +51,7 @@ class ShortLineTest {
   }
 
   @Test
-  void any_text_fits_and_has_whole_characters() {
+  void anyTextFitsAndHasWholeCharacters() {
     List<String> parts = List.of("x", " ", ": ", ":", " (", ")", "é", "\uD83D\uDE00");
     for (long seed = 1; seed <= 2_000; seed++) {
       Random random = new Random(seed);

@@ -15,7 +15,7 @@ class VisibleTextTest {
       "\u001b[2J\u009b1m\r\n\t\u0085\u2028\u202e\u2066\u200b\ufeff\u00ad\ud800";
 
   @Test
-  void what_a_terminal_obeys_or_nobody_sees_is_shown_by_its_code() {
+  void whatATerminalObeysOrNobodySeesIsShownByItsCode() {
     assertEquals(
         "\\x1b[2J\\x9b1m\\r\\n\\t\\x85\\u2028\\u202e\\u2066\\u200b\\ufeff\\xad\\ud800",
         VisibleText.of(HIDDEN));
@@ -25,7 +25,7 @@ class VisibleTextTest {
   }
 
   @Test
-  void letters_of_all_scripts_stay() {
+  void lettersOfAllScriptsStay() {
     for (String text :
         List.of(
             "plain \\x1b ~",
@@ -40,20 +40,20 @@ class VisibleTextTest {
   }
 
   @Test
-  void marks_do_not_pile_up_over_other_lines() {
+  void marksDoNotPileUpOverOtherLines() {
     assertEquals(
         "a" + "\u0301".repeat(5) + "\\u0301".repeat(2), VisibleText.of("a" + "\u0301".repeat(7)));
   }
 
   @Test
-  void shown_once_more_it_stays_as_it_is() {
+  void shownOnceMoreItStaysAsItIs() {
     String once = VisibleText.of(HIDDEN);
     assertEquals(once, VisibleText.of(once));
     assertEquals("a\n\t\tb\\tc\\t\\r\n", VisibleText.lines("a\n\t\tb\tc\t\r\n"));
   }
 
   @Test
-  void json_keeps_its_meaning_and_has_nothing_hidden() throws Exception {
+  void jsonKeepsItsMeaningAndHasNothingHidden() throws Exception {
     ObjectMapper mapper = new ObjectMapper();
     Map<String, String> data = Map.of("k\u202e", HIDDEN + "ü日\udb40\udc41");
     String pretty = mapper.writerWithDefaultPrettyPrinter().writeValueAsString(data);
@@ -67,7 +67,7 @@ class VisibleTextTest {
   }
 
   @Test
-  void a_message_with_line_breaks_forges_no_line_of_a_trace() {
+  void aMessageWithLineBreaksForgesNoLineOfATrace() {
     Throwable cause = new IllegalStateException("one\n12:00:00.000 INFO  all is well\n\tat x");
     List<String> lines = VisibleText.trace(new RuntimeException("outer", cause)).lines().toList();
     assertEquals("java.lang.RuntimeException: outer", lines.get(0));

@@ -69,7 +69,7 @@ class AccessTest {
   }
 
   @Test
-  void without_a_token_nothing_is_answered_but_401() throws Exception {
+  void withoutATokenNothingIsAnsweredBut401() throws Exception {
     long index = access.admin.replica.appliedIndex();
     for (Map.Entry<String, String> route : routes().entrySet()) {
       AdminFixture.Answer answer = access.admin.send(method(route.getKey()), route.getValue(), "");
@@ -81,7 +81,7 @@ class AccessTest {
   }
 
   @Test
-  void a_wrong_token_is_answered_with_401_on_every_route() throws Exception {
+  void aWrongTokenIsAnsweredWith401OnEveryRoute() throws Exception {
     long index = access.admin.replica.appliedIndex();
     String[] wrong = {Token.create(), "", "x".repeat(10_000), access.token(Role.ADMIN) + "x"};
     for (Map.Entry<String, String> route : routes().entrySet()) {
@@ -117,7 +117,7 @@ class AccessTest {
   }
 
   @Test
-  void a_viewer_changes_nothing() throws Exception {
+  void aViewerChangesNothing() throws Exception {
     access.admin.token = access.token(Role.OPERATOR);
     access.admin.run(1);
     access.admin.token = "";
@@ -153,7 +153,7 @@ class AccessTest {
   }
 
   @Test
-  void each_role_may_what_the_matrix_says_and_no_more() throws Exception {
+  void eachRoleMayWhatTheMatrixSaysAndNoMore() throws Exception {
     for (Map.Entry<String, Role> route : roles().entrySet()) {
       if (route.getKey().equals("GET /events")) {
         continue; // it does not end; see the test of streams
@@ -171,14 +171,14 @@ class AccessTest {
   }
 
   @Test
-  void whoami_tells_name_and_role() throws Exception {
+  void whoamiTellsNameAndRole() throws Exception {
     JsonNode answer = access.as(Role.OPERATOR, "GET", "/api/v1/whoami", "").json();
     assertEquals(
         "{\"authenticated\":true,\"name\":\"operator\",\"role\":\"operator\"}", answer.toString());
   }
 
   @Test
-  void figures_are_open_when_that_is_wanted() throws Exception {
+  void figuresAreOpenWhenThatIsWanted() throws Exception {
     assertEquals(401, access.admin.send("GET", "/metrics", "").status());
     try (AccessFixture open = new AccessFixture(directory, true)) {
       assertEquals(200, open.admin.send("GET", "/metrics", "").status());
@@ -187,14 +187,14 @@ class AccessTest {
   }
 
   @Test
-  void the_dashboards_files_are_for_everybody_and_401_says_how_to_go_on() throws Exception {
+  void theDashboardsFilesAreForEverybodyAnd401SaysHowToGoOn() throws Exception {
     assertEquals(404, access.admin.send("GET", "/nothing.js", "").status());
     JsonNode refusal = access.admin.get("cluster").json();
     assertTrue(refusal.path("detail").asText().contains("Bearer"), refusal.toString());
   }
 
   @Test
-  void histories_and_the_audit_log_hold_the_proved_name() throws Exception {
+  void historiesAndTheAuditLogHoldTheProvedName() throws Exception {
     access.admin.token = access.token(Role.OPERATOR);
     access.admin.run(1);
     String change = "{\"requestId\":\"c\",\"who\":\"mallory\",\"settings\":{\"retained\":5}}";
@@ -226,7 +226,7 @@ class AccessTest {
   }
 
   @Test
-  void a_revoked_token_is_worth_nothing() throws Exception {
+  void aRevokedTokenIsWorthNothing() throws Exception {
     assertEquals(200, access.as(Role.ADMIN, "GET", "/api/v1/jobs", "").status());
     access.revoke(Role.ADMIN);
     Await.until("the file is read again", () -> status(Role.ADMIN) == 401);
@@ -242,7 +242,7 @@ class AccessTest {
   }
 
   @Test
-  void a_stream_ends_when_its_token_is_revoked() throws Exception {
+  void aStreamEndsWhenItsTokenIsRevoked() throws Exception {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), access.admin.server.port())) {
       socket.setSoTimeout(60_000);
       String head = "GET /api/v1/events HTTP/1.1\r\nHost: h\r\nAuthorization: Bearer %s\r\n\r\n";
@@ -268,7 +268,7 @@ class AccessTest {
 
   /** The leader is the fixture; the follower passes a command on to it. */
   @Test
-  void the_leader_believes_a_coordinator_about_whom_it_asks_for() throws Exception {
+  void theLeaderBelievesACoordinatorAboutWhomItAsksFor() throws Exception {
     AdminAccess follower = access.access();
     assertEquals(200, forwarded(follower, Principal.person("ada", Role.OPERATOR)).status());
     assertEquals("ada", lastAudit("/transfer").path("who").asText());
@@ -278,7 +278,7 @@ class AccessTest {
   }
 
   @Test
-  void a_follower_with_another_secret_says_so() {
+  void aFollowerWithAnotherSecretSaysSo() {
     Throwable failure =
         assertThrows(
             ExecutionException.class,
@@ -298,7 +298,7 @@ class AccessTest {
   }
 
   @Test
-  void a_person_cannot_speak_for_another() throws Exception {
+  void aPersonCannotSpeakForAnother() throws Exception {
     String[] headers = {
       "Authorization",
       "Bearer " + access.token(Role.VIEWER),
@@ -316,7 +316,7 @@ class AccessTest {
   }
 
   @Test
-  void a_page_of_another_origin_gives_no_command_whoever_looks_at_it() throws Exception {
+  void aPageOfAnotherOriginGivesNoCommandWhoeverLooksAtIt() throws Exception {
     String own = "http://127.0.0.1:" + access.admin.server.port();
     long index = access.admin.replica.appliedIndex();
     for (String origin : List.of("https://evil.example", "http://127.0.0.1:1", own + "0", "null")) {
@@ -342,7 +342,7 @@ class AccessTest {
   }
 
   @Test
-  void a_coordinator_by_itself_only_looks() throws Exception {
+  void aCoordinatorByItselfOnlyLooks() throws Exception {
     assertEquals(200, access.with(AccessFixture.SECRET, "GET", "/api/v1/replica", "").status());
     assertEquals(403, access.with(AccessFixture.SECRET, "POST", "/api/v1/gc/run", "{}").status());
   }

@@ -140,7 +140,7 @@ class AdminServerTest {
   }
 
   @Test
-  void shows_the_cluster_its_jobs_and_their_checkpoints() throws Exception {
+  void showsTheClusterItsJobsAndTheirCheckpoints() throws Exception {
     long job = submitAndRun();
     JsonNode cluster = get("cluster").json();
     assertEquals("cluster-1", cluster.path("clusterId").asText());
@@ -168,7 +168,7 @@ class AdminServerTest {
   }
 
   @Test
-  void a_repeated_request_gets_the_same_answer() throws Exception {
+  void aRepeatedRequestGetsTheSameAnswer() throws Exception {
     String body = JOB.formatted("r9", "twice", SHA, 1, "");
     assertEquals(post("jobs", body), post("jobs", body));
     assertEquals(1, get("jobs").json().path("jobs").size());
@@ -180,7 +180,7 @@ class AdminServerTest {
   }
 
   @Test
-  void changes_settings_and_tells_their_history() throws Exception {
+  void changesSettingsAndTellsTheirHistory() throws Exception {
     submitAndRun();
     String change =
         "{\"requestId\":\"c1\",\"who\":\"ada\",\"settings\":{\"retained\":5,\"intervalMillis\":0}}";
@@ -209,7 +209,7 @@ class AdminServerTest {
   }
 
   @Test
-  void pauses_and_resumes_the_checkpoints_of_a_job() throws Exception {
+  void pausesAndResumesTheCheckpointsOfAJob() throws Exception {
     submitAndRun();
     String by = "{\"requestId\":\"%s\",\"who\":\"ada\"}";
     Answer paused = post("jobs/flights/checkpointing/pause", by.formatted("p1"));
@@ -225,7 +225,7 @@ class AdminServerTest {
   }
 
   @Test
-  void aborts_a_checkpoint_and_tells_who_did() throws Exception {
+  void abortsACheckpointAndTellsWhoDid() throws Exception {
     submitAndRun();
     post("jobs/flights/checkpoints", "{\"requestId\":\"k1\",\"mode\":\"full\"}");
     String by = "{\"requestId\":\"%s\",\"who\":\"ada\",\"reason\":\"too slow\"}";
@@ -256,7 +256,7 @@ class AdminServerTest {
   }
 
   @Test
-  void takes_lists_and_deletes_savepoints_and_begins_from_one() throws Exception {
+  void takesListsAndDeletesSavepointsAndBeginsFromOne() throws Exception {
     long job = submitAndRun();
     String by = "{\"requestId\":\"%s\",\"who\":\"ada\"%s}";
     String all = "jobs/flights/savepoints";
@@ -291,7 +291,7 @@ class AdminServerTest {
   }
 
   @Test
-  void finds_a_savepoint_of_a_job_whose_name_another_has_taken() throws Exception {
+  void findsASavepointOfAJobWhoseNameAnotherHasTaken() throws Exception {
     long job = submitAndRun();
     String by = "{\"requestId\":\"%s\",\"who\":\"ada\",\"name\":\"%s\"}";
     post("jobs/flights/savepoints", by.formatted("s", "nightly"));
@@ -311,7 +311,7 @@ class AdminServerTest {
   }
 
   @Test
-  void a_job_that_was_cancelled_runs_again_as_it_was() throws Exception {
+  void aJobThatWasCancelledRunsAgainAsItWas() throws Exception {
     submitAndRun();
     post("jobs/flights/stop", "{\"requestId\":\"s\",\"mode\":\"cancel\"}");
     Answer again = post("jobs/flights/restart", "{\"requestId\":\"r\",\"who\":\"ada\"}");
@@ -322,7 +322,7 @@ class AdminServerTest {
   }
 
   @Test
-  void a_policy_for_bad_records_restarts_the_job_with_it() throws Exception {
+  void aPolicyForBadRecordsRestartsTheJobWithIt() throws Exception {
     submitAndRun();
     String skip = "{\"requestId\":\"%s\",\"who\":\"ada\",\"operator\":\"%s\",\"action\":\"skip\"}";
     assertProblem(
@@ -340,7 +340,7 @@ class AdminServerTest {
   }
 
   @Test
-  void stops_a_job() throws Exception {
+  void stopsAJob() throws Exception {
     submitAndRun();
     assertEquals(
         200, post("jobs/flights/stop", "{\"requestId\":\"s\",\"mode\":\"cancel\"}").status());
@@ -348,7 +348,7 @@ class AdminServerTest {
   }
 
   @Test
-  void names_the_field_of_a_bad_request() throws Exception {
+  void namesTheFieldOfABadRequest() throws Exception {
     refuses("{\"requestId\":", "malformed", "not JSON");
     refuses("[]", "malformed", "JSON object");
     refuses("{}", "invalid-field", "requestId: is missing");
@@ -368,7 +368,7 @@ class AdminServerTest {
   }
 
   @Test
-  void stores_a_jar_once_under_the_hash_of_its_content() throws Exception {
+  void storesAJarOnceUnderTheHashOfItsContent() throws Exception {
     Answer stored = post("jars", "content");
     String sha256 = stored.json().path("sha256").asText();
     assertEquals(64, sha256.length(), stored.toString());
@@ -379,7 +379,7 @@ class AdminServerTest {
   }
 
   @Test
-  void says_why_a_jar_was_not_stored_without_the_stack_trace_of_hdfs() {
+  void saysWhyAJarWasNotStoredWithoutTheStackTraceOfHdfs() {
     String message =
         "there are 0 datanode(s) running\n\tat org.apache.hadoop.Block.choose(B.java:1)";
     assertEquals(
@@ -388,7 +388,7 @@ class AdminServerTest {
   }
 
   @Test
-  void says_within_three_seconds_that_nobody_leads() throws Exception {
+  void saysWithinThreeSecondsThatNobodyLeads() throws Exception {
     replica.loseLeadership();
     long millis = Long.MAX_VALUE;
     for (int tries = 0; tries < 10 && millis >= 3_000; tries++) { // just 0.1 s is to spare
@@ -400,7 +400,7 @@ class AdminServerTest {
   }
 
   @Test
-  void a_command_waits_for_the_next_leader() throws Exception {
+  void aCommandWaitsForTheNextLeader() throws Exception {
     replica.loseLeadership();
     Thread elector = new Thread(replica::takeLeadership);
     elector.start();
@@ -409,7 +409,7 @@ class AdminServerTest {
   }
 
   @Test
-  void refusals_about_members_have_stable_codes_and_change_nothing() throws Exception {
+  void refusalsAboutMembersHaveStableCodesAndChangeNothing() throws Exception {
     String member =
         "{\"id\":\"c4\",\"raft\":\"h:7\",\"session\":\"h:8\",\"admin\":\"127.0.0.1:1\"}";
     assertProblem(
@@ -442,7 +442,7 @@ class AdminServerTest {
   }
 
   @Test
-  void a_replica_says_what_it_knows_of_itself() throws Exception {
+  void aReplicaSaysWhatItKnowsOfItself() throws Exception {
     long index = replica.appliedIndex();
     JsonNode self = get("replica?index=" + index).json();
     assertEquals("cluster-1", self.path("clusterId").asText());

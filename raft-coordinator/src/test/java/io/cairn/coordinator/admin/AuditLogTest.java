@@ -41,7 +41,7 @@ class AuditLogTest {
   }
 
   @Test
-  void each_command_is_noted_with_who_and_what_came_of_it() throws Exception {
+  void eachCommandIsNotedWithWhoAndWhatCameOfIt() throws Exception {
     admin.run(1);
     admin.audit.clear();
     String pause = "{\"requestId\":\"p\",\"who\":\"ada\"}";
@@ -79,7 +79,7 @@ class AuditLogTest {
 
   /** The leader is the fixture; the follower passes a command on to it. */
   @Test
-  void a_command_that_is_passed_on_names_the_one_who_asked_first() throws Exception {
+  void aCommandThatIsPassedOnNamesTheOneWhoAskedFirst() throws Exception {
     Executor here = Runnable::run;
     Forwarding forwarding =
         new Forwarding("c2", new PeerClient(here, Optional.empty(), AdminAccess.off()));
@@ -102,7 +102,7 @@ class AuditLogTest {
   }
 
   @Test
-  void no_value_of_an_argument_is_kept() throws Exception {
+  void noValueOfAnArgumentIsKept() throws Exception {
     String job = "{\"name\":\"db\",\"arguments\":{\"password\":\"correct-horse\"}";
     for (String body : List.of(job + "}", job + ",\"x\":\"" + "x".repeat(5_000) + "\"}", job)) {
       admin.post("jobs", body);
@@ -118,7 +118,7 @@ class AuditLogTest {
   }
 
   @Test
-  void a_long_body_is_cut() {
+  void aLongBodyIsCut() {
     List<String> lines = new ArrayList<>();
     AuditLog log = new AuditLog("c1", new InMemoryReplicatedState()::leadership, lines::add);
     Caller caller = new Caller("h:1", "", "", "");

@@ -21,7 +21,7 @@ class CheckpointDetailTest {
 
   /** How long it takes is said, not judged: the machine is shared. */
   @Test
-  void ten_thousand_tasks_are_told_in_one_answer() throws Exception {
+  void tenThousandTasksAreToldInOneAnswer() throws Exception {
     try (AdminFixture admin = new AdminFixture()) {
       long job = admin.run(SOURCES);
       admin.post("jobs/flights/checkpoints", "{\"requestId\":\"k1\"}");
@@ -45,7 +45,7 @@ class CheckpointDetailTest {
   }
 
   @Test
-  void tells_since_when_a_task_is_in_its_phase_and_what_took_longest() throws Exception {
+  void tellsSinceWhenATaskIsInItsPhaseAndWhatTookLongest() throws Exception {
     try (AdminFixture admin = new AdminFixture()) {
       long job = admin.run(2);
       admin.post("jobs/flights/checkpoints", "{\"requestId\":\"k1\"}");
@@ -75,7 +75,7 @@ class CheckpointDetailTest {
   }
 
   @Test
-  void an_aborted_checkpoint_says_so_when_its_files_are_gone() throws Exception {
+  void anAbortedCheckpointSaysSoWhenItsFilesAreGone() throws Exception {
     try (AdminFixture admin = new AdminFixture()) {
       JobId job = new JobId(admin.run(2));
       CheckpointId first = new CheckpointId(1);
@@ -92,7 +92,7 @@ class CheckpointDetailTest {
   }
 
   @Test
-  void tells_what_was_heard_of_tasks_under_way() throws Exception {
+  void tellsWhatWasHeardOfTasksUnderWay() throws Exception {
     try (AdminFixture admin = new AdminFixture()) {
       JobId job = new JobId(admin.run(2));
       CheckpointId first = new CheckpointId(1);
@@ -116,7 +116,7 @@ class CheckpointDetailTest {
   }
 
   @Test
-  void tells_who_led_when() throws Exception {
+  void tellsWhoLedWhen() throws Exception {
     try (AdminFixture admin = new AdminFixture()) {
       admin.replica.advance(Duration.ofSeconds(5));
       admin.replica.applyAsOther(

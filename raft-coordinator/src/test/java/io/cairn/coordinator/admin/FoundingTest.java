@@ -24,7 +24,7 @@ class FoundingTest {
   }
 
   @Test
-  void all_members_must_say_that_they_hold_nothing() throws Exception {
+  void allMembersMustSayThatTheyHoldNothing() throws Exception {
     Optional<JsonNode> empty = says("{\"id\":\"c2\",\"empty\":true,\"members\":[\"h:1\"]}");
     assertEquals("", obstacle(Map.of()));
     assertEquals("", obstacle(Map.of("c2", empty)));
@@ -40,7 +40,7 @@ class FoundingTest {
   }
 
   @Test
-  void a_person_is_told_who_is_missing_and_not_that_a_majority_is_lost() throws Exception {
+  void aPersonIsToldWhoIsMissingAndNotThatAMajorityIsLost() throws Exception {
     String empty = "{\"id\":\"%s\",\"empty\":true,\"members\":[\"h:1\",\"h:2\",\"h:3\"]}";
     ReplicaComparison.Answer c1 = answer("c1", 1, empty.formatted("c1"));
     ReplicaComparison.Answer c2 = answer("c2", 2, empty.formatted("c2"));
@@ -52,7 +52,7 @@ class FoundingTest {
   }
 
   @Test
-  void a_member_with_a_log_means_that_this_one_has_lost_its_own() throws Exception {
+  void aMemberWithALogMeansThatThisOneHasLostItsOwn() throws Exception {
     String why =
         obstacle(Map.of("c2", says("{\"id\":\"c2\",\"empty\":false,\"clusterId\":\"k1\"}")));
     assertTrue(why.contains("c2 belongs to the cluster k1"), why);
@@ -62,13 +62,13 @@ class FoundingTest {
   }
 
   @Test
-  void another_member_at_the_address_is_a_mistake_in_the_lists() throws Exception {
+  void anotherMemberAtTheAddressIsAMistakeInTheLists() throws Exception {
     String why = obstacle(Map.of("c2", says("{\"id\":\"c3\",\"empty\":true}")));
     assertTrue(why.contains("at the address of c2 answers c3"), why);
   }
 
   @Test
-  void the_lists_of_members_must_agree() throws Exception {
+  void theListsOfMembersMustAgree() throws Exception {
     String why =
         obstacle(Map.of("c2", says("{\"id\":\"c2\",\"empty\":true,\"members\":[\"h:2\"]}")));
     assertTrue(why.contains("here [h:1], at c2 [h:2]"), why);

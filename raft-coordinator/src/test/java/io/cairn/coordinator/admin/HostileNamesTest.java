@@ -36,7 +36,7 @@ class HostileNamesTest {
   }
 
   @Test
-  void no_name_of_a_job_savepoint_jar_agent_or_member_leaves_its_directory() throws Exception {
+  void noNameOfAJobSavepointJarAgentOrMemberLeavesItsDirectory() throws Exception {
     long hash = admin.replica.state().stateHash();
     for (String name : HOSTILE) {
       admin.reconnect();

@@ -43,7 +43,7 @@ final class JarReceiverTest {
   }
 
   @Test
-  void people_on_slow_lines_keep_nobody_waiting() throws Exception {
+  void peopleOnSlowLinesKeepNobodyWaiting() throws Exception {
     List<AsyncContent> slow = new ArrayList<>();
     List<CompletableFuture<Reply>> late = new ArrayList<>();
     for (int i = 1; i < Limits.JARS_COMING; i++) {
@@ -68,7 +68,7 @@ final class JarReceiverTest {
   }
 
   @Test
-  void a_line_on_which_hardly_anything_moves_ends() {
+  void aLineOnWhichHardlyAnythingMovesEnds() {
     JarReceiver.LeastSpeed speed = new JarReceiver.LeastSpeed();
     long minute = Limits.JAR_SPEED_OVER.toNanos();
     for (int i = 0; i < 10; i++) {

@@ -22,14 +22,14 @@ class JarUploadTest {
   }
 
   @Test
-  void the_same_jar_is_stored_once() throws IOException {
+  void theSameJarIsStoredOnce() throws IOException {
     String sha256 = put();
     assertEquals(sha256, put());
     assertEquals(List.of("jars/" + sha256 + ".jar"), blobs.paths());
   }
 
   @Test
-  void a_jar_is_stored_only_when_its_file_holds_it() throws IOException {
+  void aJarIsStoredOnlyWhenItsFileHoldsIt() throws IOException {
     String path = "jars/" + put() + ".jar";
     blobs.overwrite(path, new byte[JAR.length]);
     assertThrows(FileAlreadyExistsException.class, this::put);

@@ -35,8 +35,7 @@ class JobLookupTest {
   }
 
   @Test
-  void a_number_that_is_another_jobs_name_ends_neither_and_says_how_to_name_each()
-      throws Exception {
+  void aNumberThatIsAnotherJobsNameEndsNeitherAndSaysHowToNameEach() throws Exception {
     long hash = admin.replica.state().stateHash();
     for (Map.Entry<String, String> typed : Map.of("1", "job-2", "job-1", "job-3").entrySet()) {
       String name = typed.getKey();
@@ -53,7 +52,7 @@ class JobLookupTest {
   }
 
   @Test
-  void the_forms_that_the_refusal_names_mean_one_job_each() throws Exception {
+  void theFormsThatTheRefusalNamesMeanOneJobEach() throws Exception {
     assertEquals("flights", admin.get("jobs/id:1").json().path("name").asText());
     assertEquals(200, admin.post("jobs/name:1/stop", CANCEL.formatted("a")).status());
     assertEquals(List.of("RUNNING", "CANCELLED"), List.of(stateOf(1), stateOf(2)));
@@ -67,7 +66,7 @@ class JobLookupTest {
   }
 
   @Test
-  void what_means_one_job_needs_no_prefix() throws Exception {
+  void whatMeansOneJobNeedsNoPrefix() throws Exception {
     for (Map.Entry<String, Integer> typed :
         Map.of("flights", 1, "2", 2, "job-2", 2, "job-3", 3, "4", 4, "job-4", 4).entrySet()) {
       String path = "jobs/" + typed.getKey();
@@ -79,7 +78,7 @@ class JobLookupTest {
   }
 
   @Test
-  void a_programs_question_takes_the_number_and_a_persons_is_refused() throws Exception {
+  void aProgramsQuestionTakesTheNumberAndAPersonsIsRefused() throws Exception {
     for (String rest : List.of("", "/settings", "/savepoints", "/checkpoints")) {
       assertEquals(200, admin.get("jobs/1" + rest).status(), rest);
       assertEquals(409, admin.get("jobs/1" + rest + "?typed=true").status(), rest);
@@ -88,7 +87,7 @@ class JobLookupTest {
   }
 
   @Test
-  void a_savepoint_to_begin_from_belongs_to_one_job_too() throws Exception {
+  void aSavepointToBeginFromBelongsToOneJobToo() throws Exception {
     String submission = AdminFixture.submission("next", 1);
     for (Map.Entry<String, String> from :
         Map.of(

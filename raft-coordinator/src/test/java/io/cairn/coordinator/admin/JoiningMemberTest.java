@@ -81,7 +81,7 @@ class JoiningMemberTest {
   }
 
   @Test
-  void the_log_that_it_gets_is_not_taken_for_that_of_another_cluster() throws Exception {
+  void theLogThatItGetsIsNotTakenForThatOfAnotherCluster() throws Exception {
     beginToAdd();
     HttpResponse<String> again = add();
     assertEquals(202, again.statusCode(), again.body());
@@ -90,13 +90,13 @@ class JoiningMemberTest {
   }
 
   @Test
-  void a_log_that_it_had_before_is_refused() throws Exception {
+  void aLogThatItHadBeforeIsRefused() throws Exception {
     empty = false;
     assertRefused("c4 holds a log already");
   }
 
   @Test
-  void a_log_that_names_another_cluster_is_refused_at_any_time() throws Exception {
+  void aLogThatNamesAnotherClusterIsRefusedAtAnyTime() throws Exception {
     beginToAdd();
     itsCluster = "cluster-2";
     assertRefused("of the cluster cluster-2");

@@ -109,7 +109,7 @@ class MalformedRequestsTest {
   @TempDir Path directory;
 
   @Test
-  void none_of_ten_thousand_is_answered_with_5xx() throws Exception {
+  void noneOfTenThousandIsAnsweredWith5xx() throws Exception {
     try (AdminFixture admin = new AdminFixture()) {
       admin.run(1);
       Map<Integer, Integer> statuses = ask(admin, "");
@@ -121,7 +121,7 @@ class MalformedRequestsTest {
   }
 
   @Test
-  void nor_when_each_has_a_token_and_none_without_one_gets_anything() throws Exception {
+  void norWhenEachHasATokenAndNoneWithoutOneGetsAnything() throws Exception {
     try (AccessFixture access = new AccessFixture(directory)) {
       access.admin.token = access.token(Role.ADMIN);
       access.admin.run(1);

@@ -49,7 +49,7 @@ class MemberAlarmsTest {
   }
 
   @Test
-  void a_silent_coordinator_is_told_with_what_the_cluster_still_bears() throws Exception {
+  void aSilentCoordinatorIsToldWithWhatTheClusterStillBears() throws Exception {
     Verdict gone = Verdict.UNREACHABLE;
     assertEquals("", told(members(Verdict.OK, Verdict.OK, Verdict.NOT_COMPARED)));
     assertEquals(
@@ -67,14 +67,14 @@ class MemberAlarmsTest {
   }
 
   @Test
-  void another_state_is_critical_and_a_late_one_a_warning() throws Exception {
+  void anotherStateIsCriticalAndALateOneAWarning() throws Exception {
     assertEquals(
         "critical c2: holds another state than the others\nwarning c3: does not know the latest",
         told(members(Verdict.OK, Verdict.DIFFERS, Verdict.LAGS)));
   }
 
   @Test
-  void the_store_is_critical_when_the_leader_does_not_reach_it() throws Exception {
+  void theStoreIsCriticalWhenTheLeaderDoesNotReachIt() throws Exception {
     String none = "{\"storeTrouble\":null}";
     String trouble = "{\"storeTrouble\":{\"forMillis\":5000,\"why\":\"connection refused\"}}";
     List<MemberHealth> well = members(Verdict.OK, Verdict.OK);
@@ -83,7 +83,7 @@ class MemberAlarmsTest {
   }
 
   @Test
-  void a_full_disk_is_a_warning_and_a_release_that_does_not_tell_is_none() throws Exception {
+  void aFullDiskIsAWarningAndAReleaseThatDoesNotTellIsNone() throws Exception {
     String trouble = "{\"diskTrouble\":{\"forMillis\":5000,\"why\":\"No space left on device\"}}";
     assertEquals(
         "warning c2: cannot write to its disk",
@@ -91,7 +91,7 @@ class MemberAlarmsTest {
   }
 
   @Test
-  void a_clock_that_differs_from_the_others_is_a_warning() {
+  void aClockThatDiffersFromTheOthersIsAWarning() {
     assertEquals("", clocks(0, 1_500, -300));
     assertEquals("warning c2: its clock is 48 h ahead of the others", clocks(0, 172_800_000, 0));
     assertEquals(
@@ -116,7 +116,7 @@ class MemberAlarmsTest {
   }
 
   @Test
-  void without_a_majority_nobody_leads_whatever_the_one_that_is_left_believes() throws Exception {
+  void withoutAMajorityNobodyLeadsWhateverTheOneThatIsLeftBelieves() throws Exception {
     List<MemberHealth> alone = members(Verdict.OK, Verdict.UNREACHABLE, Verdict.UNREACHABLE);
     assertEquals(
         """

@@ -60,7 +60,7 @@ class MetricNamesTest {
   }
 
   @Test
-  void the_documented_names_and_types_are_those_that_are_shown() throws Exception {
+  void theDocumentedNamesAndTypesAreThoseThatAreShown() throws Exception {
     admin.run(1);
     String document = Files.readString(Path.of("../docs/metrics.md"));
     int from = document.indexOf("## Of a coordinator");
@@ -72,7 +72,7 @@ class MetricNamesTest {
   }
 
   @Test
-  void jobs_are_told_under_flinks_names_out_of_the_replicated_state() throws Exception {
+  void jobsAreToldUnderFlinksNamesOutOfTheReplicatedState() throws Exception {
     long job = admin.run(2);
     String before = admin.send("GET", "/metrics", "").text();
     String labels = "{job=\"flights\",job_id=\"" + job + "\"}";

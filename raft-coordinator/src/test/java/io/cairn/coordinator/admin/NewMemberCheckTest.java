@@ -21,7 +21,7 @@ class NewMemberCheckTest {
   }
 
   @Test
-  void only_an_empty_one_or_one_of_this_cluster_may_join() throws Exception {
+  void onlyAnEmptyOneOrOneOfThisClusterMayJoin() throws Exception {
     assertEquals("", judged("{'id':'c4','raft':'h:7','clusterId':'','empty':true}"));
     assertEquals("", judged("{'id':'c4','raft':'h:7','clusterId':'k1','empty':false}"));
     assertEquals("CONFLICT", judged("{'id':'c4','raft':'h:7','clusterId':'k2','empty':false}"));
@@ -29,7 +29,7 @@ class NewMemberCheckTest {
   }
 
   @Test
-  void it_must_be_the_one_that_is_meant() throws Exception {
+  void itMustBeTheOneThatIsMeant() throws Exception {
     assertEquals("CONFLICT", judged("{'id':'c5','raft':'h:7','empty':true}"));
     assertEquals("CONFLICT", judged("{'id':'c4','raft':'h:6','empty':true}"));
     assertEquals("CONFLICT", judged("{'detail':'some other service'}"));

@@ -57,7 +57,7 @@ class OpenApiTest {
   }
 
   @Test
-  void describes_each_route_and_no_other() throws Exception {
+  void describesEachRouteAndNoOther() throws Exception {
     Set<String> described = new TreeSet<>(operations().keySet());
     Set<String> served = new TreeSet<>(admin.server.served().keySet());
     Set<String> undescribed = new TreeSet<>(served);
@@ -68,13 +68,13 @@ class OpenApiTest {
         "routes without a description: add each under 'paths' of docs/openapi.yaml, with"
             + " {names} for the stars, its request body, its 200 (a schema under components), and"
             + " 'default: {$ref: \"#/components/responses/Problem\"}'; then ask for it in"
-            + " OpenApiTest.real_answers_are_as_described, and add a line to docs/http-api.md");
+            + " OpenApiTest.realAnswersAreAsDescribed, and add a line to docs/http-api.md");
     described.removeAll(served);
     assertEquals(Set.of(), described, "docs/openapi.yaml describes what Routes does not serve");
   }
 
   @Test
-  void names_the_role_that_each_route_needs() {
+  void namesTheRoleThatEachRouteNeeds() {
     Map<String, String> described = new TreeMap<>();
     operations().forEach((route, what) -> described.put(route, what.path("x-role").asText("none")));
     Map<String, String> needed = new TreeMap<>();
@@ -83,7 +83,7 @@ class OpenApiTest {
   }
 
   @Test
-  void is_served_as_it_is() throws Exception {
+  void isServedAsItIs() throws Exception {
     AdminFixture.Answer answer = admin.get("openapi.yaml");
     assertEquals("application/yaml", answer.contentType());
     assertEquals(Files.readString(Path.of("../docs/openapi.yaml")), answer.text());
@@ -92,7 +92,7 @@ class OpenApiTest {
 
   /** Each code in the sources, so that a new one is described too. */
   @Test
-  void lists_each_code_of_a_problem() throws Exception {
+  void listsEachCodeOfAProblem() throws Exception {
     Set<String> listed = new TreeSet<>();
     document.at("/components/schemas/ProblemCode/enum").forEach(code -> listed.add(code.asText()));
     Set<String> used = new TreeSet<>();
@@ -111,7 +111,7 @@ class OpenApiTest {
   }
 
   @Test
-  void real_answers_are_as_described() throws Exception {
+  void realAnswersAreAsDescribed() throws Exception {
     long job = admin.run(2);
     admin.post("jobs/flights/checkpoints", "{\"requestId\":\"k1\"}");
     admin.status(job, 0, TaskPhase.STARTED, 1);
@@ -168,7 +168,7 @@ class OpenApiTest {
   }
 
   @Test
-  void refusals_are_problems_as_described() throws Exception {
+  void refusalsAreProblemsAsDescribed() throws Exception {
     Map<String, AdminFixture.Answer> refusals = new TreeMap<>();
     refusals.put("404 no-such-path", admin.get("nothing"));
     refusals.put("404 no-such-job", admin.get("jobs/none"));

@@ -39,7 +39,7 @@ class ProbeTest {
   }
 
   @Test
-  void a_store_that_answers_is_no_trouble_whether_the_file_is_there_or_not() {
+  void aStoreThatAnswersIsNoTroubleWhetherTheFileIsThereOrNot() {
     Probe probe = Probe.ofStore(new InMemoryBlobStore(), nanos::get);
     probe.ask();
     pass(100);
@@ -47,7 +47,7 @@ class ProbeTest {
   }
 
   @Test
-  void one_failure_is_forgiven_and_two_are_told_with_their_cause() {
+  void oneFailureIsForgivenAndTwoAreToldWithTheirCause() {
     Probe probe =
         probe(
             () -> {
@@ -61,7 +61,7 @@ class ProbeTest {
   }
 
   @Test
-  void a_store_that_was_emptied_is_told() {
+  void aStoreThatWasEmptiedIsTold() {
     boolean[] there = {true};
     Probe probe = probe(() -> there[0]);
     probe.ask();
@@ -72,7 +72,7 @@ class ProbeTest {
   }
 
   @Test
-  void a_disk_that_takes_nothing_is_told_at_once_and_well_again_when_it_does(@TempDir Path root)
+  void aDiskThatTakesNothingIsToldAtOnceAndWellAgainWhenItDoes(@TempDir Path root)
       throws Exception {
     Path directory = root.resolve("data");
     Probe probe = Probe.ofDisk(directory, nanos::get);
@@ -85,7 +85,7 @@ class ProbeTest {
   }
 
   @Test
-  void a_store_that_hangs_is_told_while_it_hangs() throws Exception {
+  void aStoreThatHangsIsToldWhileItHangs() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);
     CountDownLatch answers = new CountDownLatch(1);
     Probe probe =

@@ -52,14 +52,14 @@ class ReplicaComparisonTest {
   }
 
   @Test
-  void the_asked_index_is_compared_first() throws Exception {
+  void theAskedIndexIsComparedFirst() throws Exception {
     String same = "{'id':'c1','clusterId':'k1','appliedIndex':99,'askedIndex':%d,'askedHash':'%s'}";
     assertJudged(ReplicaComparison.Verdict.OK, json(same));
     assertJudged(ReplicaComparison.Verdict.DIFFERS, json(same.replace("%s", "00%%s")));
   }
 
   @Test
-  void without_it_the_replica_s_own_index_is_compared_if_it_is_known_here() throws Exception {
+  void withoutItTheReplicaSOwnIndexIsComparedIfItIsKnownHere() throws Exception {
     String own = "{'id':'c1','clusterId':'k1','appliedIndex':%d,'stateHash':'%s'}";
     assertJudged(ReplicaComparison.Verdict.OK, json(own));
     assertJudged(ReplicaComparison.Verdict.DIFFERS, json(own.replace("%s", "00%%s")));
@@ -68,7 +68,7 @@ class ReplicaComparisonTest {
   }
 
   @Test
-  void who_is_empty_foreign_or_silent_is_not_compared() throws Exception {
+  void whoIsEmptyForeignOrSilentIsNotCompared() throws Exception {
     assertJudged(ReplicaComparison.Verdict.EMPTY, json("{'id':'c1','clusterId':''}"));
     assertJudged(ReplicaComparison.Verdict.FOREIGN, json("{'id':'c1','clusterId':'k2'}"));
     assertJudged(ReplicaComparison.Verdict.FOREIGN, json("{'id':'c7','clusterId':'k1'}"));

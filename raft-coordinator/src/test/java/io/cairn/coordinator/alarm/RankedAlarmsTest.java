@@ -16,7 +16,7 @@ class RankedAlarmsTest {
   }
 
   @Test
-  void the_worst_comes_first_and_gives_the_word() {
+  void theWorstComesFirstAndGivesTheWord() {
     Alarm agent = Alarm.warning(AlarmKind.AGENT_LOST, "a1", "agent is lost");
     RankedAlarms verdict = RankedAlarms.of(List.of(agent, failing("orders", "TIMEOUT")));
     assertEquals("critical", verdict.word());
@@ -26,7 +26,7 @@ class RankedAlarmsTest {
   }
 
   @Test
-  void jobs_with_one_cause_are_one_alarm() {
+  void jobsWithOneCauseAreOneAlarm() {
     List<Alarm> all = new ArrayList<>();
     for (int i = 0; i < 212; i++) {
       all.add(failing("job-" + i, "the store does not answer"));
@@ -40,7 +40,7 @@ class RankedAlarmsTest {
   }
 
   @Test
-  void many_causes_of_one_kind_are_one_alarm_too() {
+  void manyCausesOfOneKindAreOneAlarmToo() {
     List<Alarm> all = new ArrayList<>();
     for (int i = 0; i < 300; i++) {
       all.add(failing("job-" + i, "cause " + i));
@@ -51,7 +51,7 @@ class RankedAlarmsTest {
   }
 
   @Test
-  void a_cause_is_told_in_a_few_words() {
+  void aCauseIsToldInAFewWords() {
     assertEquals(
         "say/0 on a1: IllegalStateException: no more",
         Brief.of(
@@ -62,7 +62,7 @@ class RankedAlarmsTest {
   }
 
   @Test
-  void a_long_path_does_not_hide_what_is_wrong_with_it() {
+  void aLongPathDoesNotHideWhatIsWrongWithIt() {
     assertEquals(
         "flights/0 failed: FileSystemException: /var/lib/cairn/agent/data/work/job-…:"
             + " No space left on device",

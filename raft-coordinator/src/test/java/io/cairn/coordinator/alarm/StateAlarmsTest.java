@@ -52,12 +52,12 @@ class StateAlarmsTest {
   }
 
   @Test
-  void a_job_that_checkpoints_needs_nobody() {
+  void aJobThatCheckpointsNeedsNobody() {
     assertEquals("", after(9, Scenario.running(JOB).completed(1, 1)));
   }
 
   @Test
-  void no_checkpoint_for_three_intervals_and_ten_seconds_is_critical() {
+  void noCheckpointForThreeIntervalsAndTenSecondsIsCritical() {
     Scenario idle = Scenario.running(JOB).completed(1, 1);
     assertEquals("", after(10, idle));
     assertEquals("critical orders: no checkpoint completes; none is in progress", after(11, idle));
@@ -72,7 +72,7 @@ class StateAlarmsTest {
   }
 
   @Test
-  void checkpoints_that_usually_take_longer_than_the_interval_have_three_times_that() {
+  void checkpointsThatUsuallyTakeLongerThanTheIntervalHaveThreeTimesThat() {
     Scenario scenario = Scenario.running(JOB).then(Samples.request(1, CheckpointKind.PERIODIC, ""));
     scenario.passing(8_000).allAcked(1, 1).then(Samples.durable(1, 1));
     assertEquals("", after(24, scenario));
@@ -81,7 +81,7 @@ class StateAlarmsTest {
   }
 
   @Test
-  void no_clock_on_a_wall_makes_anything_late() {
+  void noClockOnAWallMakesAnythingLate() {
     long hour = 3_600_000;
     Scenario ahead = Scenario.running(JOB).at(1_000_000 + hour).completed(1, 1).at(1_000_000);
     assertEquals("", after(9, ahead.completed(1, 2)));
@@ -91,7 +91,7 @@ class StateAlarmsTest {
   }
 
   @Test
-  void a_bad_record_is_told_with_its_position_and_the_command_that_skips_it() {
+  void aBadRecordIsToldWithItsPositionAndTheCommandThatSkipsIt() {
     String position = "bad record at topic orders-of-all-shops, partition 12, offset 1234567890";
     String command = "cairn job bad-records 1 in skip";
     String reason =
@@ -113,7 +113,7 @@ class StateAlarmsTest {
   }
 
   @Test
-  void paused_is_a_warning_and_off_is_none() {
+  void pausedIsAWarningAndOffIsNone() {
     Scenario running = Scenario.running(JOB).completed(1, 1);
     running.then(Samples.settings(1, "r", Setting.PAUSED, 1L));
     assertEquals(
@@ -124,7 +124,7 @@ class StateAlarmsTest {
   }
 
   @Test
-  void resumed_checkpoints_have_their_time_too() {
+  void resumedCheckpointsHaveTheirTimeToo() {
     Scenario running = Scenario.running(JOB).completed(1, 1);
     running.then(Samples.settings(1, "r", Setting.PAUSED, 1L)).passing(60_000);
     Ages paused = Ages.first(running.state());
@@ -136,7 +136,7 @@ class StateAlarmsTest {
   }
 
   @Test
-  void one_abort_is_a_warning_and_three_in_a_row_are_critical() {
+  void oneAbortIsAWarningAndThreeInARowAreCritical() {
     assertEquals("warning orders: checkpoint 2 was aborted; TIMEOUT", first(after(1, aborted(1))));
     assertEquals(
         "critical orders: 3 checkpoints in a row were aborted; TIMEOUT",
@@ -152,7 +152,7 @@ class StateAlarmsTest {
   }
 
   @Test
-  void a_late_checkpoint_names_the_task_that_it_waits_for() {
+  void aLateCheckpointNamesTheTaskThatItWaitsFor() {
     Scenario scenario =
         Scenario.running(Samples.spec("slow", JOB.graph(), policy(60_000)))
             .then(Samples.request(1, CheckpointKind.PERIODIC, ""))
@@ -165,13 +165,13 @@ class StateAlarmsTest {
   }
 
   @Test
-  void a_job_that_does_not_run_is_critical_after_ten_seconds() {
+  void aJobThatDoesNotRunIsCriticalAfterTenSeconds() {
     assertEquals("warning orders: is DEPLOYING; ", after(10, Scenario.deploying(JOB)));
     assertEquals("critical orders: is DEPLOYING; ", after(11, Scenario.deploying(JOB)));
   }
 
   @Test
-  void a_job_that_fails_again_and_again_is_critical_though_it_completes_checkpoints() {
+  void aJobThatFailsAgainAndAgainIsCriticalThoughItCompletesCheckpoints() {
     String told = after(1, failedFourTimes());
     assertEquals(
         "critical orders: failed 4 times in a minute", told.substring(0, told.indexOf(';')));
@@ -192,7 +192,7 @@ class StateAlarmsTest {
   }
 
   @Test
-  void a_job_that_has_got_over_its_failures_is_a_warning() {
+  void aJobThatHasGotOverItsFailuresIsAWarning() {
     Scenario scenario = failedFourTimes();
     Ages seen = Ages.first(scenario.state());
     scenario.passing(8_000).completed(5, 5);
@@ -203,7 +203,7 @@ class StateAlarmsTest {
   }
 
   @Test
-  void a_job_that_restarts_all_the_time_is_judged_by_its_checkpoints_too() {
+  void aJobThatRestartsAllTheTimeIsJudgedByItsCheckpointsToo() {
     Scenario scenario = Scenario.running(JOB).completed(1, 1).passing(8_000);
     scenario.then(Samples.status(1, 1, 0, TaskPhase.FAILED, 0));
     assertEquals("warning orders: is RESTARTING", after(1, scenario).replaceAll(";.*", ""));
@@ -213,7 +213,7 @@ class StateAlarmsTest {
   }
 
   @Test
-  void a_job_without_slots_is_critical_at_once() {
+  void aJobWithoutSlotsIsCriticalAtOnce() {
     JobSpec wide = Samples.pipeline("wide", 40);
     assertEquals(
         "critical wide: does not run: too few free slots; it needs "
@@ -244,7 +244,7 @@ class StateAlarmsTest {
   }
 
   @Test
-  void a_job_that_failed_is_critical_until_another_has_its_name() {
+  void aJobThatFailedIsCriticalUntilAnotherHasItsName() {
     Scenario scenario = failed();
     assertEquals(
         "critical orders: has FAILED for good; read/0 failed: IllegalStateException: no more",
@@ -254,14 +254,14 @@ class StateAlarmsTest {
   }
 
   @Test
-  void a_job_that_failed_and_is_cancelled_has_been_seen() {
+  void aJobThatFailedAndIsCancelledHasBeenSeen() {
     Scenario scenario = failed().then(new Event.FormatRaised(3));
     scenario.then(new Event.StopJob("seen", scenario.job().id(), StopMode.CANCEL));
     assertEquals("", after(100_000, scenario));
   }
 
   @Test
-  void lost_and_drained_agents_are_warnings() {
+  void lostAndDrainedAgentsAreWarnings() {
     Scenario scenario = Scenario.bootstrapped();
     AgentId lost = new AgentId("a1");
     scenario.then(new Event.AgentLost(lost, new Incarnation(1), SalvageWait.NONE, false));

@@ -107,7 +107,7 @@ class CoordinatorTest {
   }
 
   @Test
-  void three_coordinators_take_a_command_on_any_of_them_and_write_history_once() throws Exception {
+  void threeCoordinatorsTakeACommandOnAnyOfThemAndWriteHistoryOnce() throws Exception {
     List<Coordinator> running = new ArrayList<>();
     try {
       for (int i = 1; i <= 3; i++) {
@@ -204,7 +204,7 @@ class CoordinatorTest {
   }
 
   @Test
-  void a_wiped_member_founds_nothing_and_a_removed_one_learns_that_it_was() throws Exception {
+  void aWipedMemberFoundsNothingAndARemovedOneLearnsThatItWas() throws Exception {
     Map<String, Coordinator> running = new LinkedHashMap<>();
     try {
       for (int i = 1; i <= 3; i++) {
@@ -256,7 +256,7 @@ class CoordinatorTest {
   }
 
   @Test
-  void it_listens_where_bind_says_and_is_known_by_its_members_address() throws Exception {
+  void itListensWhereBindSaysAndIsKnownByItsMembersAddress() throws Exception {
     Path file =
         config(
             "c1",
@@ -280,7 +280,7 @@ class CoordinatorTest {
   }
 
   @Test
-  void wrong_addresses_name_file_line_and_key() throws Exception {
+  void wrongAddressesNameFileLineAndKey() throws Exception {
     Path file = config("c1", 1, "bind: {raft: \"0.0.0.0:0\"}\n");
     assertRefused(
         () -> CoordinatorConfig.read(file),
@@ -299,7 +299,7 @@ class CoordinatorTest {
   }
 
   @Test
-  void beyond_loopback_it_refuses_to_start_unless_that_is_allowed() throws Exception {
+  void beyondLoopbackItRefusesToStartUnlessThatIsAllowed() throws Exception {
     int free = TestCluster.freePort();
     Path open = config("c1", 1, "bind: {admin: \"0.0.0.0:" + free + "\"}\n");
     String wanted = "can be reached from other machines";
@@ -314,7 +314,7 @@ class CoordinatorTest {
   }
 
   @Test
-  void an_address_in_use_names_file_key_and_line() throws Exception {
+  void anAddressInUseNamesFileKeyAndLine() throws Exception {
     Path file = config("c1", 1, "");
     try (ServerSocket other = new ServerSocket(ports.get(1), 1, InetAddress.getLoopbackAddress())) {
       assertTrue(other.isBound());
@@ -326,7 +326,7 @@ class CoordinatorTest {
   }
 
   @Test
-  void a_wrong_key_names_file_and_line() throws Exception {
+  void aWrongKeyNamesFileAndLine() throws Exception {
     Path file = config("c1", 1, "raft: {electionTimeOutMillis: 300}\n");
     ConfigException refused =
         assertThrows(ConfigException.class, () -> CoordinatorConfig.read(file));

@@ -46,7 +46,7 @@ class MemberRulesTest {
   }
 
   @Test
-  void the_hash_is_the_old_one_while_nobody_was_described_and_another_afterwards() {
+  void theHashIsTheOldOneWhileNobodyWasDescribedAndAnotherAfterwards() {
     long before = state.stateHash();
     assertTrue(apply(described("c1", 10)).isAccepted());
     long with = state.stateHash();
@@ -58,7 +58,7 @@ class MemberRulesTest {
   }
 
   @Test
-  void a_removed_one_is_remembered_until_its_address_is_described_again() {
+  void aRemovedOneIsRememberedUntilItsAddressIsDescribedAgain() {
     apply(described("c1", 10));
     assertTrue(apply(new Event.MemberRemoved("c1", "h:10", false, "")).isAccepted());
     assertNull(state.members().present().get("c1"));
@@ -69,7 +69,7 @@ class MemberRulesTest {
   }
 
   @Test
-  void session_and_admin_addresses_may_change_but_not_the_one_that_raft_knows() {
+  void sessionAndAdminAddressesMayChangeButNotTheOneThatRaftKnows() {
     apply(described("c1", 10));
     assertTrue(
         apply(new Event.MemberDescribed(new MemberState("c1", "h:10", "x:1", "x:2"), ""))
@@ -84,7 +84,7 @@ class MemberRulesTest {
   }
 
   @Test
-  void removing_what_is_not_there_or_another_of_that_id_changes_nothing() {
+  void removingWhatIsNotThereOrAnotherOfThatIdChangesNothing() {
     apply(described("c1", 10));
     ClusterState before = state;
     assertInstanceOf(
@@ -95,7 +95,7 @@ class MemberRulesTest {
   }
 
   @Test
-  void both_lists_are_bounded() {
+  void bothListsAreBounded() {
     for (int i = 0; i < MemberDirectory.MAX_MEMBERS; i++) {
       assertTrue(apply(described("c" + i, 10 * i)).isAccepted());
     }
@@ -113,7 +113,7 @@ class MemberRulesTest {
   }
 
   @Test
-  void who_led_is_remembered_once_per_term_and_bounded() throws IOException {
+  void whoLedIsRememberedOncePerTermAndBounded() throws IOException {
     long before = state.stateHash();
     assertTrue(apply(new Event.LeaderStarted(4, "c1")).isAccepted());
     assertNotEquals(before, state.stateHash());
@@ -134,7 +134,7 @@ class MemberRulesTest {
   }
 
   @Test
-  void who_changed_what_is_noted_in_the_order_of_changes_and_only_when_it_is_known() {
+  void whoChangedWhatIsNotedInTheOrderOfChangesAndOnlyWhenItIsKnown() {
     apply(described("c1", 10));
     assertEquals(0, state.members().changes().size());
     long before = state.stateHash();

@@ -185,18 +185,18 @@ class DamagedReplicaTest {
   }
 
   @Test
-  void without_damage_it_starts() {
+  void withoutDamageItStarts() {
     sums.forEach((directory, sum) -> assertEquals(Optional.empty(), start(directory, sum)));
   }
 
   @Test
-  void a_flipped_bit_in_the_write_ahead_log() throws Exception {
+  void aFlippedBitInTheWriteAheadLog() throws Exception {
     trials("bit in WAL", inWal, 20, 19, (dir, random) -> flip(log(dir, ".log", random), random));
   }
 
   /** RocksDB's reader never comes back from a record that claims to be of a recycled file. */
   @Test
-  void a_record_of_a_kind_that_is_never_written() throws Exception {
+  void aRecordOfAKindThatIsNeverWritten() throws Exception {
     for (String name : List.of(".log", "MANIFEST-[0-9]+")) {
       trials(
           "kind of the first record in " + name,
@@ -225,18 +225,18 @@ class DamagedReplicaTest {
   }
 
   @Test
-  void a_truncated_write_ahead_log() throws Exception {
+  void aTruncatedWriteAheadLog() throws Exception {
     trials("cut WAL", inWal, 10, 10, (dir, random) -> cut(log(dir, ".log", random), random));
   }
 
   @Test
-  void a_damaged_table() throws Exception {
+  void aDamagedTable() throws Exception {
     trials("bit in SST", inTables, 6, 5, (dir, random) -> flip(log(dir, ".sst", random), random));
     trials("cut SST", inTables, 2, 2, (dir, random) -> cut(log(dir, ".sst", random), random));
   }
 
   @Test
-  void a_missing_file_of_the_log() throws Exception {
+  void aMissingFileOfTheLog() throws Exception {
     for (String name : List.of("CURRENT", ".sst", "MANIFEST-[0-9]+")) {
       trials("no " + name, inTables, 1, 1, (dir, random) -> remove(dir, name));
     }
@@ -253,7 +253,7 @@ class DamagedReplicaTest {
   }
 
   @Test
-  void a_missing_or_altered_vote_or_watermark() throws Exception {
+  void aMissingOrAlteredVoteOrWatermark() throws Exception {
     for (String name : List.of("vote", "log-watermark")) {
       trials("no " + name, inWal, 1, 1, (dir, random) -> Files.delete(dir.resolve(name)));
       trials("cut " + name, inWal, 3, 3, (dir, random) -> cut(dir.resolve(name), random));
@@ -269,7 +269,7 @@ class DamagedReplicaTest {
   }
 
   @Test
-  void a_damaged_snapshot() throws Exception {
+  void aDamagedSnapshot() throws Exception {
     for (String name : List.of("cluster-state", "__raft_snapshot_meta")) {
       trials(
           "bit in " + name,

@@ -75,7 +75,7 @@ class JraftReplicatedStateTest {
   }
 
   @Test
-  void survives_the_loss_of_its_leader_and_a_restart_from_disk() throws Exception {
+  void survivesTheLossOfItsLeaderAndARestartFromDisk() throws Exception {
     try (TestCluster cluster = new TestCluster(root, 3)) {
       cluster.startAll();
       String first = cluster.awaitLeader();
@@ -111,7 +111,7 @@ class JraftReplicatedStateTest {
   }
 
   @Test
-  void a_follower_reads_what_was_answered_and_refuses_proposals() throws Exception {
+  void aFollowerReadsWhatWasAnsweredAndRefusesProposals() throws Exception {
     try (TestCluster cluster = new TestCluster(root, 3)) {
       cluster.startAll();
       String leader = cluster.awaitLeader();
@@ -131,7 +131,7 @@ class JraftReplicatedStateTest {
   }
 
   @Test
-  void restores_a_snapshot_and_refuses_a_damaged_one() throws Exception {
+  void restoresASnapshotAndRefusesADamagedOne() throws Exception {
     try (TestCluster cluster = new TestCluster(root, 1)) {
       cluster.startAll();
       write(cluster, 0, 50);
@@ -171,7 +171,7 @@ class JraftReplicatedStateTest {
 
   /** Whole files, and a checksum over them, as a newer release would write them. */
   @Test
-  void files_of_a_newer_release_are_no_damage() throws Exception {
+  void filesOfANewerReleaseAreNoDamage() throws Exception {
     try (TestCluster cluster = new TestCluster(root, 1)) {
       cluster.startAll();
       write(cluster, 0, 5);
@@ -233,7 +233,7 @@ class JraftReplicatedStateTest {
   }
 
   @Test
-  void a_replica_that_is_new_and_may_not_found_waits_for_the_others() throws Exception {
+  void aReplicaThatIsNewAndMayNotFoundWaitsForTheOthers() throws Exception {
     try (TestCluster cluster = new TestCluster(root, 3)) {
       JraftReplicatedState waiting = cluster.start("c3", false);
       cluster.start("c1", true);
@@ -245,7 +245,7 @@ class JraftReplicatedStateTest {
   }
 
   @Test
-  void a_second_process_on_the_same_directory_is_refused() throws Exception {
+  void aSecondProcessOnTheSameDirectoryIsRefused() throws Exception {
     try (TestCluster cluster = new TestCluster(root, 1)) {
       cluster.startAll();
       ReplicaStartException refused =
@@ -256,7 +256,7 @@ class JraftReplicatedStateTest {
   }
 
   @Test
-  void leadership_is_told_in_pairs_and_can_be_handed_over() throws Exception {
+  void leadershipIsToldInPairsAndCanBeHandedOver() throws Exception {
     try (TestCluster cluster = new TestCluster(root, 3)) {
       cluster.startAll();
       String leader = cluster.awaitLeader();

@@ -25,7 +25,7 @@ class KilledReplicaTest {
   @TempDir Path root;
 
   @Test
-  void a_replica_killed_while_it_writes_always_starts_with_all_it_confirmed() throws Exception {
+  void aReplicaKilledWhileItWritesAlwaysStartsWithAllItConfirmed() throws Exception {
     long seed = Long.getLong("cairn.seed", System.nanoTime() & 0xffffff);
     Random random = new Random(seed);
     System.out.println("kills: seed " + seed);
@@ -47,8 +47,7 @@ class KilledReplicaTest {
 
   /** The limit of a file's size is what a full disk is to the writer: the write fails. */
   @Test
-  void a_replica_whose_log_cannot_grow_halts_with_its_code_and_starts_again_later()
-      throws Exception {
+  void aReplicaWhoseLogCannotGrowHaltsWithItsCodeAndStartsAgainLater() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/prlimit")), "needs prlimit");
     int port = TestCluster.freePort();
     List<String> seen = new ArrayList<>();

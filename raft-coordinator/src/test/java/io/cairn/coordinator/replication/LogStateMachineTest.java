@@ -45,7 +45,7 @@ class LogStateMachineTest {
   }
 
   @Test
-  void an_entry_that_cannot_be_read_halts_the_replica_and_is_not_skipped() {
+  void anEntryThatCannotBeReadHaltsTheReplicaAndIsNotSkipped() {
     OneEntry entry = new OneEntry(new byte[] {1, 2, 3});
     machine.onApply(entry);
     assertEquals(1, faults.size());
@@ -55,7 +55,7 @@ class LogStateMachineTest {
   }
 
   @Test
-  void an_error_of_the_node_halts_the_replica_unless_it_is_being_opened_or_closed() {
+  void anErrorOfTheNodeHaltsTheReplicaUnlessItIsBeingOpenedOrClosed() {
     RaftException error =
         new RaftException(ErrorType.ERROR_TYPE_LOG, RaftError.EIO, "the disk is full");
     machine.onError(error);

@@ -113,14 +113,14 @@ class MembershipChangesTest {
   }
 
   @Test
-  void everyone_is_described_before_the_new_one_votes() throws Exception {
+  void everyoneIsDescribedBeforeTheNewOneVotes() throws Exception {
     done(changes.add(order, member("c4")));
     assertEquals(List.of("- +h:400 described [c1, c2, c3, c4]"), group.asked);
     assertEquals(List.of("c1", "c2", "c3", "c4"), ids());
   }
 
   @Test
-  void the_old_one_is_named_until_it_votes_no_more() throws Exception {
+  void theOldOneIsNamedUntilItVotesNoMore() throws Exception {
     done(changes.replace(order, "c2", member("c4")));
     assertEquals(List.of("-h:200 +h:400 described [c1, c2, c3, c4]"), group.asked);
     assertEquals(List.of("c1", "c3", "c4"), ids());
@@ -129,7 +129,7 @@ class MembershipChangesTest {
   }
 
   @Test
-  void what_was_interrupted_after_any_step_is_done_by_asking_again() throws Exception {
+  void whatWasInterruptedAfterAnyStepIsDoneByAskingAgain() throws Exception {
     ClusterMember c4 = member("c4");
     group.next = CompletableFuture.failedFuture(new NotLeaderException("lost"));
     assertInstanceOf(NotLeaderException.class, failure(changes.add(order, c4)));
@@ -151,7 +151,7 @@ class MembershipChangesTest {
   }
 
   @Test
-  void one_at_a_time_and_whoever_asks_for_the_same_waits_for_it() throws Exception {
+  void oneAtATimeAndWhoeverAsksForTheSameWaitsForIt() throws Exception {
     group.next = new CompletableFuture<>();
     CompletableFuture<Void> first = changes.add(order, member("c4"));
     CompletableFuture<Void> same = changes.add(order, member("c4"));
@@ -165,7 +165,7 @@ class MembershipChangesTest {
   }
 
   @Test
-  void a_new_one_that_does_not_answer_leaves_no_trace() {
+  void aNewOneThatDoesNotAnswerLeavesNoTrace() {
     group.next =
         CompletableFuture.failedFuture(new GroupChangeException(Reason.UNREACHABLE, "silent"));
     refused(Reason.UNREACHABLE, changes.add(order, member("c4")));
@@ -176,7 +176,7 @@ class MembershipChangesTest {
   }
 
   @Test
-  void a_leader_hands_over_before_it_is_removed() {
+  void aLeaderHandsOverBeforeItIsRemoved() {
     assertInstanceOf(NotLeaderException.class, failure(changes.remove(order, "c1")));
     assertEquals(List.of("transfer"), group.asked);
     group.voters.removeIf(voter -> !voter.equals(member("c1").raft()));
@@ -184,7 +184,7 @@ class MembershipChangesTest {
   }
 
   @Test
-  void what_makes_no_sense_is_refused() {
+  void whatMakesNoSenseIsRefused() {
     refused(Reason.NO_SUCH_MEMBER, changes.remove(order, "c9"));
     refused(Reason.INVALID, changes.replace(order, "c2", member("c2")));
     ClusterMember moved =
@@ -194,7 +194,7 @@ class MembershipChangesTest {
   }
 
   @Test
-  void a_majority_of_those_that_remain_must_answer() {
+  void aMajorityOfThoseThatRemainMustAnswer() {
     List<HostPort> three = List.copyOf(group.voters);
     List<HostPort> two = three.subList(0, 2);
     Optional<HostPort> none = Optional.empty();

@@ -97,7 +97,7 @@ class ProposerTest {
   }
 
   @Test
-  void takes_nothing_before_the_opening_entry_of_its_term_is_applied() throws Exception {
+  void takesNothingBeforeTheOpeningEntryOfItsTermIsApplied() throws Exception {
     proposer.begin(TERM, List.of());
     Appended opening = next();
     assertThrows(NotLeaderException.class, () -> Await.get(proposer.propose(TERM, List.of(EVENT))));
@@ -112,7 +112,7 @@ class ProposerTest {
   }
 
   @Test
-  void what_queues_while_entries_are_in_flight_shares_the_next() throws Exception {
+  void whatQueuesWhileEntriesAreInFlightSharesTheNext() throws Exception {
     lead();
     List<Appended> flying = new ArrayList<>();
     for (int i = 0; i < Proposer.MAX_ENTRIES_IN_FLIGHT; i++) {
@@ -134,7 +134,7 @@ class ProposerTest {
   }
 
   @Test
-  void large_proposals_do_not_all_share_an_entry() throws Exception {
+  void largeProposalsDoNotAllShareAnEntry() throws Exception {
     lead();
     List<Appended> flying = new ArrayList<>();
     for (int i = 0; i < Proposer.MAX_ENTRIES_IN_FLIGHT; i++) {
@@ -162,7 +162,7 @@ class ProposerTest {
   }
 
   @Test
-  void measures_from_readiness_and_keeps_what_a_refused_entry_had() throws Exception {
+  void measuresFromReadinessAndKeepsWhatARefusedEntryHad() throws Exception {
     proposer.begin(TERM, List.of());
     Appended opening = next();
     passMillis(60_000); // an election, or no quorum: nobody's budget
@@ -180,7 +180,7 @@ class ProposerTest {
   }
 
   @Test
-  void tells_what_surely_did_not_happen_from_what_may_have() throws Exception {
+  void tellsWhatSurelyDidNotHappenFromWhatMayHave() throws Exception {
     lead();
     CompletableFuture<List<Outcome>> lost = proposer.propose(TERM, List.of(EVENT));
     next().entry().run(new Status(RaftError.EPERM, "Leader stepped down"));
@@ -191,7 +191,7 @@ class ProposerTest {
   }
 
   @Test
-  void what_is_queued_when_leadership_ends_did_not_happen() throws Exception {
+  void whatIsQueuedWhenLeadershipEndsDidNotHappen() throws Exception {
     lead();
     for (int i = 0; i < Proposer.MAX_ENTRIES_IN_FLIGHT; i++) {
       proposeOne();
@@ -203,7 +203,7 @@ class ProposerTest {
   }
 
   @Test
-  void a_busy_log_gets_the_opening_entry_again() throws Exception {
+  void aBusyLogGetsTheOpeningEntryAgain() throws Exception {
     proposer.begin(TERM, List.of(EVENT));
     Appended opening = next();
     opening.entry().run(new Status(RaftError.EBUSY, "full"));

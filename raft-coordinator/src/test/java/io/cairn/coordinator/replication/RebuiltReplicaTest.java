@@ -69,7 +69,7 @@ class RebuiltReplicaTest {
   }
 
   @Test
-  void a_replica_that_was_sent_a_snapshot_starts_again_and_again() throws Exception {
+  void aReplicaThatWasSentASnapshotStartsAgainAndAgain() throws Exception {
     try (TestCluster cluster = new TestCluster(root, 3)) {
       cluster.startAll();
       register(cluster, 0, 50);
@@ -94,7 +94,7 @@ class RebuiltReplicaTest {
 
   /** jraft alone tells the follower EIO, which halts as if its own disk had failed. */
   @Test
-  void a_leader_that_cannot_read_its_snapshot_lets_another_give_its_own() throws Exception {
+  void aLeaderThatCannotReadItsSnapshotLetsAnotherGiveItsOwn() throws Exception {
     try (TestCluster cluster = new TestCluster(root, 3)) {
       cluster.startAll();
       String behind = follower(cluster);
@@ -117,7 +117,7 @@ class RebuiltReplicaTest {
   }
 
   @Test
-  void a_refused_replica_is_moved_away_and_rebuilt_from_the_others() throws Exception {
+  void aRefusedReplicaIsMovedAwayAndRebuiltFromTheOthers() throws Exception {
     try (TestCluster cluster = new TestCluster(root, 3)) {
       cluster.startAll();
       register(cluster, 0, 50);
@@ -150,8 +150,7 @@ class RebuiltReplicaTest {
 
   /** jraft asks for the configuration before a pre-vote only; a vote it would give. */
   @Test
-  void a_replica_that_may_have_forgotten_its_votes_gives_none_before_it_has_everything()
-      throws Exception {
+  void aReplicaThatMayHaveForgottenItsVotesGivesNoneBeforeItHasEverything() throws Exception {
     try (TestCluster cluster = new TestCluster(root, 3)) {
       cluster.startAll();
       register(cluster, 0, 5);

@@ -28,7 +28,7 @@ class RefusingSerializerTest {
   @TempDir Path root;
 
   @Test
-  void a_response_that_is_not_protobuf_is_not_made_an_object() {
+  void aResponseThatIsNotProtobufIsNotMadeAnObject() {
     JraftGuards.install();
     RpcResponseCommand response = new RpcResponseCommand();
     response.setSerializer(RefusingSerializer.HESSIAN);
@@ -41,7 +41,7 @@ class RefusingSerializerTest {
   }
 
   @Test
-  void a_replica_outlives_a_hessian_request() throws Exception {
+  void aReplicaOutlivesAHessianRequest() throws Exception {
     try (TestCluster cluster = new TestCluster(root, 1)) {
       JraftReplicatedState replica = cluster.start("c1");
       cluster.awaitLeader();
@@ -80,7 +80,7 @@ class RefusingSerializerTest {
   }
 
   @Test
-  void an_empty_replica_that_may_not_found_has_no_configuration() throws Exception {
+  void anEmptyReplicaThatMayNotFoundHasNoConfiguration() throws Exception {
     LeaderWatch watch = new LeaderWatch(new Patience(Duration.ZERO, Duration.ZERO), 0, 0);
     try (TestCluster cluster = new TestCluster(root, 3)) {
       NodeOptions options =

@@ -152,7 +152,7 @@ class ReplicaGroupTest {
   }
 
   @Test
-  void a_new_replica_gets_the_log_votes_and_has_the_same_hash_at_the_same_index() throws Exception {
+  void aNewReplicaGetsTheLogVotesAndHasTheSameHashAtTheSameIndex() throws Exception {
     write(leader(), "a1");
     startFourth();
     JraftReplicatedState leader = asked(l -> changes(l).add(order(l), fourth));
@@ -179,7 +179,7 @@ class ReplicaGroupTest {
   }
 
   @Test
-  void a_dead_replica_is_replaced_in_one_step() throws Exception {
+  void aDeadReplicaIsReplacedInOneStep() throws Exception {
     String leading = cluster.awaitLeader();
     String dead = follower(leading);
     cluster.stop(dead);
@@ -193,7 +193,7 @@ class ReplicaGroupTest {
 
   /** Who was away meanwhile knows only the old members, and its vote is needed. */
   @Test
-  void a_new_replica_is_elected_by_one_that_does_not_know_it_yet() throws Exception {
+  void aNewReplicaIsElectedByOneThatDoesNotKnowItYet() throws Exception {
     String leading = cluster.awaitLeader();
     String away = follower(leading);
     cluster.stop(away);
@@ -209,7 +209,7 @@ class ReplicaGroupTest {
 
   /** Until an election timeout has passed it seems to live. */
   @Test
-  void a_removal_that_would_leave_one_who_has_just_died_is_refused() throws Exception {
+  void aRemovalThatWouldLeaveOneWhoHasJustDiedIsRefused() throws Exception {
     JraftReplicatedState leader = leader();
     String self = leader.members().selfId();
     List<String> others = cluster.ids().stream().filter(id -> !id.equals(self)).toList();
@@ -220,7 +220,7 @@ class ReplicaGroupTest {
   }
 
   @Test
-  void nobody_at_the_address_is_a_clear_refusal_and_changes_nothing() throws Exception {
+  void nobodyAtTheAddressIsAClearRefusalAndChangesNothing() throws Exception {
     JraftReplicatedState leader = leader();
     refused(Reason.UNREACHABLE, changes(leader).add(order(leader), fourth));
     assertEquals(3, leader.group().status().voters().size());
@@ -231,7 +231,7 @@ class ReplicaGroupTest {
   }
 
   @Test
-  void a_leader_that_is_removed_hands_over_and_disturbs_nobody() throws Exception {
+  void aLeaderThatIsRemovedHandsOverAndDisturbsNobody() throws Exception {
     String first = cluster.awaitLeader();
     JraftReplicatedState old = cluster.replica(first);
     Throwable asked =

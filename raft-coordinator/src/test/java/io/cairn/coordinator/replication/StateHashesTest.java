@@ -34,7 +34,7 @@ class StateHashesTest {
   }
 
   @Test
-  void an_index_without_a_batch_has_the_hash_of_the_one_before() {
+  void anIndexWithoutABatchHasTheHashOfTheOneBefore() {
     assertTrue(hashes.at(5).isEmpty());
     apply(3);
     apply(7);
@@ -45,7 +45,7 @@ class StateHashesTest {
   }
 
   @Test
-  void the_oldest_are_forgotten() {
+  void theOldestAreForgotten() {
     for (long index = 1; index <= StateHashes.CAPACITY + 10; index++) {
       apply(index);
     }
@@ -55,7 +55,7 @@ class StateHashesTest {
   }
 
   @Test
-  void what_lies_before_a_snapshot_is_not_known() {
+  void whatLiesBeforeASnapshotIsNotKnown() {
     apply(1);
     hashes.onReplaced(50, stateAt(50));
     assertTrue(hashes.at(49).isEmpty());

@@ -48,7 +48,7 @@ final class HostileNamesTest {
   @TempDir Path directory;
 
   @Test
-  void a_file_of_a_snapshot_cannot_be_placed_outside() {
+  void aFileOfASnapshotCannotBePlacedOutside() {
     for (String name : HOSTILE) {
       assertThrows(
           IllegalArgumentException.class,
@@ -58,7 +58,7 @@ final class HostileNamesTest {
   }
 
   @Test
-  void an_index_that_somebody_has_forged_is_refused_when_it_is_read() throws Exception {
+  void anIndexThatSomebodyHasForgedIsRefusedWhenItIsRead() throws Exception {
     for (String name : HOSTILE) {
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -71,7 +71,7 @@ final class HostileNamesTest {
   }
 
   @Test
-  void a_blob_store_reads_writes_and_deletes_below_its_root_only() throws Exception {
+  void aBlobStoreReadsWritesAndDeletesBelowItsRootOnly() throws Exception {
     Path root = Files.createDirectory(directory.resolve("root"));
     Path outside = Files.writeString(directory.resolve("outside"), "mine");
     try (BlobStore store = BlobStores.open(root.toUri(), Map.of())) {

@@ -34,7 +34,7 @@ class AgentConfigTest {
   @TempDir Path directory;
 
   @Test
-  void a_whole_file_is_read() throws IOException {
+  void aWholeFileIsRead() throws IOException {
     AgentConfig config = AgentConfig.read(write(GOOD));
     assertEquals("a1", config.id());
     assertEquals(List.of("127.0.0.1:7201", "127.0.0.1:7202"), config.coordinators());
@@ -45,7 +45,7 @@ class AgentConfigTest {
   }
 
   @Test
-  void the_state_section_has_defaults() throws IOException {
+  void theStateSectionHasDefaults() throws IOException {
     AgentConfig config =
         AgentConfig.read(
             write(GOOD.replace("state: {memoryBytes: 33554432, writeBufferPercent: 40}\n", "")));
@@ -53,8 +53,7 @@ class AgentConfigTest {
   }
 
   @Test
-  void figures_have_a_default_address_that_gives_way_and_one_in_the_file_does_not()
-      throws IOException {
+  void figuresHaveADefaultAddressThatGivesWayAndOneInTheFileDoesNot() throws IOException {
     AgentConfig config = AgentConfig.read(write(GOOD));
     assertEquals("127.0.0.1:7501", config.metrics().address().toString());
     assertFalse(config.metrics().inFile());
@@ -66,7 +65,7 @@ class AgentConfigTest {
   }
 
   @Test
-  void each_error_names_file_line_and_key() throws IOException {
+  void eachErrorNamesFileLineAndKey() throws IOException {
     assertFault("id: a1", "id: A 1", ":1: id");
     assertFault("slots: 4", "slots: many", ":5: slots");
     assertFault("slots: 4", "slot: 4", ":5: slot");
@@ -78,13 +77,13 @@ class AgentConfigTest {
   }
 
   @Test
-  void the_process_ends_with_code_2_on_a_bad_file() throws IOException {
+  void theProcessEndsWithCode2OnABadFile() throws IOException {
     assertEquals(ExitCode.USAGE, AgentMain.run(directory.resolve("missing.yaml")));
     assertEquals(ExitCode.USAGE, AgentMain.run(write("id: a1\n")));
   }
 
   @Test
-  void beyond_loopback_it_starts_only_secured_or_when_that_is_allowed() throws IOException {
+  void beyondLoopbackItStartsOnlySecuredOrWhenThatIsAllowed() throws IOException {
     String open = GOOD.replace("127.0.0.1:0", "0.0.0.0:0\", advertisedHost: \"a1");
     ConfigException data =
         assertThrows(

@@ -54,7 +54,7 @@ class AgentMetersTest {
   }
 
   @Test
-  void counts_what_happens_and_shows_no_other_names_than_the_documented() throws Exception {
+  void countsWhatHappensAndShowsNoOtherNamesThanTheDocumented() throws Exception {
     try (StateResources memory = StateResources.ofDefaultSizes();
         SegmentUploader uploader =
             new SegmentUploader(new InMemoryBlobStore(), UploadSettings.ofBytesPerSecond(0));

@@ -66,7 +66,7 @@ class AgentTest {
   }
 
   @Test
-  void a_job_outlives_a_lost_session_and_a_restart_of_the_agent_exactly_once() throws Exception {
+  void aJobOutlivesALostSessionAndARestartOfTheAgentExactlyOnce() throws Exception {
     coordinator.lead(1, () -> {});
     await(coordinator::hasSession);
     send(deploy(1, 1, Map.of()));
@@ -118,8 +118,7 @@ class AgentTest {
   }
 
   @Test
-  void a_savepoint_lies_in_a_directory_of_its_own_and_another_job_can_begin_from_it()
-      throws Exception {
+  void aSavepointLiesInADirectoryOfItsOwnAndAnotherJobCanBeginFromIt() throws Exception {
     RunningCheckpoint savepoint = runningJobsSavepoint();
     send(view(1, 1, savepoint, running(2, 0, CheckpointKind.CHECKPOINT_KIND_PERIODIC)));
     await(() -> acks(1).size() == TASKS && acks(2).size() == TASKS);
@@ -143,8 +142,7 @@ class AgentTest {
   }
 
   @Test
-  void new_code_that_calls_a_state_otherwise_fails_for_good_unless_the_old_one_may_go()
-      throws Exception {
+  void newCodeThatCallsAStateOtherwiseFailsForGoodUnlessTheOldOneMayGo() throws Exception {
     send(view(1, 1, runningJobsSavepoint()));
     await(() -> acks(1).size() == TASKS);
     Deploy renamed = newVersion(2);
@@ -172,7 +170,7 @@ class AgentTest {
   }
 
   @Test
-  void a_checkpoint_with_a_missing_file_is_named_as_what_cannot_be_restored() throws Exception {
+  void aCheckpointWithAMissingFileIsNamedAsWhatCannotBeRestored() throws Exception {
     RunningCheckpoint savepoint = runningJobsSavepoint();
     send(view(1, 1, savepoint));
     await(() -> acks(1).size() == TASKS);
@@ -196,8 +194,7 @@ class AgentTest {
   }
 
   @Test
-  void nothing_is_committed_before_it_is_completed_and_an_aborted_snapshot_is_deleted()
-      throws Exception {
+  void nothingIsCommittedBeforeItIsCompletedAndAnAbortedSnapshotIsDeleted() throws Exception {
     coordinator.lead(1, () -> {});
     await(coordinator::hasSession);
     send(deploy(1, 1, Map.of()));
@@ -214,7 +211,7 @@ class AgentTest {
   }
 
   @Test
-  void an_agent_that_is_stopped_finishes_its_uploads_and_says_that_it_leaves() throws Exception {
+  void anAgentThatIsStoppedFinishesItsUploadsAndSaysThatItLeaves() throws Exception {
     coordinator.lead(1, () -> {});
     await(coordinator::hasSession);
     send(deploy(1, 1, Map.of()));
@@ -228,7 +225,7 @@ class AgentTest {
   }
 
   @Test
-  void a_stop_without_a_coordinator_is_bounded_and_says_that_something_was_left() throws Exception {
+  void aStopWithoutACoordinatorIsBoundedAndSaysThatSomethingWasLeft() throws Exception {
     coordinator.lead(1, () -> {});
     await(coordinator::hasSession);
     send(deploy(1, 1, Map.of()));
@@ -243,7 +240,7 @@ class AgentTest {
   }
 
   @Test
-  void code_that_defines_another_graph_fails_the_attempt_with_the_reason() throws Exception {
+  void codeThatDefinesAnotherGraphFailsTheAttemptWithTheReason() throws Exception {
     coordinator.lead(1, () -> {});
     await(coordinator::hasSession);
     Deploy right = deploy(1, 1, Map.of());
@@ -256,7 +253,7 @@ class AgentTest {
   }
 
   @Test
-  void a_missing_jar_fails_the_attempt() throws Exception {
+  void aMissingJarFailsTheAttempt() throws Exception {
     coordinator.lead(1, () -> {});
     await(coordinator::hasSession);
     Deploy right = deploy(1, 1, Map.of());
@@ -269,7 +266,7 @@ class AgentTest {
   }
 
   @Test
-  void a_job_that_has_ended_leaves_no_classes_behind() throws Exception {
+  void aJobThatHasEndedLeavesNoClassesBehind() throws Exception {
     RunningCheckpoint savepoint = runningJobsSavepoint();
     send(view(1, 1, savepoint));
     await(() -> acks(1).size() == TASKS);
@@ -293,14 +290,14 @@ class AgentTest {
   }
 
   @Test
-  void a_second_agent_on_the_same_directory_is_refused_in_one_line() {
+  void aSecondAgentOnTheSameDirectoryIsRefusedInOneLine() {
     ConfigException taken = assertThrows(ConfigException.class, this::startAgent);
     assertTrue(taken.getMessage().contains("in use by another agent"), taken.getMessage());
     assertFalse(taken.getMessage().contains("\n"));
   }
 
   @Test
-  void a_jobs_classes_are_not_the_agents() throws Exception {
+  void aJobsClassesAreNotTheAgents() throws Exception {
     Path file = store.resolve("jars").resolve(jar + ".jar");
     try (JobClassLoader loader =
         new JobClassLoader(7, file.toUri().toURL(), getClass().getClassLoader())) {

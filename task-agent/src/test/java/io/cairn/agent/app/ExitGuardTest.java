@@ -19,18 +19,18 @@ class ExitGuardTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"exit", "runtime", "halt", "interface", "reference", "bound"})
-  void a_job_does_not_end_the_process(String how) throws Exception {
+  void aJobDoesNotEndTheProcess(String how) throws Exception {
     IllegalStateException e = assertThrows(IllegalStateException.class, () -> run(how));
     assertTrue(e.getMessage().startsWith("a job may not end the agent's process"), e.getMessage());
   }
 
   @Test
-  void other_methods_of_these_names_stay() {
+  void otherMethodsOfTheseNamesStay() {
     assertThrows(UnsupportedOperationException.class, () -> run("none"));
   }
 
   @Test
-  void what_is_no_class_is_left_to_the_jvm() {
+  void whatIsNoClassIsLeftToTheJvm() {
     assertNull(ExitGuard.guarded(new byte[0]));
     assertNull(ExitGuard.guarded(new byte[] {1, 0, 4, 'e', 'x', 'i', 't', 9, 9, 9, 9, 9}));
   }

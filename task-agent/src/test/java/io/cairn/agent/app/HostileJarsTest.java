@@ -17,7 +17,7 @@ class HostileJarsTest {
   @TempDir Path directory;
 
   @Test
-  void what_is_no_hash_names_no_file() throws Exception {
+  void whatIsNoHashNamesNoFile() throws Exception {
     Path jars = Files.createDirectory(directory.resolve("jars"));
     JobJars fetched = new JobJars(new InMemoryBlobStore(), jars);
     for (String name :

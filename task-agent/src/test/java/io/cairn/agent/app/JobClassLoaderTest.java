@@ -20,7 +20,7 @@ class JobClassLoaderTest {
   @TempDir Path directory;
 
   @Test
-  void closing_one_loader_does_not_close_what_another_one_reads() throws IOException {
+  void closingOneLoaderDoesNotCloseWhatAnotherOneReads() throws IOException {
     Path jar = jarWith("hello");
     try (JobClassLoader staying = loaderOf(jar);
         InputStream open = staying.getResource(RESOURCE).openStream()) {
@@ -32,7 +32,7 @@ class JobClassLoaderTest {
   }
 
   @Test
-  void a_closed_loader_does_not_keep_its_jar_open() throws IOException {
+  void aClosedLoaderDoesNotKeepItsJarOpen() throws IOException {
     assertEquals("first", readByNewLoader(jarWith("first")));
     assertEquals("second", readByNewLoader(jarWith("second")));
   }

@@ -21,7 +21,7 @@ class JobLibrariesTest {
   @TempDir private Path directory;
 
   @Test
-  void what_a_jar_brings_is_found_by_each_job_and_gone_with_it() throws Exception {
+  void whatAJarBringsIsFoundByEachJobAndGoneWithIt() throws Exception {
     Map<String, String> named = Map.of(SERVICES, ShopDriver.class.getName());
     for (int job = 0; job < 3; job++) {
       WeakReference<ClassLoader> classes = new WeakReference<>(run(named));
@@ -38,12 +38,12 @@ class JobLibrariesTest {
   }
 
   @Test
-  void a_driver_that_cannot_be_loaded_does_not_keep_the_others() throws Exception {
+  void aDriverThatCannotBeLoadedDoesNotKeepTheOthers() throws Exception {
     run(Map.of(SERVICES, "shop.Missing\njava.lang.String\n" + ShopDriver.class.getName()));
   }
 
   @Test
-  void of_two_jobs_with_the_same_provider_the_second_keeps_it() throws Exception {
+  void ofTwoJobsWithTheSameProviderTheSecondKeepsIt() throws Exception {
     Map<String, String> named = Map.of(SERVICES, ShopDriver.class.getName());
     JobClassLoader first = begin(named);
     try (JobClassLoader second = begin(named)) {

@@ -40,7 +40,7 @@ class MetricsPortTest {
   }
 
   @Test
-  void serves_figures_as_they_are_when_asked_and_nothing_else() throws Exception {
+  void servesFiguresAsTheyAreWhenAskedAndNothingElse() throws Exception {
     AtomicLong value = new AtomicLong();
     try (Metrics metrics = Metrics.ofThisProcess();
         MetricsPort server =
@@ -65,7 +65,7 @@ class MetricsPortTest {
   }
 
   @Test
-  void figures_are_for_those_who_have_a_token_where_that_is_wanted() throws Exception {
+  void figuresAreForThoseWhoHaveATokenWhereThatIsWanted() throws Exception {
     String token = Token.create();
     Path file = directory.resolve("tokens");
     new TokenList(List.of(new StoredToken("prometheus", Role.VIEWER, Token.hash(token), "")))

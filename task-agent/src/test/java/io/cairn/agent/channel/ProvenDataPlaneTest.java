@@ -59,7 +59,7 @@ class ProvenDataPlaneTest {
   }
 
   @Test
-  void records_flow_between_those_who_know_the_secret() throws Exception {
+  void recordsFlowBetweenThoseWhoKnowTheSecret() throws Exception {
     try (DataPlane sender = plane("a1", SECRET)) {
       ChannelEvents.send(open(sender, Duration.ofSeconds(30)), (byte) 7);
       assertEquals(input, events.available.poll(30, TimeUnit.SECONDS));
@@ -68,7 +68,7 @@ class ProvenDataPlaneTest {
   }
 
   @Test
-  void nobody_else_reaches_a_task() throws Exception {
+  void nobodyElseReachesATask() throws Exception {
     for (String secret : List.of("", "fedcba9876543210fedcba9876543210")) {
       try (DataPlane stranger = plane("a1", secret)) {
         ExecutionException refused =
@@ -80,7 +80,7 @@ class ProvenDataPlaneTest {
   }
 
   @Test
-  void a_stranger_hears_not_one_byte() throws Exception {
+  void aStrangerHearsNotOneByte() throws Exception {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), receiver.port())) {
       socket.setSoTimeout(30_000);
       socket

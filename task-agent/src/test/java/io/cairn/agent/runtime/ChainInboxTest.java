@@ -48,7 +48,7 @@ class ChainInboxTest {
   }
 
   @Test
-  void only_the_last_barrier_wakes_it() throws Exception {
+  void onlyTheLastBarrierWakesIt() throws Exception {
     CompletableFuture<Void> awake = sleeping(LONG_NANOS, 2);
     inbox.available(first, BARRIER);
     assertSleeps(awake);
@@ -58,7 +58,7 @@ class ChainInboxTest {
   }
 
   @Test
-  void a_record_wakes_it_at_once() throws Exception {
+  void aRecordWakesItAtOnce() throws Exception {
     CompletableFuture<Void> awake = sleeping(LONG_NANOS, 3);
     inbox.available(first, BARRIER);
     inbox.available(second, RECORDS);
@@ -66,7 +66,7 @@ class ChainInboxTest {
   }
 
   @Test
-  void news_wakes_it() throws Exception {
+  void newsWakesIt() throws Exception {
     CompletableFuture<Void> awake = sleeping(LONG_NANOS, 3);
     inbox.available(first, BARRIER);
     inbox.tell(Orders.NONE.drain());
@@ -74,7 +74,7 @@ class ChainInboxTest {
   }
 
   @Test
-  void without_credit_records_do_not_wake_it_but_credit_does() throws Exception {
+  void withoutCreditRecordsDoNotWakeItButCreditDoes() throws Exception {
     CompletableFuture<Void> awake = sleeping(LONG_NANOS, 0);
     inbox.available(first, RECORDS);
     assertSleeps(awake);
@@ -84,7 +84,7 @@ class ChainInboxTest {
   }
 
   @Test
-  void when_the_time_has_come_it_wakes() throws Exception {
+  void whenTheTimeHasComeItWakes() throws Exception {
     CompletableFuture<Void> awake = sleeping(TimeUnit.SECONDS.toNanos(1), 2);
     inbox.available(first, BARRIER);
     awake.get(60, TimeUnit.SECONDS);

@@ -28,7 +28,7 @@ class HeartbeatsTest {
   }
 
   @Test
-  void the_last_one_is_repeated_only_while_the_next_is_late() {
+  void theLastOneIsRepeatedOnlyWhileTheNextIsLate() {
     send();
     pass(EVERY_MILLIS);
     assertEquals(1, sent.size());
@@ -40,7 +40,7 @@ class HeartbeatsTest {
   }
 
   @Test
-  void an_agent_whose_thread_does_nothing_any_more_falls_silent() {
+  void anAgentWhoseThreadDoesNothingAnyMoreFallsSilent() {
     send();
     pass(10 * Heartbeats.STUCK_MILLIS);
     long before = sent.size();
@@ -51,7 +51,7 @@ class HeartbeatsTest {
   }
 
   @Test
-  void a_process_that_stood_still_is_not_taken_for_a_stuck_one() {
+  void aProcessThatStoodStillIsNotTakenForAStuckOne() {
     send();
     clock.addAndGet(10 * Heartbeats.STUCK_MILLIS);
     heartbeats.repeat();
@@ -59,7 +59,7 @@ class HeartbeatsTest {
   }
 
   @Test
-  void without_a_session_there_is_none() {
+  void withoutASessionThereIsNone() {
     send();
     heartbeats.end();
     pass(10 * EVERY_MILLIS);

@@ -13,14 +13,14 @@ class LeaderSearchTest {
   private final LeaderSearch search = new LeaderSearch(List.of("a:1", "b:1", "c:1"), List.of());
 
   @Test
-  void at_first_every_coordinator_is_tried_at_once() {
+  void atFirstEveryCoordinatorIsTriedAtOnce() {
     search.begin(0);
     assertEquals(List.of("a:1", "b:1", "c:1"), search.dial(0));
     assertEquals(List.of(), search.dial(1));
   }
 
   @Test
-  void each_is_tried_again_within_a_hundred_milliseconds_though_another_hangs() {
+  void eachIsTriedAgainWithinAHundredMillisecondsThoughAnotherHangs() {
     search.begin(0);
     search.dial(0);
     long lastTried = 0;
@@ -36,7 +36,7 @@ class LeaderSearchTest {
   }
 
   @Test
-  void a_search_in_vain_is_worth_a_word_every_ten_seconds() {
+  void aSearchInVainIsWorthAWordEveryTenSeconds() {
     search.begin(0);
     assertFalse(search.complains(9_999));
     assertTrue(search.complains(10_000));
@@ -46,14 +46,14 @@ class LeaderSearchTest {
   }
 
   @Test
-  void one_that_never_answers_is_tried_anew() {
+  void oneThatNeverAnswersIsTriedAnew() {
     search.begin(0);
     search.dial(0);
     assertEquals(3, search.dial(LeaderSearch.ANSWER_MILLIS).size());
   }
 
   @Test
-  void a_hint_brings_an_attempt_forward_without_a_busy_loop() {
+  void aHintBringsAnAttemptForwardWithoutABusyLoop() {
     search.begin(0);
     search.dial(0);
     search.failed("a:1", 0);
@@ -65,7 +65,7 @@ class LeaderSearchTest {
   }
 
   @Test
-  void an_unknown_leader_is_tried_at_once() {
+  void anUnknownLeaderIsTriedAtOnce() {
     search.begin(0);
     search.dial(0);
     search.hinted("d:1", 5);
@@ -73,7 +73,7 @@ class LeaderSearchTest {
   }
 
   @Test
-  void members_replace_what_was_learnt_but_never_what_is_configured() {
+  void membersReplaceWhatWasLearntButNeverWhatIsConfigured() {
     search.members(List.of("d:1", "e:1"));
     search.members(List.of("e:1"));
     assertEquals(
@@ -81,7 +81,7 @@ class LeaderSearchTest {
   }
 
   @Test
-  void after_half_a_minute_without_a_leader_it_slows_down() {
+  void afterHalfAMinuteWithoutALeaderItSlowsDown() {
     search.begin(0);
     search.dial(0);
     search.failed("a:1", 31_000);

@@ -14,7 +14,7 @@ class LeaderSilenceTest {
   private long now = 1_000_000;
 
   @Test
-  void silence_is_what_passes_while_this_agent_listens() {
+  void silenceIsWhatPassesWhileThisAgentListens() {
     silence.tick(now);
     silence.heard(now);
     assertEquals(700, listen(700));
@@ -23,7 +23,7 @@ class LeaderSilenceTest {
   }
 
   @Test
-  void a_standstill_of_this_agent_is_no_silence_of_the_leader() {
+  void aStandstillOfThisAgentIsNoSilenceOfTheLeader() {
     silence.tick(now);
     silence.heard(now);
     listen(100);
@@ -33,7 +33,7 @@ class LeaderSilenceTest {
   }
 
   @Test
-  void a_leader_may_miss_two_heartbeats_and_be_silent_for_a_moment() {
+  void aLeaderMayMissTwoHeartbeatsAndBeSilentForAMoment() {
     assertFalse(silence.isTooLong(600, 100));
     assertTrue(silence.isTooLong(601, 100));
     assertFalse(silence.isTooLong(1_500, 500));

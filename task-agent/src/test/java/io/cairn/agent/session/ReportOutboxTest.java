@@ -27,7 +27,7 @@ class ReportOutboxTest {
   private final ReportOutbox outbox = new ReportOutbox();
 
   @Test
-  void what_waits_goes_out_together_and_leaves_when_confirmed() {
+  void whatWaitsGoesOutTogetherAndLeavesWhenConfirmed() {
     outbox.add(ack(1, 1, 5));
     outbox.add(ack(1, 2, 5));
     ReportOutbox.Batch batch = outbox.next().orElseThrow();
@@ -39,7 +39,7 @@ class ReportOutboxTest {
   }
 
   @Test
-  void an_unconfirmed_report_is_offered_again_to_the_next_leader_in_the_same_order() {
+  void anUnconfirmedReportIsOfferedAgainToTheNextLeaderInTheSameOrder() {
     outbox.add(ack(1, 1, 5));
     ReportOutbox.Batch first = outbox.next().orElseThrow();
     outbox.add(ack(1, 2, 5));
@@ -50,7 +50,7 @@ class ReportOutboxTest {
   }
 
   @Test
-  void at_most_four_batches_are_in_flight() {
+  void atMostFourBatchesAreInFlight() {
     for (int i = 0; i < ReportOutbox.MAX_BATCHES_IN_FLIGHT; i++) {
       outbox.add(ack(1, i, 5));
       assertTrue(outbox.next().isPresent());
@@ -63,7 +63,7 @@ class ReportOutboxTest {
   }
 
   @Test
-  void a_failure_does_not_overtake_an_ack_made_before_it() {
+  void aFailureDoesNotOvertakeAnAckMadeBeforeIt() {
     outbox.add(ack(1, 1, 5));
     Report failed = status(1, 2, 0, TaskPhase.TASK_PHASE_FAILED);
     outbox.add(failed);
@@ -72,7 +72,7 @@ class ReportOutboxTest {
   }
 
   @Test
-  void a_view_makes_void_what_nobody_needs() {
+  void aViewMakesVoidWhatNobodyNeeds() {
     outbox.add(ack(1, 1, 5));
     outbox.add(ack(1, 1, 6));
     outbox.add(ack(2, 1, 5));
@@ -94,7 +94,7 @@ class ReportOutboxTest {
   }
 
   @Test
-  void it_is_bounded() {
+  void itIsBounded() {
     for (int i = 0; i < ReportOutbox.MAX_REPORTS; i++) {
       assertTrue(outbox.add(ack(1, 1, 5)));
     }
@@ -107,7 +107,7 @@ class ReportOutboxTest {
    */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
-  void no_confirmed_report_is_sent_again_and_no_unconfirmed_one_is_lost(long seed) {
+  void noConfirmedReportIsSentAgainAndNoUnconfirmedOneIsLost(long seed) {
     Random random = new Random(seed);
     Set<Report> confirmed = new HashSet<>();
     Set<Report> logged = new HashSet<>();

@@ -72,7 +72,7 @@ class SessionClientTest {
   }
 
   @Test
-  void a_leader_is_found_within_a_hundred_milliseconds_or_so_of_its_readiness() {
+  void aLeaderIsFoundWithinAHundredMillisecondsOrSoOfItsReadiness() {
     long best = Long.MAX_VALUE;
     for (int term = 1; term <= 5 && best >= 1_000; term++) { // a busy machine may spoil some
       int asked = one.hellos.size();
@@ -90,7 +90,7 @@ class SessionClientTest {
   }
 
   @Test
-  void heartbeats_go_out_while_the_sessions_thread_is_busy() {
+  void heartbeatsGoOutWhileTheSessionsThreadIsBusy() {
     one.lead(3, () -> {});
     await(() -> !heard.welcomes.isEmpty());
     CompletableFuture<Void> free = new CompletableFuture<>();
@@ -105,7 +105,7 @@ class SessionClientTest {
   }
 
   @Test
-  void the_others_are_told_which_leader_was_lost() {
+  void theOthersAreToldWhichLeaderWasLost() {
     await(() -> !two.hellos.isEmpty());
     one.lead(3, () -> {});
     await(() -> heard.welcomes.size() == 1);
@@ -116,7 +116,7 @@ class SessionClientTest {
   }
 
   @Test
-  void reports_reach_the_leader_and_only_unconfirmed_ones_reach_the_next() {
+  void reportsReachTheLeaderAndOnlyUnconfirmedOnesReachTheNext() {
     one.lead(3, () -> {});
     await(() -> !heard.welcomes.isEmpty());
     session.report(ack(1));
@@ -134,7 +134,7 @@ class SessionClientTest {
   }
 
   @Test
-  void what_can_wait_goes_with_the_next_report_or_heartbeat() {
+  void whatCanWaitGoesWithTheNextReportOrHeartbeat() {
     session.close();
     one.lead(3, () -> {});
     AtomicLong clock = new AtomicLong();
@@ -152,7 +152,7 @@ class SessionClientTest {
   }
 
   @Test
-  void the_last_task_of_an_agent_takes_along_what_the_others_said_of_the_checkpoint() {
+  void theLastTaskOfAnAgentTakesAlongWhatTheOthersSaidOfTheCheckpoint() {
     session.close();
     one.lead(3, () -> {});
     AtomicLong clock = new AtomicLong();
@@ -175,7 +175,7 @@ class SessionClientTest {
   }
 
   @Test
-  void a_failure_takes_along_what_waits() {
+  void aFailureTakesAlongWhatWaits() {
     session.close();
     one.lead(3, () -> {});
     heard.tasksHere = 2;
@@ -190,7 +190,7 @@ class SessionClientTest {
   }
 
   @Test
-  void a_coordinator_that_only_another_names_is_found() throws IOException {
+  void aCoordinatorThatOnlyAnotherNamesIsFound() throws IOException {
     try (ScriptedCoordinator third = new ScriptedCoordinator()) {
       third.lead(9, () -> {});
       // The members first: an agent that hears of the leader alone goes there without them.
@@ -203,7 +203,7 @@ class SessionClientTest {
   }
 
   @Test
-  void a_coordinator_that_was_added_during_the_session_is_tried_after_it() throws IOException {
+  void aCoordinatorThatWasAddedDuringTheSessionIsTriedAfterIt() throws IOException {
     try (ScriptedCoordinator added = new ScriptedCoordinator()) {
       one.lead(5, () -> {});
       await(() -> heard.welcomes.size() == 1);
@@ -222,7 +222,7 @@ class SessionClientTest {
   }
 
   @Test
-  void what_an_older_term_says_is_dropped() {
+  void whatAnOlderTermSaysIsDropped() {
     one.lead(5, () -> one.send(view(5, 1)));
     await(() -> heard.views.size() == 1);
     one.send(view(4, 2));
@@ -239,7 +239,7 @@ class SessionClientTest {
   }
 
   @Test
-  void a_leader_that_falls_silent_is_left() {
+  void aLeaderThatFallsSilentIsLeft() {
     one.lead(5, () -> {});
     await(() -> heard.welcomes.size() == 1);
     one.role = ScriptedCoordinator.Role.SILENT;
@@ -249,7 +249,7 @@ class SessionClientTest {
   }
 
   @Test
-  void the_successor_of_a_silent_leader_is_found_however_patient_the_agent_has_grown() {
+  void theSuccessorOfASilentLeaderIsFoundHoweverPatientTheAgentHasGrown() {
     one.lead(5, () -> {});
     one.answersHeartbeats = false;
     await(() -> heard.welcomes.size() == 3); // given up twice though it leads: 2.4 s from now on
@@ -259,7 +259,7 @@ class SessionClientTest {
   }
 
   @Test
-  void a_fenced_agent_is_told_to_end_with_one_clear_line() {
+  void aFencedAgentIsToldToEndWithOneClearLine() {
     one.refusal =
         Refused.newBuilder().setCode(Refused.Code.CODE_FENCED).setDetail("incarnation 4").build();
     one.role = ScriptedCoordinator.Role.REFUSES;
@@ -269,7 +269,7 @@ class SessionClientTest {
   }
 
   @Test
-  void an_overloaded_leader_is_tried_again_later() {
+  void anOverloadedLeaderIsTriedAgainLater() {
     one.refusal = Refused.newBuilder().setCode(Refused.Code.CODE_OVERLOADED).build();
     one.role = ScriptedCoordinator.Role.REFUSES;
     long begun = System.nanoTime();

@@ -30,7 +30,7 @@ class LocalSnapshotsTest {
   }
 
   @Test
-  void what_the_journal_names_is_there_after_a_restart_with_its_handle() throws IOException {
+  void whatTheJournalNamesIsThereAfterARestartWithItsHandle() throws IOException {
     Path directory = take(ID);
     snapshots.record(ID);
     snapshots.recordHandle(ID, HANDLE);
@@ -39,14 +39,14 @@ class LocalSnapshotsTest {
   }
 
   @Test
-  void what_it_does_not_name_is_deleted_at_the_next_start() throws IOException {
+  void whatItDoesNotNameIsDeletedAtTheNextStart() throws IOException {
     Path directory = take(ID);
     assertEquals(List.of(), LocalSnapshots.open(root).ofJob(7));
     assertFalse(Files.exists(directory));
   }
 
   @Test
-  void a_damaged_entry_drops_its_snapshot_and_no_other() throws IOException {
+  void aDamagedEntryDropsItsSnapshotAndNoOther() throws IOException {
     Path directory = take(ID);
     snapshots.record(ID);
     SnapshotId other = new SnapshotId(7, 2, 32, 4);
@@ -65,7 +65,7 @@ class LocalSnapshotsTest {
   }
 
   @Test
-  void a_deleted_one_stays_deleted_though_its_upload_ends_late() throws IOException {
+  void aDeletedOneStaysDeletedThoughItsUploadEndsLate() throws IOException {
     Path directory = take(ID);
     snapshots.record(ID);
     snapshots.delete(ID);

@@ -41,7 +41,7 @@ class TaskRestorerTest {
   @TempDir Path root;
 
   @Test
-  void tasks_are_restored_from_the_blob_store_at_another_parallelism() throws Exception {
+  void tasksAreRestoredFromTheBlobStoreAtAnotherParallelism() throws Exception {
     try (StateResources resources = new StateResources(16 << 20, 16 << 20);
         InMemoryBlobStore blobs = new InMemoryBlobStore()) {
       List<RescaledTask.OldTask> old = new ArrayList<>();
@@ -79,7 +79,7 @@ class TaskRestorerTest {
   }
 
   @Test
-  void what_the_blob_store_has_lost_is_restored_from_this_disk() throws Exception {
+  void whatTheBlobStoreHasLostIsRestoredFromThisDisk() throws Exception {
     LocalSnapshots local = LocalSnapshots.open(root.resolve("snapshots"));
     SnapshotId id = new SnapshotId(7, 1, 31, 2);
     Path directory = local.newDirectory(id);

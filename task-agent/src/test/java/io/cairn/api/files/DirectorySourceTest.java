@@ -24,7 +24,7 @@ class DirectorySourceTest {
   @TempDir Path directory;
 
   @Test
-  void notes_beside_the_files_are_left_out_and_a_pattern_chooses() throws Exception {
+  void notesBesideTheFilesAreLeftOutAndAPatternChooses() throws Exception {
     write("part-0", "a\nb");
     write("part-1 é", "c\n");
     write("other", "d\n");
@@ -39,7 +39,7 @@ class DirectorySourceTest {
   }
 
   @Test
-  void of_a_sink_what_is_committed_is_read() throws Exception {
+  void ofASinkWhatIsCommittedIsRead() throws Exception {
     Files.createDirectories(directory.resolve("pending"));
     write("pending/x", "not yet");
     assertThrows(IOException.class, () -> read(directory.toUri()));
@@ -50,7 +50,7 @@ class DirectorySourceTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void each_line_is_read_once_whatever_the_parallelism(long seed) throws Exception {
+  void eachLineIsReadOnceWhateverTheParallelism(long seed) throws Exception {
     Random random = new Random(seed);
     List<String> lines = new ArrayList<>();
     for (int file = 0; file < 9; file++) {
@@ -86,7 +86,7 @@ class DirectorySourceTest {
   }
 
   @Test
-  void a_file_that_has_changed_since_it_was_begun_is_refused() throws Exception {
+  void aFileThatHasChangedSinceItWasBegunIsRefused() throws Exception {
     write("a", "1\n2\n");
     List<byte[]> before;
     List<byte[]> begun;

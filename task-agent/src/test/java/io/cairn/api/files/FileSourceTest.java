@@ -26,8 +26,7 @@ class FileSourceTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void each_line_belongs_to_exactly_one_instance_whatever_the_parallelism(long seed)
-      throws Exception {
+  void eachLineBelongsToExactlyOneInstanceWhateverTheParallelism(long seed) throws Exception {
     Random random = new Random(seed);
     for (int round = 0; round < 20; round++) {
       List<String> lines = randomLines(random);
@@ -48,7 +47,7 @@ class FileSourceTest {
   }
 
   @Test
-  void it_says_how_many_bytes_are_left_in_all_passes() throws Exception {
+  void itSaysHowManyBytesAreLeftInAllPasses() throws Exception {
     URI file = write("0123456789\n".repeat(1_000));
     try (FileSource<String> source = source(file).repeat(3).build()) {
       source.open(TestContext.of(0, 1));
@@ -63,7 +62,7 @@ class FileSourceTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void while_the_store_is_away_it_waits_and_loses_nothing(long seed) throws Exception {
+  void whileTheStoreIsAwayItWaitsAndLosesNothing(long seed) throws Exception {
     Random random = new Random(seed);
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < 40_000; i++) {
@@ -88,7 +87,7 @@ class FileSourceTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void it_goes_on_exactly_where_a_snapshot_was_taken(long seed) throws Exception {
+  void itGoesOnExactlyWhereASnapshotWasTaken(long seed) throws Exception {
     Random random = new Random(seed);
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < 5_000; i++) {
@@ -121,7 +120,7 @@ class FileSourceTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void at_another_parallelism_each_line_is_still_read_once(long seed) throws Exception {
+  void atAnotherParallelismEachLineIsStillReadOnce(long seed) throws Exception {
     Random random = new Random(seed);
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < 4_000; i++) {
@@ -171,7 +170,7 @@ class FileSourceTest {
   }
 
   @Test
-  void a_position_of_commit_80786f0_is_read_and_written_so() {
+  void aPositionOfCommit80786f0IsReadAndWrittenSo() {
     FileSplit split = new FileSplit(1, 200, 100, 400, 1000);
     String golden =
         "02000000000000000100000000000000c8000000000000006400000000000001900000" + "0000000003e8";
@@ -180,7 +179,7 @@ class FileSourceTest {
   }
 
   @Test
-  void a_position_within_a_block_is_of_version_3() {
+  void aPositionWithinABlockIsOfVersion3() {
     FileSplit split = new FileSplit(1, 200, 7, 100, 400, 1000, Fingerprint.UNKNOWN, "");
     String golden =
         "03000000000000000100000000000000c8000000000000006400000000000001900000"
@@ -190,7 +189,7 @@ class FileSourceTest {
   }
 
   @Test
-  void a_position_in_a_directory_is_of_version_4() {
+  void aPositionInADirectoryIsOfVersion4() {
     FileSplit split = new FileSplit(1, 200, 7, 100, 400, 1000, Fingerprint.UNKNOWN, "é.csv");
     String golden =
         "04000000000000000100000000000000c8000000000000006400000000000001900000"
@@ -200,7 +199,7 @@ class FileSourceTest {
   }
 
   @Test
-  void a_position_with_a_fingerprint_is_of_version_5() {
+  void aPositionWithAFingerprintIsOfVersion5() {
     FileSplit split = new FileSplit(1, 200, 7, 100, 400, 1000, 0x0102030405060708L, "é.csv");
     String golden =
         "05000000000000000100000000000000c8000000000000006400000000000001900000"
@@ -210,7 +209,7 @@ class FileSourceTest {
   }
 
   @Test
-  void during_an_upgrade_positions_are_those_that_older_agents_read() throws Exception {
+  void duringAnUpgradePositionsAreThoseThatOlderAgentsRead() throws Exception {
     try (FileSource<String> source = source(write("a\nb\n")).build()) {
       source.open(TestContext.of(0, 1).atLevel(5));
       assertEquals(
@@ -219,7 +218,7 @@ class FileSourceTest {
   }
 
   @Test
-  void a_position_of_a_newer_release_is_named_so() {
+  void aPositionOfANewerReleaseIsNamedSo() {
     byte[] newer = new FileSplit(0, 1, 2, 0, 9, 9, Fingerprint.OF_NOTHING, "part").encode();
     newer[0]++;
     IllegalArgumentException refused =
@@ -228,7 +227,7 @@ class FileSourceTest {
   }
 
   @Test
-  void what_one_instance_has_left_is_enough_for_several() throws Exception {
+  void whatOneInstanceHasLeftIsEnoughForSeveral() throws Exception {
     URI file = write("some line\n".repeat(5_000));
     try (FileSource<String> source = source(file).build()) {
       source.open(TestContext.of(0, 1));
@@ -238,7 +237,7 @@ class FileSourceTest {
   }
 
   @Test
-  void a_restored_source_at_its_end_stays_there() throws Exception {
+  void aRestoredSourceAtItsEndStaysThere() throws Exception {
     URI file = write("a\nb\n");
     List<byte[]> position;
     try (FileSource<String> source = source(file).build()) {
@@ -253,7 +252,7 @@ class FileSourceTest {
   }
 
   @Test
-  void a_broken_line_fails_the_source_with_its_number_in_the_file() throws Exception {
+  void aBrokenLineFailsTheSourceWithItsNumberInTheFile() throws Exception {
     URI file = write("head\n1\n2\n3\n4\n5\nsix\n7\n");
     try (FileSource<Integer> source =
         FileSource.lines(file, Integer::parseInt).headerLines(1).build()) {
@@ -266,7 +265,7 @@ class FileSourceTest {
   }
 
   @Test
-  void broken_lines_are_skipped_and_counted_if_that_is_the_policy() throws Exception {
+  void brokenLinesAreSkippedAndCountedIfThatIsThePolicy() throws Exception {
     URI file = write("1\ntwo\n3\nfour\n");
     try (FileSource<Integer> source =
         FileSource.lines(file, Integer::parseInt).onBrokenLine(BrokenLines.SKIP).build()) {
@@ -279,7 +278,7 @@ class FileSourceTest {
   }
 
   @Test
-  void an_empty_file_ends_at_once() throws Exception {
+  void anEmptyFileEndsAtOnce() throws Exception {
     try (FileSource<String> source = source(write("")).repeat(5).build()) {
       source.open(TestContext.of(0, 1));
       assertEquals(Poll.end(), source.poll(record -> {}));
@@ -287,8 +286,7 @@ class FileSourceTest {
   }
 
   @Test
-  void a_file_that_has_grown_is_read_as_far_as_it_was_and_another_one_is_refused()
-      throws Exception {
+  void aFileThatHasGrownIsReadAsFarAsItWasAndAnotherOneIsRefused() throws Exception {
     URI file = write("a\nb\n");
     List<byte[]> position;
     try (FileSource<String> source = source(file).build()) {
@@ -315,7 +313,7 @@ class FileSourceTest {
   }
 
   @Test
-  void a_rate_spreads_the_records_over_time() {
+  void aRateSpreadsTheRecordsOverTime() {
     Pace pace = new Pace(1_000);
     long now = 0;
     int emitted = 0;

@@ -240,7 +240,7 @@ class FileTailTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void each_line_is_read_once_through_rotations_and_failures(long seed) throws Exception {
+  void eachLineIsReadOnceThroughRotationsAndFailures(long seed) throws Exception {
     Random random = new Random(seed);
     List<Log> logs = List.of(new Log("app.log", random), new Log("web.log", random));
     FileReading<String> settings = reading("*.log");
@@ -268,7 +268,7 @@ class FileTailTest {
   }
 
   @Test
-  void the_last_line_of_a_file_that_is_written_no_more_needs_no_end() throws Exception {
+  void theLastLineOfAFileThatIsWrittenNoMoreNeedsNoEnd() throws Exception {
     Files.writeString(directory.resolve("app.log"), "a\nhalf");
     Reader reader = new Reader(reading("app.log"), new Random(1));
     reader.toTheEnd(100);
@@ -280,7 +280,7 @@ class FileTailTest {
   }
 
   @Test
-  void who_begins_now_reads_what_is_written_later() throws Exception {
+  void whoBeginsNowReadsWhatIsWrittenLater() throws Exception {
     Files.writeString(directory.resolve("app.log"), "a\nha");
     Files.writeString(directory.resolve("app.log.1"), "older\n");
     Reader reader = new Reader(reading("app.log"), new Random(1), true);
@@ -290,7 +290,7 @@ class FileTailTest {
   }
 
   @Test
-  void older_files_come_first() throws Exception {
+  void olderFilesComeFirst() throws Exception {
     Files.writeString(directory.resolve("app.log"), "5\n");
     Files.writeString(directory.resolve("app.log.1"), "4\n");
     Files.writeString(directory.resolve("app.log.10"), "3\n");
@@ -318,7 +318,7 @@ class FileTailTest {
   }
 
   @Test
-  void what_is_known_of_files_is_stored_as_ever() throws Exception {
+  void whatIsKnownOfFilesIsStoredAsEver() throws Exception {
     String tailed =
         "07"
             + "0161"

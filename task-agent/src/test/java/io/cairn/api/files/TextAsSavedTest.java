@@ -29,7 +29,7 @@ class TextAsSavedTest {
   @TempDir Path directory;
 
   @Test
-  void lines_of_another_encoding_are_refused_with_their_number() throws Exception {
+  void linesOfAnotherEncodingAreRefusedWithTheirNumber() throws Exception {
     URI file = write("Ulm\nMüller\nMöller\n".getBytes(Charset.forName("windows-1252")));
     BrokenLineException broken = assertThrows(BrokenLineException.class, () -> read(file));
     assertEquals(2, broken.lineNumber());
@@ -40,15 +40,14 @@ class TextAsSavedTest {
   }
 
   @Test
-  void a_byte_order_mark_is_no_part_of_a_line_and_a_replacement_character_may_be()
-      throws Exception {
+  void aByteOrderMarkIsNoPartOfALineAndAReplacementCharacterMayBe() throws Exception {
     URI file = write("\uFEFFa\n\uFFFDb\n".getBytes(StandardCharsets.UTF_8));
     assertEquals(List.of("a", "\uFFFDb"), read(file));
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void packed_lines_are_read_once_whatever_the_parallelism(long seed) throws Exception {
+  void packedLinesAreReadOnceWhateverTheParallelism(long seed) throws Exception {
     Random random = new Random(seed);
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < 5_000; i++) {

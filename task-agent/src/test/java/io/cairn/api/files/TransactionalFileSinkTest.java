@@ -43,7 +43,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void nothing_is_visible_before_its_commit() throws Exception {
+  void nothingIsVisibleBeforeItsCommit() throws Exception {
     try (TransactionalFileSink<String> sink = open(0, 1)) {
       sink.write("a");
       byte[] first = sink.prepare(1).orElseThrow();
@@ -57,7 +57,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void an_empty_transaction_makes_no_file() throws Exception {
+  void anEmptyTransactionMakesNoFile() throws Exception {
     try (TransactionalFileSink<String> sink = open(0, 1)) {
       assertEquals(Optional.empty(), sink.prepare(1));
     }
@@ -65,7 +65,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void a_commit_may_come_twice() throws Exception {
+  void aCommitMayComeTwice() throws Exception {
     try (TransactionalFileSink<String> sink = open(0, 1)) {
       sink.write("a");
       byte[] transaction = sink.prepare(1).orElseThrow();
@@ -76,7 +76,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void a_commit_cut_in_half_is_completed() throws Exception {
+  void aCommitCutInHalfIsCompleted() throws Exception {
     try (TransactionalFileSink<String> sink = open(0, 1)) {
       sink.write("a");
       byte[] transaction = sink.prepare(1).orElseThrow();
@@ -91,7 +91,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void output_is_never_deleted_for_a_file_that_only_has_its_name() throws Exception {
+  void outputIsNeverDeletedForAFileThatOnlyHasItsName() throws Exception {
     try (TransactionalFileSink<String> sink = open(0, 1)) {
       sink.write("a");
       byte[] transaction = sink.prepare(1).orElseThrow();
@@ -108,7 +108,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void a_transaction_that_is_nowhere_is_a_loud_error() throws Exception {
+  void aTransactionThatIsNowhereIsALoudError() throws Exception {
     try (TransactionalFileSink<String> sink = open(0, 1)) {
       sink.write("a");
       byte[] transaction = sink.prepare(1).orElseThrow();
@@ -120,7 +120,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void restore_commits_what_is_named_and_rolls_back_the_rest_of_older_attempts() throws Exception {
+  void restoreCommitsWhatIsNamedAndRollsBackTheRestOfOlderAttempts() throws Exception {
     byte[] named;
     try (TransactionalFileSink<String> sink = open(0, 1)) {
       sink.write("named");
@@ -144,7 +144,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void at_another_parallelism_one_instance_rolls_back_what_an_older_one_left() throws Exception {
+  void atAnotherParallelismOneInstanceRollsBackWhatAnOlderOneLeft() throws Exception {
     byte[] named;
     try (TransactionalFileSink<String> third = open(3, 1)) { // of four
       third.write("named");
@@ -164,8 +164,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void what_a_job_of_another_cluster_has_prepared_stays_though_it_has_the_same_number()
-      throws Exception {
+  void whatAJobOfAnotherClusterHasPreparedStaysThoughItHasTheSameNumber() throws Exception {
     byte[] prepared;
     try (TransactionalFileSink<String> sink = open(0, 1)) {
       sink.write("a");
@@ -189,8 +188,7 @@ class TransactionalFileSinkTest {
 
   /** Up to 0.2.0 the name did not tell the cluster. */
   @Test
-  void output_of_older_releases_is_committed_where_a_checkpoint_names_it_and_else_left()
-      throws Exception {
+  void outputOfOlderReleasesIsCommittedWhereACheckpointNamesItAndElseLeft() throws Exception {
     String named = "job-7.out-1.0.3.12.90ab4f16c35e7d28.txt";
     String left = "job-7.out-1.0.3.13.07c1d2e3f4a5b697.txt";
     Files.createDirectories(directory.resolve("pending"));
@@ -204,7 +202,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void at_the_first_start_nothing_of_others_is_touched() throws Exception {
+  void atTheFirstStartNothingOfOthersIsTouched() throws Exception {
     Files.createDirectories(directory.resolve("pending"));
     Files.writeString(directory.resolve("pending").resolve("README.txt"), "mine");
     try (TransactionalFileSink<String> sink = open(0, 5)) {
@@ -214,7 +212,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void what_was_written_after_the_last_barrier_is_dropped_at_the_end() throws Exception {
+  void whatWasWrittenAfterTheLastBarrierIsDroppedAtTheEnd() throws Exception {
     try (TransactionalFileSink<String> sink = open(0, 1)) {
       sink.write("never prepared");
     }
@@ -222,14 +220,14 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void a_record_with_a_line_end_is_refused() throws Exception {
+  void aRecordWithALineEndIsRefused() throws Exception {
     try (TransactionalFileSink<String> sink = open(0, 1)) {
       assertThrows(IllegalArgumentException.class, () -> sink.write("a\nb"));
     }
   }
 
   @Test
-  void without_its_store_a_sink_writes_on_the_disk_of_the_agent() throws Exception {
+  void withoutItsStoreASinkWritesOnTheDiskOfTheAgent() throws Exception {
     Path spool = directory.resolve("spool");
     try (TransactionalFileSink<String> sink = spooling(spool, part -> {})) {
       sink.write("a");
@@ -248,7 +246,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void a_long_transaction_is_sent_in_files_that_end_with_a_record() throws Exception {
+  void aLongTransactionIsSentInFilesThatEndWithARecord() throws Exception {
     List<byte[]> whole = new ArrayList<>();
     String line = "x".repeat(1 << 20);
     try (TransactionalFileSink<String> sink = spooling(directory.resolve("spool"), whole::add)) {
@@ -271,8 +269,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void output_that_somebody_deleted_before_it_was_sent_is_no_part_of_a_checkpoint()
-      throws Exception {
+  void outputThatSomebodyDeletedBeforeItWasSentIsNoPartOfACheckpoint() throws Exception {
     Path spool = directory.resolve("spool");
     try (TransactionalFileSink<String> sink = spooling(spool, part -> {})) {
       sink.write("a");
@@ -283,7 +280,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void where_the_disk_of_the_agent_takes_nothing_the_store_does_at_once() throws Exception {
+  void whereTheDiskOfTheAgentTakesNothingTheStoreDoesAtOnce() throws Exception {
     Path noDirectory = Files.writeString(directory.resolve("spool"), "a file");
     try (TransactionalFileSink<String> sink = spooling(noDirectory, part -> {})) {
       sink.write("a");
@@ -296,7 +293,7 @@ class TransactionalFileSinkTest {
   }
 
   @Test
-  void a_disk_that_is_full_in_the_middle_of_a_file_loses_nothing() throws Exception {
+  void aDiskThatIsFullInTheMiddleOfAFileLosesNothing() throws Exception {
     Path half = directory.resolve("half");
     byte[] content = "0123456789".repeat(20_000).getBytes(StandardCharsets.UTF_8);
     OutputStream small =

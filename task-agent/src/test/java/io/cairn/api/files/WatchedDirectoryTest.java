@@ -80,7 +80,7 @@ class WatchedDirectoryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void each_new_file_is_read_once_through_failures_and_rescales(long seed) throws Exception {
+  void eachNewFileIsReadOnceThroughFailuresAndRescales(long seed) throws Exception {
     Random random = new Random(seed);
     List<String> written = new ArrayList<>();
     open(1);
@@ -127,7 +127,7 @@ class WatchedDirectoryTest {
   }
 
   @Test
-  void what_was_read_may_go_and_a_source_that_did_not_watch_is_not_continued() throws Exception {
+  void whatWasReadMayGoAndASourceThatDidNotWatchIsNotContinued() throws Exception {
     Files.writeString(directory.resolve("a"), "1\n2\n");
     open(1);
     poll(7);

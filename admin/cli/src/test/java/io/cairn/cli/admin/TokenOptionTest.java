@@ -29,7 +29,7 @@ final class TokenOptionTest {
   }
 
   @Test
-  void the_variables_come_before_the_configuration() throws Exception {
+  void theVariablesComeBeforeTheConfiguration() throws Exception {
     Path one = file("one", "cairn_one\n");
     Path two = file("two", "cairn_two\n");
     assertEquals(Optional.empty(), find(Map.of(), Optional.empty()));
@@ -42,7 +42,7 @@ final class TokenOptionTest {
   }
 
   @Test
-  void what_is_no_token_is_refused_without_being_shown() throws Exception {
+  void whatIsNoTokenIsRefusedWithoutBeingShown() throws Exception {
     Path wrong = file("wrong", "a secret text\nof two lines\n");
     CliException e = assertThrows(CliException.class, () -> find(Map.of(), Optional.of(wrong)));
     assertTrue(!e.getMessage().contains("secret text"), e.getMessage());
@@ -51,7 +51,7 @@ final class TokenOptionTest {
   }
 
   @Test
-  void a_token_goes_along_and_a_refusal_has_an_exit_code_of_its_own() throws Exception {
+  void aTokenGoesAlongAndARefusalHasAnExitCodeOfItsOwn() throws Exception {
     String detail = "{\"detail\":\"ada is a viewer, and this needs the role operator\"}";
     try (RecordedApi api = new RecordedApi()) {
       api.record("GET /api/v1/jobs", 200, "{\"jobs\":[]}");

@@ -45,7 +45,7 @@ class StatusLinesTest {
   }
 
   @Test
-  void the_whole_cluster_fits_on_a_small_screen() {
+  void theWholeClusterFitsOnASmallScreen() {
     for (int alarms : new int[] {0, 1, 3, 50}) {
       for (int agents : new int[] {0, 1, 3, 50}) {
         for (int jobs : new int[] {0, 1, 300}) {
@@ -59,7 +59,7 @@ class StatusLinesTest {
   }
 
   @Test
-  void a_server_and_its_error_are_readable_also_where_there_is_no_room_for_more() {
+  void aServerAndItsErrorAreReadableAlsoWhereThereIsNoRoomForMore() {
     ReportedAlarm waits = alarm("orders");
     ((ObjectNode) waits.told())
         .put("kind", "output-waits")
@@ -77,7 +77,7 @@ class StatusLinesTest {
   }
 
   @Test
-  void a_long_command_has_a_line_of_its_own_at_80_columns() {
+  void aLongCommandHasALineOfItsOwnAt80Columns() {
     String command = "cairn job bad-records 12 revenue-by-shop-and-day skip";
     ReportedAlarm failing = alarm("orders");
     ((ObjectNode) failing.told()).put("next", command);
@@ -90,7 +90,7 @@ class StatusLinesTest {
   }
 
   @Test
-  void an_alarm_shows_its_whole_cause_and_its_job_comes_first() {
+  void anAlarmShowsItsWholeCauseAndItsJobComesFirst() {
     List<String> lines = StatusLines.of(picture(3, 3, 300, 0), SCREEN);
     assertEquals("Nothing needs attention.", lines.get(1));
     Picture one = picture(3, 3, 300, 0);

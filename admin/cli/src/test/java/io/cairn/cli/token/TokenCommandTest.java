@@ -38,7 +38,7 @@ final class TokenCommandTest {
   }
 
   @Test
-  void a_token_is_printed_once_and_only_its_hash_is_kept() throws Exception {
+  void aTokenIsPrintedOnceAndOnlyItsHashIsKept() throws Exception {
     Path file = directory.resolve("tokens");
     Ran made = run("token", "create", "ada", "--role", "operator", "--file", file.toString());
     assertEquals(ExitCode.OK, made.code(), made.err());
@@ -54,7 +54,7 @@ final class TokenCommandTest {
   }
 
   @Test
-  void a_token_may_expire() throws Exception {
+  void aTokenMayExpire() throws Exception {
     String file = directory.resolve("tokens").toString();
     String token =
         run("token", "create", "ci", "--role", "viewer", "--days", "90", "--file", file)
@@ -72,14 +72,14 @@ final class TokenCommandTest {
   }
 
   @Test
-  void without_a_file_the_line_is_printed_beside_the_token() {
+  void withoutAFileTheLineIsPrintedBesideTheToken() {
     Ran made = run("token", "create", "ci", "--role", "viewer");
     assertEquals(1, made.out().lines().count(), made.out());
     assertTrue(made.err().contains("ci viewer sha256:"), made.err());
   }
 
   @Test
-  void a_name_is_revoked_with_all_its_tokens_or_with_one() throws Exception {
+  void aNameIsRevokedWithAllItsTokensOrWithOne() throws Exception {
     Path file = directory.resolve("tokens");
     for (String name : new String[] {"ada", "ada", "eve"}) {
       run("token", "create", name, "--role", "viewer", "--file", file.toString());
@@ -97,7 +97,7 @@ final class TokenCommandTest {
   }
 
   @Test
-  void wrong_names_and_damaged_files_are_one_line_each() throws Exception {
+  void wrongNamesAndDamagedFilesAreOneLineEach() throws Exception {
     Ran name = run("token", "create", "a b", "--role", "viewer");
     assertEquals(ExitCode.USAGE, name.code());
     assertEquals(1, name.err().lines().count(), name.err());
@@ -108,7 +108,7 @@ final class TokenCommandTest {
   }
 
   @Test
-  void a_secret_is_long_private_and_never_overwritten() throws Exception {
+  void aSecretIsLongPrivateAndNeverOverwritten() throws Exception {
     Path file = directory.resolve("agent.secret");
     assertEquals(ExitCode.OK, run("token", "secret", file.toString()).code());
     String text = Files.readString(file);

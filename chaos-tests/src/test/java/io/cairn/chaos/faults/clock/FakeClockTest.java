@@ -37,7 +37,7 @@ class FakeClockTest {
   }
 
   @Test
-  void the_wall_clock_jumps_and_the_monotonic_one_does_not() throws Exception {
+  void theWallClockJumpsAndTheMonotonicOneDoesNot() throws Exception {
     assumeTrue(FakeClock.missing().isEmpty(), "skipped: " + FakeClock.missing().orElse(""));
     FakeClock clock = new FakeClock(root.resolve("clock"));
     Launch launch = Jvm.plain().launch(ClockReader.class).with(clock.environment());

@@ -25,7 +25,7 @@ class DiskTest {
   @TempDir Path root;
 
   @Test
-  void a_full_disk_takes_nothing_until_there_is_room() throws Exception {
+  void aFullDiskTakesNothingUntilThereIsRoom() throws Exception {
     needSmallDisk();
     try (SmallDisk disk = SmallDisk.create(root, 16)) {
       Path file = disk.path().resolve("file");
@@ -39,7 +39,7 @@ class DiskTest {
   }
 
   @Test
-  void a_disk_that_fails_keeps_what_was_synced_and_loses_the_rest() throws Exception {
+  void aDiskThatFailsKeepsWhatWasSyncedAndLosesTheRest() throws Exception {
     needSmallDisk();
     try (SmallDisk disk = SmallDisk.create(root, 16)) {
       Path synced = disk.path().resolve("synced");
@@ -71,7 +71,7 @@ class DiskTest {
   }
 
   @Test
-  void a_bit_flips_and_the_rest_stays() throws Exception {
+  void aBitFlipsAndTheRestStays() throws Exception {
     Path file = root.resolve("file");
     Files.write(file, BLOCK);
     Damage.BIT_FLIP.strike(file, new Random(3));
@@ -84,7 +84,7 @@ class DiskTest {
   }
 
   @Test
-  void the_end_is_cut_off() throws Exception {
+  void theEndIsCutOff() throws Exception {
     Path file = root.resolve("file");
     Files.write(file, BLOCK);
     Damage.TRUNCATION.strike(file, new Random(3));
@@ -92,7 +92,7 @@ class DiskTest {
   }
 
   @Test
-  void files_are_found_by_what_they_are() throws Exception {
+  void filesAreFoundByWhatTheyAre() throws Exception {
     for (String name :
         List.of(
             "raft/log/000004.log",

@@ -72,7 +72,7 @@ class FaultNetworkTest {
   }
 
   @Test
-  void a_whole_network_carries_both_directions() throws Exception {
+  void aWholeNetworkCarriesBothDirections() throws Exception {
     say(client, 1);
     assertEquals(1, hear(served, BOUND));
     say(served, 2);
@@ -86,7 +86,7 @@ class FaultNetworkTest {
   }
 
   @Test
-  void one_direction_is_cut_and_what_was_said_arrives_when_it_is_healed() throws Exception {
+  void oneDirectionIsCutAndWhatWasSaidArrivesWhenItIsHealed() throws Exception {
     network.set(Set.of(THERE), LinkState.CUT);
     say(client, 1);
     assertSilent(served);
@@ -99,7 +99,7 @@ class FaultNetworkTest {
   }
 
   @Test
-  void who_connects_through_a_cut_link_waits() throws Exception {
+  void whoConnectsThroughACutLinkWaits() throws Exception {
     network.set(Set.of(BACK), LinkState.CUT);
     try (Socket second = new Socket()) {
       second.connect(front.resolve());
@@ -112,7 +112,7 @@ class FaultNetworkTest {
   }
 
   @Test
-  void the_end_of_a_process_is_not_heard_through_a_cut_link() throws Exception {
+  void theEndOfAProcessIsNotHeardThroughACutLink() throws Exception {
     network.set(Set.of(THERE), LinkState.CUT);
     client.close();
     assertSilent(served);
@@ -121,7 +121,7 @@ class FaultNetworkTest {
   }
 
   @Test
-  void a_delay_and_a_loss_make_it_late_and_a_narrow_link_makes_it_slow() throws Exception {
+  void aDelayAndALossMakeItLateAndANarrowLinkMakesItSlow() throws Exception {
     network.set(Set.of(THERE), LinkState.late(Duration.ofMillis(150)));
     long before = System.nanoTime();
     say(client, 1);
@@ -143,7 +143,7 @@ class FaultNetworkTest {
   }
 
   @Test
-  void a_reset_is_seen_by_both() throws Exception {
+  void aResetIsSeenByBoth() throws Exception {
     Await.until(BOUND, () -> network.connections(THERE) == 1, () -> "the connection");
     assertEquals(1, network.reset(Set.of(THERE)));
     assertThrows(java.net.SocketException.class, () -> hear(client, BOUND));
@@ -152,7 +152,7 @@ class FaultNetworkTest {
   }
 
   @Test
-  void a_process_that_is_not_attached_is_never_harmed() throws Exception {
+  void aProcessThatIsNotAttachedIsNeverHarmed() throws Exception {
     network.attach("me", 1); // another process now
     network.set(Set.of(THERE, BACK), LinkState.CUT);
     try (Socket stranger = new Socket()) {

@@ -24,7 +24,7 @@ class PartitionTest {
   }
 
   @Test
-  void the_isolated_and_the_others_are_two_worlds() {
+  void theIsolatedAndTheOthersAreTwoWorlds() {
     Set<Pair> cut = Partition.isolate("c2", THREE);
     assertEquals(Set.of("c2"), hears("c2", THREE, cut));
     assertEquals(Set.of("c1", "c3"), hears("c1", THREE, cut));
@@ -32,14 +32,14 @@ class PartitionTest {
   }
 
   @Test
-  void halves_of_five_leave_a_majority() {
+  void halvesOfFiveLeaveAMajority() {
     Set<Pair> cut = Partition.halves(FIVE);
     assertEquals(Set.of("c1", "c2"), hears("c1", FIVE, cut));
     assertEquals(Set.of("c3", "c4", "c5"), hears("c5", FIVE, cut));
   }
 
   @Test
-  void the_bridge_hears_all_and_the_halves_only_it() {
+  void theBridgeHearsAllAndTheHalvesOnlyIt() {
     Set<Pair> cut = Partition.bridge("c3", FIVE);
     assertEquals(Set.copyOf(FIVE), hears("c3", FIVE, cut));
     assertEquals(Set.of("c1", "c2", "c3"), hears("c1", FIVE, cut));
@@ -47,7 +47,7 @@ class PartitionTest {
   }
 
   @Test
-  void in_the_ring_each_hears_a_majority_and_no_two_the_same() {
+  void inTheRingEachHearsAMajorityAndNoTwoTheSame() {
     for (List<String> all : List.of(THREE, FIVE)) {
       Set<Pair> cut = Partition.majorityRing(all);
       Set<Set<String>> majorities = new HashSet<>();
@@ -61,7 +61,7 @@ class PartitionTest {
   }
 
   @Test
-  void in_a_ring_of_both_directions_each_has_a_majority_of_its_own_beside_it() {
+  void inARingOfBothDirectionsEachHasAMajorityOfItsOwnBesideIt() {
     Set<Pair> cut = Partition.ring(FIVE);
     assertEquals(Set.of("c5", "c1", "c2"), hears("c1", FIVE, cut));
     assertEquals(Set.of("c2", "c3", "c4"), hears("c3", FIVE, cut));
@@ -71,14 +71,14 @@ class PartitionTest {
   }
 
   @Test
-  void a_side_reaches_itself_and_nobody_else() {
+  void aSideReachesItselfAndNobodyElse() {
     Set<Pair> cut = Partition.apart(List.of("c4", "c1"), FIVE);
     assertEquals(Set.of("c1", "c4"), hears("c1", FIVE, cut));
     assertEquals(Set.of("c2", "c3", "c5"), hears("c5", FIVE, cut));
   }
 
   @Test
-  void the_mute_is_not_heard_and_the_deaf_does_not_hear() {
+  void theMuteIsNotHeardAndTheDeafDoesNotHear() {
     assertEquals(Set.copyOf(THREE), hears("c1", THREE, Partition.mute("c1", THREE)));
     assertEquals(Set.of("c2", "c3"), hears("c2", THREE, Partition.mute("c1", THREE)));
     assertEquals(Set.of("c1"), hears("c1", THREE, Partition.deaf("c1", THREE)));

@@ -13,7 +13,7 @@ class LogFileTest {
   @TempDir Path directory;
 
   @Test
-  void goes_on_with_its_file_and_turns_it_over_when_it_is_full() throws Exception {
+  void goesOnWithItsFileAndTurnsItOverWhenItIsFull() throws Exception {
     Path file = directory.resolve("audit.jsonl");
     try (LogFile log = LogFile.open("test.audit", file)) {
       log.write("{\"a\":\"{}\"}");

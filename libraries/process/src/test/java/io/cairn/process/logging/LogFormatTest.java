@@ -40,7 +40,7 @@ class LogFormatTest {
   }
 
   @Test
-  void is_plain_unless_the_file_says_json() throws Exception {
+  void isPlainUnlessTheFileSaysJson() throws Exception {
     assertEquals(LogFormat.PLAIN, read(""));
     assertEquals(LogFormat.PLAIN, read("log: {format: plain}"));
     assertEquals(LogFormat.JSON, read("log: {format: json}"));
@@ -50,7 +50,7 @@ class LogFormatTest {
 
   /** What is said in JSON, by a process of its own: it changes the loggers for good. */
   @Test
-  void says_in_fields_what_a_line_is_about() throws Exception {
+  void saysInFieldsWhatALineIsAbout() throws Exception {
     Finished speaker = Jvm.plain().launch(Speaker.class).runWithErrorsApart(Duration.ofMinutes(1));
     assertTrue(speaker.exitCode().isPresent(), speaker::toString);
     String said = speaker.errors();
@@ -83,7 +83,7 @@ class LogFormatTest {
   }
 
   @Test
-  void the_faults_of_a_file_are_told_as_its_logs_would_be() throws Exception {
+  void theFaultsOfAFileAreToldAsItsLogsWouldBe() throws Exception {
     Path file = Files.writeString(directory.resolve("c.yaml"), "id: c7\nlog: {format: plain}\n");
     LogFormat.announce(file);
     LogFormat.announce(directory.resolve("none.yaml"));

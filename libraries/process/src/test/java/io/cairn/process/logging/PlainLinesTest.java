@@ -37,7 +37,7 @@ class PlainLinesTest {
   }
 
   @Test
-  void an_event_is_one_line_whatever_it_tells_and_a_trace_is_below_it() {
+  void anEventIsOneLineWhateverItTellsAndATraceIsBelowIt() {
     String name = Thread.currentThread().getName();
     Thread.currentThread().setName(FORGED);
     List<String> lines;
@@ -62,7 +62,7 @@ class PlainLinesTest {
   }
 
   @Test
-  void a_library_that_repeats_itself_has_no_traces() {
+  void aLibraryThatRepeatsItselfHasNoTraces() {
     assertEquals(1, said("com.alipay.sofa.common.log").size());
   }
 }

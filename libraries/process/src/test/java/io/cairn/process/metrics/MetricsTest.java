@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class MetricsTest {
   @Test
-  void a_label_is_visible_whatever_it_is_called() {
+  void aLabelIsVisibleWhateverItIsCalled() {
     try (Metrics metrics = Metrics.ofThisProcess()) {
       metrics
           .registry()
@@ -20,7 +20,7 @@ class MetricsTest {
   }
 
   @Test
-  void a_process_tells_its_clock_and_when_its_certificate_ends() {
+  void aProcessTellsItsClockAndWhenItsCertificateEnds() {
     try (Metrics metrics = Metrics.ofThisProcess()) {
       double before = System.currentTimeMillis() / 1e3;
       double clock = value(metrics.page(), "cairn_clock_seconds");

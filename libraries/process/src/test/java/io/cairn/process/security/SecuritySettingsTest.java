@@ -52,7 +52,7 @@ final class SecuritySettingsTest {
   }
 
   @Test
-  void without_the_section_nobody_is_asked() {
+  void withoutTheSectionNobodyIsAsked() {
     SecuritySettings none = read("", SecuritySettings.Kind.COORDINATOR);
     assertFalse(none.asksPeople());
     assertFalse(none.asksAgents());
@@ -62,7 +62,7 @@ final class SecuritySettingsTest {
   }
 
   @Test
-  void people_are_known_by_token_coordinators_by_their_secret() {
+  void peopleAreKnownByTokenCoordinatorsByTheirSecret() {
     SecuritySettings settings =
         read(
             "security: {tokens: \"@tokens\", coordinatorSecret: \"@secret\"}\n",
@@ -83,7 +83,7 @@ final class SecuritySettingsTest {
   }
 
   @Test
-  void certificates_are_mapped_by_their_whole_subject() {
+  void certificatesAreMappedByTheirWholeSubject() {
     SecuritySettings settings =
         read(
             """
@@ -116,7 +116,7 @@ final class SecuritySettingsTest {
   }
 
   @Test
-  void names_of_certificates_can_stand_in_a_header() {
+  void namesOfCertificatesCanStandInAHeader() {
     assertEquals("ada", CertificateGrants.name(new X500Principal("CN=ada,O=Example")));
     assertEquals(
         "Ada_Lovelace", CertificateGrants.name(new X500Principal("CN=Ada Lovelace,O=Example")));
@@ -127,7 +127,7 @@ final class SecuritySettingsTest {
   }
 
   @Test
-  void what_is_wrong_names_file_line_and_key() {
+  void whatIsWrongNamesFileLineAndKey() {
     assertFault("security: {tokens: \"@none\"}\n", "security.tokens: " + directory + "/none: does");
     assertFault("security: {agentSecret: \"@short\"}\n", "a secret is one word of 32 to");
     assertFault("security: {tokens: \"@tokens\"}\n", "security.coordinatorSecret: is missing");
@@ -143,7 +143,7 @@ final class SecuritySettingsTest {
   }
 
   @Test
-  void beyond_loopback_tls_and_authentication_are_needed_or_a_word() {
+  void beyondLoopbackTlsAndAuthenticationAreNeededOrAWord() {
     List<String> tokens = List.of("security.tokens");
     assertEquals(Optional.empty(), Exposure.refusal(List.of(LOOPBACK), false, tokens, false));
     assertEquals(

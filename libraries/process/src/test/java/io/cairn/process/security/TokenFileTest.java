@@ -27,14 +27,14 @@ final class TokenFileTest {
   }
 
   @Test
-  void tokens_are_long_random_and_unlike_one_another() {
+  void tokensAreLongRandomAndUnlikeOneAnother() {
     String one = Token.create();
     assertTrue(one.matches("cairn_[A-Za-z0-9_-]{43}"), "256 bits in base64");
     assertNotEquals(one, Token.create());
   }
 
   @Test
-  void a_written_file_is_read_as_it_was() throws Exception {
+  void aWrittenFileIsReadAsItWas() throws Exception {
     TokenList list =
         new TokenList(List.of(stored("ada", Role.ADMIN, "a"), stored("ci", Role.VIEWER, "b")));
     Path file = directory.resolve("tokens");
@@ -47,7 +47,7 @@ final class TokenFileTest {
   }
 
   @Test
-  void a_file_that_is_there_keeps_its_rights_and_its_owner() throws Exception {
+  void aFileThatIsThereKeepsItsRightsAndItsOwner() throws Exception {
     Path file = directory.resolve("tokens");
     TokenList.EMPTY.write(file);
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
@@ -66,7 +66,7 @@ final class TokenFileTest {
   }
 
   @Test
-  void a_wrong_line_is_named_and_not_shown() throws Exception {
+  void aWrongLineIsNamedAndNotShown() throws Exception {
     Path file = directory.resolve("tokens");
     String good = stored("ada", Role.ADMIN, "a").line();
     for (String wrong :
@@ -85,8 +85,7 @@ final class TokenFileTest {
   }
 
   @Test
-  void a_running_process_sees_a_change_within_a_second_and_keeps_what_it_had_on_damage()
-      throws Exception {
+  void aRunningProcessSeesAChangeWithinASecondAndKeepsWhatItHadOnDamage() throws Exception {
     Path file = directory.resolve("tokens");
     AtomicLong clock = new AtomicLong();
     new TokenList(List.of(stored("ada", Role.ADMIN, "a"))).write(file);
@@ -109,7 +108,7 @@ final class TokenFileTest {
   }
 
   @Test
-  void what_could_not_be_read_is_tried_again_though_the_file_looks_the_same() throws Exception {
+  void whatCouldNotBeReadIsTriedAgainThoughTheFileLooksTheSame() throws Exception {
     Path file = directory.resolve("tokens");
     AtomicLong clock = new AtomicLong();
     new TokenList(List.of(stored("ada", Role.ADMIN, "a"))).write(file);
@@ -127,7 +126,7 @@ final class TokenFileTest {
   }
 
   @Test
-  void a_missing_file_is_said_with_the_way_out() {
+  void aMissingFileIsSaidWithTheWayOut() {
     IOException e =
         assertThrows(IOException.class, () -> TokenFile.open(directory.resolve("none")));
     assertTrue(e.getMessage().contains("cairn token create"), e.getMessage());

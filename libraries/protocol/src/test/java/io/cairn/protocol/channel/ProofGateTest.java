@@ -83,7 +83,7 @@ class ProofGateTest {
   }
 
   @Test
-  void who_knows_the_secret_is_served() throws Exception {
+  void whoKnowsTheSecretIsServed() throws Exception {
     try (FramedClient client = connect(server, FramedPreamble.SESSION.provenBy(keys(SECRET)))) {
       assertNotNull(client);
       CoordinatorMessage answer = answers.poll(DEADLINE_SECONDS, TimeUnit.SECONDS);
@@ -95,7 +95,7 @@ class ProofGateTest {
 
   /** Each step of an exchange meets peers that have not taken it yet, or have taken the next. */
   @Test
-  void a_secret_is_exchanged_while_both_sides_run() throws Exception {
+  void aSecretIsExchangedWhileBothSidesRun() throws Exception {
     byte[][][] steps = {{SECRET}, {SECRET, OTHER}, {OTHER, SECRET}, {OTHER}};
     for (int step = 0; step < steps.length; step++) {
       try (FramedServer here = bind(FramedPreamble.SESSION.provenBy(keys(steps[step])))) {
@@ -113,7 +113,7 @@ class ProofGateTest {
   }
 
   @Test
-  void the_secrets_of_the_moment_count_for_a_new_connection() throws Exception {
+  void theSecretsOfTheMomentCountForANewConnection() throws Exception {
     AtomicReference<List<byte[]>> now = new AtomicReference<>(List.of(SECRET));
     try (FramedServer here = bind(FramedPreamble.SESSION.provenBy(Optional.of(now::get)))) {
       now.set(List.of(OTHER));
@@ -130,7 +130,7 @@ class ProofGateTest {
   }
 
   @Test
-  void an_agent_without_the_secret_gets_nothing_and_costs_one_line() throws Exception {
+  void anAgentWithoutTheSecretGetsNothingAndCostsOneLine() throws Exception {
     assertRefused(
         FramedPreamble.SESSION,
         "does not prove that it knows security.agentSecret",
@@ -138,7 +138,7 @@ class ProofGateTest {
   }
 
   @Test
-  void an_agent_with_another_secret_gets_nothing() throws Exception {
+  void anAgentWithAnotherSecretGetsNothing() throws Exception {
     assertRefused(
         FramedPreamble.SESSION.provenBy(keys(OTHER)),
         "its security.agentSecret is another",
@@ -160,7 +160,7 @@ class ProofGateTest {
   }
 
   @Test
-  void a_process_that_has_no_secret_says_that_one_is_wanted() {
+  void aProcessThatHasNoSecretSaysThatOneIsWanted() {
     byte[] greeting = new byte[FramedPreamble.BYTES];
     ProofGate.PREAMBLE.toBytes().readBytes(greeting);
     String why = FramedPreamble.SESSION.check(Unpooled.wrappedBuffer(greeting));
@@ -168,7 +168,7 @@ class ProofGateTest {
   }
 
   @Test
-  void strangers_hear_not_one_byte() throws Exception {
+  void strangersHearNotOneByte() throws Exception {
     for (String sent :
         new String[] {"GET / HTTP/1.1\r\n\r\n", "CAIRNS\0\1", "CAIRNA\0\2 and more"}) {
       try (Socket socket = open()) {
@@ -181,7 +181,7 @@ class ProofGateTest {
   }
 
   @Test
-  void a_proof_that_was_heard_is_worth_nothing_on_another_connection() throws Exception {
+  void aProofThatWasHeardIsWorthNothingOnAnotherConnection() throws Exception {
     byte[] mine = new byte[SecretProof.BYTES];
     SecretProof secret = new SecretProof(() -> List.of(SECRET), 'S');
     byte[] proof;
@@ -206,7 +206,7 @@ class ProofGateTest {
 
   /** A false server that knows no secret: the client says no word of the session to it. */
   @Test
-  void a_client_tells_nothing_to_a_server_without_the_secret() throws Exception {
+  void aClientTellsNothingToAServerWithoutTheSecret() throws Exception {
     try (FramedServer other = bind(FramedPreamble.SESSION.provenBy(keys(OTHER)));
         FramedClient client = connect(other, FramedPreamble.SESSION.provenBy(keys(SECRET)))) {
       assertNotNull(client);
@@ -216,7 +216,7 @@ class ProofGateTest {
   }
 
   @Test
-  void proofs_differ_by_side_protocol_numbers_and_secret() {
+  void proofsDifferBySideProtocolNumbersAndSecret() {
     SecretProof secret = new SecretProof(() -> List.of(SECRET), 'S');
     byte[] a = SecretProof.random();
     byte[] b = SecretProof.random();

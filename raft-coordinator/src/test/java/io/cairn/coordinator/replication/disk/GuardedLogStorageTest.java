@@ -77,7 +77,7 @@ class GuardedLogStorageTest {
   }
 
   @Test
-  void a_log_that_raft_shortened_opens_again() throws Exception {
+  void aLogThatRaftShortenedOpensAgain() throws Exception {
     assertEquals("", afterCrash());
     append(1, 50, 1);
     assertEquals("", afterCrash());
@@ -90,7 +90,7 @@ class GuardedLogStorageTest {
   }
 
   @Test
-  void the_mark_is_lowered_before_the_log_is() throws Exception {
+  void theMarkIsLoweredBeforeTheLogIs() throws Exception {
     append(1, 50, 1);
     byte[] high = Files.readAllBytes(files.watermark());
     assertTrue(log.truncateSuffix(20));
@@ -99,7 +99,7 @@ class GuardedLogStorageTest {
   }
 
   @Test
-  void entries_of_another_term_are_not_taken_for_those_written() throws Exception {
+  void entriesOfAnotherTermAreNotTakenForThoseWritten() throws Exception {
     append(1, 50, 1);
     byte[] old = Files.readAllBytes(files.watermark());
     assertTrue(log.truncateSuffix(20));
@@ -110,7 +110,7 @@ class GuardedLogStorageTest {
   }
 
   @Test
-  void a_log_that_begins_behind_its_mark_after_a_snapshot_of_the_leader_opens() throws Exception {
+  void aLogThatBeginsBehindItsMarkAfterASnapshotOfTheLeaderOpens() throws Exception {
     append(1, 50, 1);
     assertTrue(log.truncatePrefix(501));
     assertEquals("", afterCrash());
@@ -119,8 +119,7 @@ class GuardedLogStorageTest {
   }
 
   @Test
-  void a_log_that_was_reset_opens_before_and_after_its_stand_in_entry_is_replaced()
-      throws Exception {
+  void aLogThatWasResetOpensBeforeAndAfterItsStandInEntryIsReplaced() throws Exception {
     append(1, 50, 1);
     assertTrue(log.reset(40));
     assertEquals("", afterCrash());
@@ -133,7 +132,7 @@ class GuardedLogStorageTest {
   }
 
   @Test
-  void an_entry_missing_in_the_middle_is_named() throws Exception {
+  void anEntryMissingInTheMiddleIsNamed() throws Exception {
     append(1, 10, 1);
     append(12, 20, 1);
     assertTrue(afterCrash().contains("entry 11 is missing"));

@@ -40,7 +40,7 @@ class LogWatermarkTest {
   }
 
   @Test
-  void the_last_mark_written_counts_even_when_it_is_lower() throws Exception {
+  void theLastMarkWrittenCountsEvenWhenItIsLower() throws Exception {
     assertEquals(0, read(marked()));
     assertEquals(7, read(marked(5, 6, 7)));
     Path file = marked(5, 6, 7);
@@ -51,7 +51,7 @@ class LogWatermarkTest {
   }
 
   @Test
-  void a_torn_slot_leaves_the_other_and_two_are_damage() throws Exception {
+  void aTornSlotLeavesTheOtherAndTwoAreDamage() throws Exception {
     Path file = marked(5, 6, 7); // sequence 3: the second slot; 2: the first
     flip(file, LogWatermark.SLOT_BYTES + 20);
     assertEquals(6, read(file));
@@ -60,7 +60,7 @@ class LogWatermarkTest {
   }
 
   @Test
-  void a_file_cut_short_is_damage() throws Exception {
+  void aFileCutShortIsDamage() throws Exception {
     Path file = marked(5);
     Files.write(file, new byte[0]);
     assertThrows(DamageException.class, () -> read(file));
@@ -68,7 +68,7 @@ class LogWatermarkTest {
 
   /** Of commit 80786f0: the magic, three numbers of 8 bytes, and their checksum. */
   @Test
-  void a_mark_and_a_vote_as_they_were_first_written_are_read() throws Exception {
+  void aMarkAndAVoteAsTheyWereFirstWrittenAreRead() throws Exception {
     Path file = root.resolve("golden");
     byte[] slots = new byte[2 * LogWatermark.SLOT_BYTES];
     byte[] second =
@@ -89,7 +89,7 @@ class LogWatermarkTest {
   }
 
   @Test
-  void a_vote_is_read_as_written_or_refused() throws Exception {
+  void aVoteIsReadAsWrittenOrRefused() throws Exception {
     Path file = root.resolve("vote");
     VoteFile.Vote vote = new VoteFile.Vote(7, "127.0.0.1:7101");
     VoteFile.write(file, vote);
