@@ -4,9 +4,11 @@ import io.cairn.encoding.bytes.DeclaredBytes;
 import io.cairn.encoding.typed.OwnSerializer;
 import io.cairn.encoding.typed.ProtobufSerializer;
 import io.cairn.encoding.typed.RecordSerializer;
+import io.cairn.encoding.typed.ValueSerializer;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.lang.invoke.MethodType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,7 +43,47 @@ public final class Serializers {
           },
           Serializers::readBytes);
 
+  private static final Map<Class<?>, Serializer<?>> BY_CLASS =
+      Map.of(
+          String.class,
+          STRING,
+          Long.class,
+          LONG,
+          Integer.class,
+          INT,
+          Double.class,
+          DOUBLE,
+          Boolean.class,
+          BOOLEAN,
+          byte[].class,
+          BYTES);
+
   private Serializers() {}
+
+  /**
+   * Returns the serializer that a method of the API uses when it is given a class: {@link #string}
+   * for {@code String.class}, {@link #records} for a record class, {@link #messages} for a protobuf
+   * message, and so on. So a job can change from a serializer to its class and keep its state.
+   * Enums, {@code BigDecimal}, {@code UUID} and the types of {@code java.time} work too.
+   *
+   * @throws IllegalArgumentException if values of the class cannot be serialized
+   */
+  @SuppressWarnings("unchecked") // each serializer is that of the class it was looked up with
+  public static <T> Serializer<T> of(Class<T> type) {
+    Class<T> boxed = (Class<T>) MethodType.methodType(type).wrap().returnType();
+    Serializer<?> simple = BY_CLASS.get(boxed);
+    if (simple != null) {
+      return (Serializer<T>) simple;
+    }
+    if (type.isRecord()) {
+      return (Serializer<T>) records(type.asSubclass(Record.class));
+    }
+    if (ProtobufSerializer.supports(type)) {
+      return messages(type);
+    }
+    ValueSerializer<T> serializer = new ValueSerializer<>(boxed);
+    return of(serializer.schema(), serializer::write, serializer::read);
+  }
 
   /** Text as its UTF-8 bytes. */
   public static Serializer<String> string() {

@@ -56,6 +56,15 @@ public interface TaskContext {
     return Optional.empty();
   }
 
+  /**
+   * Returns whether the job has a {@link JobBuilder#deadLetters dead-letter sink}. If it has, a
+   * source emits the records that it cannot read to {@link DeadLetter#OUTPUT}, unless the job has
+   * chosen something else for that source.
+   */
+  default boolean hasDeadLetterSink() {
+    return false;
+  }
+
   /** What was given when the job was submitted. */
   JobArguments arguments();
 

@@ -105,7 +105,7 @@ final class Forms {
     throw unsupported(type, type.getTypeName() + " cannot be written");
   }
 
-  private ValueForm plainForm(Class<?> type) {
+  ValueForm plainForm(Class<?> type) {
     OwnSerializer given = own.get(type);
     if (given != null) {
       return ownForm(type, given);

@@ -57,4 +57,9 @@ public final class ProtobufSerializer<M> {
   public String schema() {
     return schema;
   }
+
+  /** Returns whether protoc has generated this class. */
+  public static boolean supports(Class<?> type) {
+    return ProtobufClass.is(type);
+  }
 }

@@ -1,0 +1,20 @@
+package io.cairn.api;
+
+import java.util.Optional;
+
+/**
+ * An input that knows the type of its records. A connector implements this interface in the
+ * supplier that it gives to {@link JobBuilder#source}, so that the job need not name the type a
+ * second time. Formats implement it to tell their connector.
+ *
+ * @param <T> the record type
+ */
+public interface TypedInput<T> {
+  /**
+   * Returns the serializer of the records, or nothing if their type is not known, as after a
+   * mapping function. It is called while the job is defined, and only if the job names no type.
+   *
+   * @throws IllegalArgumentException if the type is known but cannot be serialized
+   */
+  Optional<Serializer<T>> recordSerializer();
+}
