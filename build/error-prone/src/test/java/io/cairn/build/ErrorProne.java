@@ -21,6 +21,8 @@ import javax.tools.ToolProvider;
 final class ErrorProne {
   private static final String PLUGIN =
       "-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode"
+          // It asks for an annotation on each deprecated alias, and job-api has no dependencies.
+          + " -Xep:InlineMeSuggester:OFF"
           + " -XepExcludedPaths:.*/target/generated-(test-)?sources/.*"
           + " -XepOpt:NullAway:AnnotatedPackages=io.cairn"
           + " -XepOpt:NullAway:TreatGeneratedAsUnannotated=true";

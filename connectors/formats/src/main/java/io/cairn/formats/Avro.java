@@ -85,7 +85,7 @@ public final class Avro<T extends Record> implements FileFormat<T> {
   }
 
   /**
-   * @param blockOctets how long blocks are, before they are packed
+   * @param blockBytes how long blocks are, before they are packed
    */
   RecordWriter<T> begin(OutputStream bytes, int blockBytes) throws IOException {
     AvroOutput.Column record = AvroOutput.of(mapping);

@@ -17,7 +17,7 @@ final class ParquetValue extends PrimitiveConverter {
   private @Nullable Dictionary dictionary;
 
   /**
-   * @param ofOctets whether the column holds bytes, not numbers or truths
+   * @param ofBytes whether the column holds bytes, not numbers or truths
    */
   ParquetValue(ParquetMeaning meaning, boolean ofBytes, ParquetInput.Slot slot) {
     this.meaning = meaning;
