@@ -1,6 +1,6 @@
 package io.cairn.jdbc;
 
-import io.cairn.api.outbox.DeadLetter;
+import io.cairn.api.outbox.RefusedRecord;
 import java.math.BigDecimal;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -50,7 +50,7 @@ final class DeadLetterTable {
   }
 
   /** Adds dead letters to the current transaction. */
-  void write(List<DeadLetter<Row>> letters, RowWriter rows) throws SQLException {
+  void write(List<RefusedRecord<Row>> letters, RowWriter rows) throws SQLException {
     // Escapes can double the row, and the other columns need room too.
     int room = (int) Math.min(MOST_ROW_CHARACTERS, session.statementBytes() / 3);
     String sql =
@@ -58,7 +58,7 @@ final class DeadLetterTable {
                 .formatted(table)
             + " values (?, ?, ?, ?, current_timestamp)";
     try (PreparedStatement insert = session.connection().prepareStatement(sql)) {
-      for (DeadLetter<Row> letter : letters) {
+      for (RefusedRecord<Row> letter : letters) {
         Writing writing = rows.writingOf(letter.record());
         String json = json(writing, letter.record());
         String cut = json.length() > room ? "(row_json is cut at " + room + " characters) " : "";

@@ -4,8 +4,8 @@ import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
-import io.cairn.api.outbox.DeadLetter;
 import io.cairn.api.outbox.OutboxStore;
+import io.cairn.api.outbox.RefusedRecord;
 import io.cairn.api.outbox.RefusedRecordsException;
 import io.cairn.api.outbox.RefusedRecordsException.Refusal;
 import java.io.IOException;
@@ -44,7 +44,7 @@ final class TableStore implements OutboxStore<Row> {
       Session session, MarkTable marks, DeadLetterTable deadLetters, RowWriter rows) {}
 
   private record Transaction(
-      String outbox, long part, Iterable<Row> rows, List<DeadLetter<Row>> deadLetters) {}
+      String outbox, long part, Iterable<Row> rows, List<RefusedRecord<Row>> deadLetters) {}
 
   TableStore(Database database, Writing writing) {
     this.database = database;
@@ -142,7 +142,8 @@ final class TableStore implements OutboxStore<Row> {
   }
 
   @Override
-  public void write(String outbox, long part, Iterable<Row> rows, List<DeadLetter<Row>> deadLetters)
+  public void write(
+      String outbox, long part, Iterable<Row> rows, List<RefusedRecord<Row>> deadLetters)
       throws Exception {
     Opened open = opened();
     Transaction transaction = new Transaction(outbox, part, rows, deadLetters);

@@ -2,7 +2,7 @@ package io.cairn.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.cairn.api.outbox.DeadLetter;
+import io.cairn.api.outbox.RefusedRecord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -74,7 +74,7 @@ final class DeadLetterTopic {
    *
    * @throws IllegalStateException if that cannot help
    */
-  private void shrink(List<DeadLetter<Message>> letters, Exception refusal) {
+  private void shrink(List<RefusedRecord<Message>> letters, Exception refusal) {
     long largest =
         letters.stream().mapToLong(one -> MessageFault.sizeOf(messageOf(one))).max().orElse(0);
     mostBytes = (int) (Math.min(mostBytes, largest) * 3 / 4);
@@ -89,7 +89,7 @@ final class DeadLetterTopic {
     }
   }
 
-  Message messageOf(DeadLetter<Message> letter) {
+  Message messageOf(RefusedRecord<Message> letter) {
     Message original = letter.record();
     boolean standIn = Staging.faultOf(original) != null;
     byte[] position = letter.position().getBytes(UTF_8);
@@ -150,10 +150,10 @@ final class DeadLetterTopic {
    * Sends dead letters in a round of their own until Kafka takes them, and returns whether they had
    * to be cut shorter for that. A transactional sender aborts these rounds.
    */
-  boolean fit(MessageSender sender, List<DeadLetter<Message>> letters) {
+  boolean fit(MessageSender sender, List<RefusedRecord<Message>> letters) {
     for (boolean shrunk = false; ; shrunk = true) {
       sender.begin();
-      for (DeadLetter<Message> letter : letters) {
+      for (RefusedRecord<Message> letter : letters) {
         var unused = sender.send(messageOf(letter));
       }
       sender.abort();

@@ -4,7 +4,7 @@ import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.BadRecords;
 import io.cairn.api.Sink;
 import io.cairn.api.TaskContext;
-import io.cairn.api.outbox.DeadLetter;
+import io.cairn.api.outbox.RefusedRecord;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -165,7 +165,8 @@ final class DirectSink<T> implements Sink<T> {
     open.badRecords().check(position, fault.reason(), run);
     if (open.badRecords().action() == BadRecordPolicy.Action.DEAD_LETTER) {
       deadLetters.prepare();
-      deadLetters.fit(open.sender(), List.of(new DeadLetter<>(message, position, fault.detail())));
+      deadLetters.fit(
+          open.sender(), List.of(new RefusedRecord<>(message, position, fault.detail())));
     }
     open.badRecords().count(1);
   }

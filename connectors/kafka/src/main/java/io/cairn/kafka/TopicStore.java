@@ -2,8 +2,8 @@ package io.cairn.kafka;
 
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.TaskContext;
-import io.cairn.api.outbox.DeadLetter;
 import io.cairn.api.outbox.OutboxStore;
+import io.cairn.api.outbox.RefusedRecord;
 import io.cairn.api.outbox.RefusedRecordsException;
 import io.cairn.api.outbox.RefusedRecordsException.Refusal;
 import java.io.IOException;
@@ -131,7 +131,7 @@ final class TopicStore implements OutboxStore<Message> {
 
   @Override
   public void write(
-      String outbox, long part, Iterable<Message> messages, List<DeadLetter<Message>> letters)
+      String outbox, long part, Iterable<Message> messages, List<RefusedRecord<Message>> letters)
       throws Exception {
     MessageSender open = sender;
     if (open == null) {
@@ -164,7 +164,7 @@ final class TopicStore implements OutboxStore<Message> {
       String outbox,
       long part,
       Iterable<Message> messages,
-      List<DeadLetter<Message>> letters)
+      List<RefusedRecord<Message>> letters)
       throws IOException, InterruptedException {
     Exception refusal;
     do {
@@ -174,7 +174,7 @@ final class TopicStore implements OutboxStore<Message> {
         abandon(open);
         return faults;
       }
-      for (DeadLetter<Message> letter : letters) {
+      for (RefusedRecord<Message> letter : letters) {
         var unused = open.send(deadLetters.messageOf(letter));
       }
       open.sendMark(outbox, part);

@@ -50,7 +50,8 @@ public interface OutboxStore<R> {
    * Called only if the store {@link #takesDeadLetters}. A dead letter must never be refused for
    * what is in it.
    */
-  default void write(String outbox, long part, Iterable<R> records, List<DeadLetter<R>> deadLetters)
+  default void write(
+      String outbox, long part, Iterable<R> records, List<RefusedRecord<R>> deadLetters)
       throws Exception {
     throw new UnsupportedOperationException("this store has no place for dead letters");
   }

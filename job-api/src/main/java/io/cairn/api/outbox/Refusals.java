@@ -40,7 +40,7 @@ final class Refusals<R> {
    * @param inARow how many bad records in a row there are at its end
    */
   record Transaction<R>(
-      int blocks, Iterable<R> records, List<DeadLetter<R>> deadLetters, long bad, long inARow) {
+      int blocks, Iterable<R> records, List<RefusedRecord<R>> deadLetters, long bad, long inARow) {
 
     /** Only the counts, to be kept after the records are sent. */
     Transaction<R> withoutRecords() {
@@ -73,7 +73,7 @@ final class Refusals<R> {
           blocks.size(), new BlockRecords<>(blocks, form), List.of(), 0, empty ? inARow : 0);
     }
     List<R> records = new ArrayList<>();
-    List<DeadLetter<R>> letters = new ArrayList<>();
+    List<RefusedRecord<R>> letters = new ArrayList<>();
     long run = inARow;
     for (int i = 0; i < blocks.size(); i++) {
       Map<Integer, Refusal> here = refused.getOrDefault(first + i, Map.of());
@@ -91,7 +91,7 @@ final class Refusals<R> {
           return transaction(outbox, first, blocks.subList(0, i));
         }
         policy.check(position, refusal.reason(), run);
-        letters.add(new DeadLetter<>(record, outbox + ", " + position, refusal.detail()));
+        letters.add(new RefusedRecord<>(record, outbox + ", " + position, refusal.detail()));
       }
     }
     boolean written = policy.action() == BadRecordPolicy.Action.DEAD_LETTER;

@@ -26,7 +26,7 @@ final class MemoryStore implements OutboxStore<String> {
     private final int faultsInTen;
     private int away;
     int faults;
-    final List<DeadLetter<String>> deadLetters = new ArrayList<>();
+    final List<RefusedRecord<String>> deadLetters = new ArrayList<>();
     BadRecordPolicy policy = BadRecordPolicy.fail();
 
     /** A larger transaction times out. */
@@ -75,7 +75,7 @@ final class MemoryStore implements OutboxStore<String> {
 
   @Override
   public void write(
-      String outbox, long part, Iterable<String> records, List<DeadLetter<String>> letters)
+      String outbox, long part, Iterable<String> records, List<RefusedRecord<String>> letters)
       throws Exception {
     synchronized (place) {
       place.maybeFail("not begun");

@@ -81,7 +81,7 @@ class OutboxBadRecordsTest {
           "seed " + seed);
       assertEquals(
           written.stream().filter(record -> record.startsWith("bad")).toList(),
-          failing.deadLetters.stream().map(DeadLetter::record).toList(),
+          failing.deadLetters.stream().map(RefusedRecord::record).toList(),
           "seed " + seed);
       faults += failing.faults;
     }

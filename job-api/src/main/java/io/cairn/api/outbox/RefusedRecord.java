@@ -7,4 +7,4 @@ package io.cairn.api.outbox;
  * @param error the store's own words on why it refused the record
  * @param <R> what is staged of a record
  */
-public record DeadLetter<R>(R record, String position, String error) {}
+public record RefusedRecord<R>(R record, String position, String error) {}
