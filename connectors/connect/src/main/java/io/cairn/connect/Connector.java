@@ -3,6 +3,7 @@ package io.cairn.connect;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.Change;
 import io.cairn.api.Secret;
+import io.cairn.api.Serializers;
 import io.cairn.api.SideOutput;
 import io.cairn.api.Sink;
 import io.cairn.api.Source;
@@ -141,7 +142,9 @@ public final class Connector {
    */
   public <T extends Record> Supplier<Source<T>> source(Class<T> type) {
     Supplier<MessageForm<T>> form = Messages.json(type);
-    return sourceOf(() -> new RowConversion<>(this, new RowReader<>(type, form.get())));
+    return new TypedSource<>(
+        sourceOf(() -> new RowConversion<>(this, new RowReader<>(type, form.get()))),
+        () -> Serializers.of(type));
   }
 
   /**
@@ -164,7 +167,9 @@ public final class Connector {
       DebeziumSettings.checkForChanges(settings);
     }
     Supplier<MessageForm<T>> form = Messages.json(type);
-    return sourceOf(() -> new ChangeConversion<>(this, new RowReader<>(type, form.get())));
+    return new TypedSource<>(
+        sourceOf(() -> new ChangeConversion<>(this, new RowReader<>(type, form.get()))),
+        () -> Change.serializer(type));
   }
 
   /** Its records, whatever is to be made of them. The reading also sees deletes and heartbeats. */

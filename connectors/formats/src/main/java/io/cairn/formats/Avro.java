@@ -1,5 +1,8 @@
 package io.cairn.formats;
 
+import io.cairn.api.Serializer;
+import io.cairn.api.Serializers;
+import io.cairn.api.TypedInput;
 import io.cairn.api.files.FileFormat;
 import io.cairn.api.files.RecordFile;
 import io.cairn.api.files.RecordWriter;
@@ -7,6 +10,7 @@ import io.cairn.api.files.WriteFormat;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Optional;
 import org.apache.avro.Schema;
 import org.apache.avro.file.CodecFactory;
 import org.apache.avro.file.DataFileConstants;
@@ -22,7 +26,7 @@ import org.apache.avro.io.Encoder;
  *
  * @param <T> what a record of Avro becomes
  */
-public final class Avro<T extends Record> implements FileFormat<T> {
+public final class Avro<T extends Record> implements FileFormat<T>, TypedInput<T> {
   private final RecordMapping<T> mapping;
 
   private Avro(RecordMapping<T> mapping) {
@@ -57,6 +61,11 @@ public final class Avro<T extends Record> implements FileFormat<T> {
    */
   public Avro<T> decimal(String component, int precision, int scale) {
     return new Avro<>(mapping.decimal(component, precision, scale));
+  }
+
+  @Override
+  public Optional<Serializer<T>> recordSerializer() {
+    return Optional.of(Serializers.of(mapping.type()));
   }
 
   @Override

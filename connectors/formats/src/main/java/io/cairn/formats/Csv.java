@@ -2,6 +2,9 @@ package io.cairn.formats;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.cairn.api.Serializer;
+import io.cairn.api.Serializers;
+import io.cairn.api.TypedInput;
 import io.cairn.api.files.CompressedFile;
 import io.cairn.api.files.FileFormat;
 import io.cairn.api.files.RecordFile;
@@ -12,6 +15,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Tables of text, as people and their programs save them: one row a line, or several where a field
@@ -37,7 +41,7 @@ import java.util.Locale;
  *
  * @param <T> a row
  */
-public final class Csv<T extends Record> implements FileFormat<T> {
+public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T> {
 
   /** Since 0.3.0 they are written by their settings, and tell null from an empty text. */
   private static final int VERSION = 2;
@@ -142,6 +146,11 @@ public final class Csv<T extends Record> implements FileFormat<T> {
   public Csv<T> excel(Locale locale) {
     Excel excel = new Excel(locale);
     return with(style.excel(excel)).spelling(excel.spelling(mapping.spelling()));
+  }
+
+  @Override
+  public Optional<Serializer<T>> recordSerializer() {
+    return Optional.of(Serializers.of(mapping.type()));
   }
 
   @Override

@@ -3,6 +3,9 @@ package io.cairn.formats;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.cairn.api.Serializer;
+import io.cairn.api.Serializers;
+import io.cairn.api.TypedInput;
 import io.cairn.api.files.BrokenRecordException;
 import io.cairn.api.files.CompressedFile;
 import io.cairn.api.files.FileFormat;
@@ -12,6 +15,7 @@ import io.cairn.api.files.RecordWriter;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> what an object becomes
  */
-public final class JsonLines<T extends Record> implements FileFormat<T> {
+public final class JsonLines<T extends Record> implements FileFormat<T>, TypedInput<T> {
   private final RecordMapping<T> mapping;
   private final JsonMapper mapper;
 
@@ -49,6 +53,11 @@ public final class JsonLines<T extends Record> implements FileFormat<T> {
   /** How values are written that are texts in JSON. */
   public JsonLines<T> spelling(Spelling spelling) {
     return new JsonLines<>(mapping.spelling(spelling), mapper);
+  }
+
+  @Override
+  public Optional<Serializer<T>> recordSerializer() {
+    return Optional.of(Serializers.of(mapping.type()));
   }
 
   @Override

@@ -35,8 +35,10 @@ public final class Messages {
   /** The same, with values written in some other way where they are texts in JSON. */
   public static <T extends Record> Supplier<MessageForm<T>> json(Class<T> type, Spelling spelling) {
     RecordMapping<T> mapping = RecordMapping.of(type).spelling(spelling);
-    return () ->
-        new JsonMessage<>(mapping, Mappers.build(JsonMapper.builder(), new JavaTimeModule()));
+    return new TypedForms<>(
+        type,
+        () ->
+            new JsonMessage<>(mapping, Mappers.build(JsonMapper.builder(), new JavaTimeModule())));
   }
 
   /**
@@ -49,7 +51,7 @@ public final class Messages {
   public static <T extends Record> Supplier<MessageForm<T>> avro(Class<T> type, String schema) {
     RecordMapping<T> mapping = RecordMapping.of(type).inColumns(true);
     Schema written = new Schema.Parser().parse(schema);
-    return () -> new AvroMessage<>(mapping, written);
+    return new TypedForms<>(type, () -> new AvroMessage<>(mapping, written));
   }
 
   /** The schema that a record has by itself, as Avro's JSON: for {@link #avro} and for others. */
@@ -59,7 +61,7 @@ public final class Messages {
 
   /** Text in UTF-8. */
   public static Supplier<MessageForm<String>> text() {
-    return of(Messages::text, text -> text.getBytes(UTF_8));
+    return new TypedForms<>(String.class, of(Messages::text, text -> text.getBytes(UTF_8)));
   }
 
   private static String text(byte[] bytes) throws BrokenRecordException {
@@ -72,7 +74,7 @@ public final class Messages {
 
   /** The bytes as they are. */
   public static Supplier<MessageForm<byte[]>> bytes() {
-    return of(bytes -> bytes, bytes -> bytes);
+    return new TypedForms<>(byte[].class, of(bytes -> bytes, bytes -> bytes));
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.cairn.formats;
 
+import io.cairn.api.Serializer;
+import io.cairn.api.Serializers;
+import io.cairn.api.TypedInput;
 import io.cairn.api.files.FileFormat;
 import io.cairn.api.files.RecordFile;
 import io.cairn.api.files.RecordWriter;
@@ -7,6 +10,7 @@ import io.cairn.api.files.WriteFormat;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Optional;
 
 /**
  * Files of Parquet. Columns are known by the names of the record's components, however they are
@@ -17,7 +21,7 @@ import java.io.OutputStream;
  *
  * @param <T> a row
  */
-public final class Parquet<T extends Record> implements FileFormat<T> {
+public final class Parquet<T extends Record> implements FileFormat<T>, TypedInput<T> {
   private final RecordMapping<T> mapping;
 
   private Parquet(RecordMapping<T> mapping) {
@@ -52,6 +56,11 @@ public final class Parquet<T extends Record> implements FileFormat<T> {
    */
   public Parquet<T> decimal(String component, int precision, int scale) {
     return new Parquet<>(mapping.decimal(component, precision, scale));
+  }
+
+  @Override
+  public Optional<Serializer<T>> recordSerializer() {
+    return Optional.of(Serializers.of(mapping.type()));
   }
 
   @Override

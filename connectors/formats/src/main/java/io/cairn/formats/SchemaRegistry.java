@@ -73,7 +73,7 @@ public final class SchemaRegistry {
   public <T extends Record> Supplier<MessageForm<T>> avro(Class<T> type, String subject) {
     RecordMapping<T> mapping = RecordMapping.of(type).inColumns(true);
     RegistryClient client = new RegistryClient(place, toString(), login, patience);
-    return () -> new RegistryMessage<>(mapping, client, subject, true);
+    return new TypedForms<>(type, () -> new RegistryMessage<>(mapping, client, subject, true));
   }
 
   /** Names it, without what may be secret. */
