@@ -215,6 +215,9 @@ class ArchitectureTest {
                 "io.cairn.coordinator.leader..",
                 "io.cairn.coordinator.session..",
                 "io.cairn.coordinator.admin..",
+                "io.cairn.coordinator.health..",
+                "io.cairn.coordinator.cluster..",
+                "io.cairn.coordinator.http..",
                 "io.cairn.coordinator.app.."),
         "publish it through a listener of ReplicatedState");
     check(
@@ -223,11 +226,37 @@ class ArchitectureTest {
             .resideInAnyPackage(
                 "io.cairn.coordinator.leader..",
                 "io.cairn.coordinator.session..",
-                "io.cairn.coordinator.admin..")
+                "io.cairn.coordinator.admin..",
+                "io.cairn.coordinator.health..",
+                "io.cairn.coordinator.cluster..",
+                "io.cairn.coordinator.http..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.cairn.coordinator.app.."),
         "hand it in from the wiring");
+  }
+
+  @Test
+  void viewsAndCommandsKnowNeitherEachOtherNorTheServer() {
+    String views = "io.cairn.coordinator.admin.views";
+    String commands = "io.cairn.coordinator.admin.commands";
+    String server = "io.cairn.coordinator.admin";
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(views)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(commands, server),
+        "move what both need to coordinator.http");
+    check(
+        noClasses()
+            .that()
+            .resideInAPackage(commands)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(views, server),
+        "move what both need to coordinator.http");
   }
 
   @Test

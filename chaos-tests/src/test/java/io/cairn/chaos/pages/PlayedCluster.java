@@ -1,8 +1,6 @@
 package io.cairn.chaos.pages;
 
-import io.cairn.coordinator.admin.AdminAccess;
 import io.cairn.coordinator.admin.AdminServer;
-import io.cairn.coordinator.admin.Cluster;
 import io.cairn.coordinator.admin.Observation;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.AgentState;
@@ -18,6 +16,8 @@ import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.cluster.Cluster;
+import io.cairn.coordinator.http.AdminAccess;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.OrphanSweep;
 import io.cairn.coordinator.progress.RecentPaces;

@@ -1,7 +1,18 @@
 package io.cairn.coordinator.admin;
 
+import io.cairn.coordinator.admin.commands.JarReceiver;
+import io.cairn.coordinator.admin.views.EventStream;
+import io.cairn.coordinator.http.AccessControl;
+import io.cairn.coordinator.http.AuditLog;
+import io.cairn.coordinator.http.BodyReader;
+import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.Caller;
+import io.cairn.coordinator.http.Failures;
+import io.cairn.coordinator.http.HttpMeters;
+import io.cairn.coordinator.http.Limits;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.http.Reply;
 import io.cairn.process.security.Role;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -198,14 +209,6 @@ final class AdminHandler extends Handler.Abstract {
       throw ProblemException.of(400, "malformed", "the query cannot be read: " + bad.getMessage());
     }
     return query;
-  }
-
-  /** HDFS puts its own stack trace into the messages of its exceptions. */
-  static String firstLine(IOException failure) {
-    String message = failure.getMessage();
-    return message == null || message.isBlank()
-        ? failure.toString()
-        : message.strip().lines().findFirst().orElse(message);
   }
 
   private void write(Request request, Response response, Reply reply, Callback callback) {

@@ -2,6 +2,7 @@ package io.cairn.coordinator.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.cairn.coordinator.http.ProblemException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.admin;
 
+import io.cairn.coordinator.http.Reply;
 import io.cairn.process.Daemons;
 import io.cairn.process.Futures;
 import io.cairn.process.metrics.Metrics;

@@ -1,15 +1,17 @@
 /**
- * The HTTP interface for people, scripts and the CLI: JSON under {@code /api/v1}.
+ * The HTTP server for people, scripts and the CLI. It serves JSON under {@code /api/v1}, the
+ * metrics and the dashboard.
  *
- * <p>Knows: how to read the replicated state and propose people's commands, how to pass a command
- * on to the leader, and how errors look (RFC 9457). Must not know: jraft, agents' sessions, the
- * leader's loop. It decides nothing; {@code apply} does.
+ * <p>This package starts the server and maps each route to the code that answers it. Queries are
+ * answered in {@link io.cairn.coordinator.admin.views}, commands in {@link
+ * io.cairn.coordinator.admin.commands}, and health checks in {@link io.cairn.coordinator.health}.
+ * None of them may use jraft or the agents' sessions.
  *
- * <p>Reads are linearizable unless {@code ?consistency=stale} is asked for. Commands carry a {@code
- * requestId} and may be repeated with it. Everything is bounded in time and size.
+ * <p>Reads are linearizable unless the request says {@code ?consistency=stale}. A command carries a
+ * {@code requestId}, with which it can safely be repeated. Every request is bounded in time and
+ * size.
  *
- * <p>Begin with {@link io.cairn.coordinator.admin.Routes}, the list of what is served; then {@link
- * io.cairn.coordinator.admin.Reads} and {@link io.cairn.coordinator.admin.JobCommands}.
+ * <p>Begin with {@link io.cairn.coordinator.admin.Routes}, which lists all routes.
  */
 @NullMarked
 package io.cairn.coordinator.admin;

@@ -1,10 +1,10 @@
 package io.cairn.coordinator.app;
 
-import io.cairn.coordinator.admin.AdminAccess;
 import io.cairn.coordinator.admin.AdminServer;
-import io.cairn.coordinator.admin.Cluster;
 import io.cairn.coordinator.admin.Observation;
-import io.cairn.coordinator.admin.PeerClient;
+import io.cairn.coordinator.cluster.Cluster;
+import io.cairn.coordinator.cluster.PeerClient;
+import io.cairn.coordinator.http.AdminAccess;
 import io.cairn.coordinator.leader.AgentLiveness;
 import io.cairn.coordinator.leader.LeaderLoop;
 import io.cairn.coordinator.leader.LeaderSettings;

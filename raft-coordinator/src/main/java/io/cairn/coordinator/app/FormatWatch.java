@@ -1,11 +1,11 @@
 package io.cairn.coordinator.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.coordinator.admin.Cluster;
-import io.cairn.coordinator.admin.PeerClient;
 import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AgentStatus;
+import io.cairn.coordinator.cluster.Cluster;
+import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.leader.AgentLiveness;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.Term;

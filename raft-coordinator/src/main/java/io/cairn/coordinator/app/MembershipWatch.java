@@ -1,9 +1,9 @@
 package io.cairn.coordinator.app;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.coordinator.admin.Cluster;
-import io.cairn.coordinator.admin.Founding;
-import io.cairn.coordinator.admin.PeerClient;
+import io.cairn.coordinator.cluster.Cluster;
+import io.cairn.coordinator.cluster.PeerClient;
+import io.cairn.coordinator.health.Founding;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.Membership;
 import io.cairn.process.Repeated;

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.admin;
 
+import io.cairn.coordinator.http.AdminAccess;
 import io.cairn.process.security.Authentication;
 import io.cairn.process.security.CertificateGrants;
 import io.cairn.process.security.Role;

@@ -7,6 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.coordinator.cluster.Forwarding;
+import io.cairn.coordinator.cluster.PeerClient;
+import io.cairn.coordinator.http.AdminAccess;
+import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.Caller;
+import io.cairn.coordinator.http.Failures;
+import io.cairn.coordinator.http.Limits;
+import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.replication.Await;
 import io.cairn.process.HostPort;
 import io.cairn.process.security.Principal;
@@ -302,7 +310,7 @@ class AccessTest {
     String[] headers = {
       "Authorization",
       "Bearer " + access.token(Role.VIEWER),
-      Forwarding.HEADER,
+      Caller.FORWARDED_BY,
       "c2",
       Caller.PRINCIPAL,
       "root admin",

@@ -13,6 +13,8 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.cluster.Cluster;
+import io.cairn.coordinator.http.AdminAccess;
 import io.cairn.coordinator.leader.LiveProgress;
 import io.cairn.coordinator.leader.OrphanSweep;
 import io.cairn.coordinator.replication.ClusterMember;
@@ -38,7 +40,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The real HTTP server over a replica in memory that leads, and a client. */
 public final class AdminFixture implements AutoCloseable {
-  static final String SHA = "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
+  public static final String SHA =
+      "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef";
   private static final String JOB =
       """
       {"requestId":"submit-%1$s","name":"%1$s","jarSha256":"%2$s","entryClass":"x.Job",
@@ -48,12 +51,12 @@ public final class AdminFixture implements AutoCloseable {
         "edges":[{"from":"in","to":"out","partitioning":"HASH"}]}}
       """;
 
-  final InMemoryReplicatedState replica = new InMemoryReplicatedState();
+  public final InMemoryReplicatedState replica = new InMemoryReplicatedState();
   final InMemoryBlobStore blobs = new InMemoryBlobStore();
   final Metrics metrics = Metrics.ofThisProcess();
   final List<String> audit = new CopyOnWriteArrayList<>();
   final AdminServer server;
-  final LiveProgress progress = new LiveProgress();
+  public final LiveProgress progress = new LiveProgress();
 
   /** Sent with each request that says nothing else; empty for none. */
   String token = "";
@@ -62,18 +65,18 @@ public final class AdminFixture implements AutoCloseable {
   private HttpClient client = HttpClient.newHttpClient();
 
   /** What came back. */
-  record Answer(int status, String contentType, String text) {
-    JsonNode json() throws IOException {
+  public record Answer(int status, String contentType, String text) {
+    public JsonNode json() throws IOException {
       return new ObjectMapper().readTree(text);
     }
   }
 
-  AdminFixture() throws IOException {
+  public AdminFixture() throws IOException {
     this(AdminAccess.off());
   }
 
   /** With people who have to say who they are. */
-  AdminFixture(AdminAccess access) throws IOException {
+  public AdminFixture(AdminAccess access) throws IOException {
     HostPort any = new HostPort("127.0.0.1", 0);
     ClusterMember self = new ClusterMember("c1", port(1), port(2), port(3));
     Membership membership = new Membership("c1", List.of(self));
@@ -114,7 +117,7 @@ public final class AdminFixture implements AutoCloseable {
     client = HttpClient.newHttpClient();
   }
 
-  Answer send(String method, String path, String body, String... headers) throws Exception {
+  public Answer send(String method, String path, String body, String... headers) throws Exception {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
             .method(method, BodyPublishers.ofString(body));
@@ -131,11 +134,11 @@ public final class AdminFixture implements AutoCloseable {
         response.body());
   }
 
-  Answer get(String path) throws Exception {
+  public Answer get(String path) throws Exception {
     return send("GET", "/api/v1/" + path, "");
   }
 
-  Answer post(String path, String body) throws Exception {
+  public Answer post(String path, String body) throws Exception {
     return send("POST", "/api/v1/" + path, body);
   }
 
@@ -150,7 +153,7 @@ public final class AdminFixture implements AutoCloseable {
   }
 
   /** Submits a job of so many sources and a sink, and lets it run; its number. */
-  long run(int sources) throws Exception {
+  public long run(int sources) throws Exception {
     JobId id =
         new JobId(post("jobs", submission("flights", sources)).json().path("jobId").asLong());
     int tasks = sources + 1;
@@ -169,14 +172,14 @@ public final class AdminFixture implements AutoCloseable {
     return id.value();
   }
 
-  void status(long job, int task, TaskPhase phase, long checkpoint) {
+  public void status(long job, int task, TaskPhase phase, long checkpoint) {
     CheckpointId cut = checkpoint == 0 ? CheckpointId.NONE : new CheckpointId(checkpoint);
     replica.applyAsOther(
         List.of(new Event.TaskStatusUpdate(new JobId(job), new Attempt(1), task, phase, cut, "")));
   }
 
   /** All acks of a checkpoint, the slowest last, and its completion. */
-  void complete(long job, long checkpoint, int tasks) {
+  public void complete(long job, long checkpoint, int tasks) {
     List<Event> acks = new ArrayList<>();
     for (int task = 0; task < tasks; task++) {
       acks.add(

@@ -16,6 +16,8 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.cluster.Cluster;
+import io.cairn.coordinator.http.Failures;
 import io.cairn.coordinator.leader.OrphanSweep;
 import io.cairn.coordinator.replication.ClusterMember;
 import io.cairn.coordinator.replication.CurrentMembership;
@@ -382,9 +384,8 @@ class AdminServerTest {
   void saysWhyAJarWasNotStoredWithoutTheStackTraceOfHdfs() {
     String message =
         "there are 0 datanode(s) running\n\tat org.apache.hadoop.Block.choose(B.java:1)";
-    assertEquals(
-        "there are 0 datanode(s) running", AdminHandler.firstLine(new IOException(message)));
-    assertEquals("java.io.EOFException", AdminHandler.firstLine(new java.io.EOFException()));
+    assertEquals("there are 0 datanode(s) running", Failures.firstLine(new IOException(message)));
+    assertEquals("java.io.EOFException", Failures.firstLine(new java.io.EOFException()));
   }
 
   @Test

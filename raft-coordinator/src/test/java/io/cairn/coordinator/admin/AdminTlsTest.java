@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.coordinator.cluster.PeerClient;
+import io.cairn.coordinator.http.AdminPort;
 import io.cairn.coordinator.replication.TlsCast;
 import io.cairn.process.HostPort;
 import io.cairn.process.tls.PeerName;

@@ -6,6 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.coordinator.cluster.Forwarding;
+import io.cairn.coordinator.cluster.PeerClient;
+import io.cairn.coordinator.http.AdminAccess;
+import io.cairn.coordinator.http.AuditLog;
+import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.Caller;
+import io.cairn.coordinator.http.Limits;
+import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.replication.InMemoryReplicatedState;
 import io.cairn.process.HostPort;
 import java.util.ArrayList;

@@ -13,6 +13,7 @@ import io.cairn.coordinator.checkpoint.event.Event;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
+import io.cairn.coordinator.http.Json;
 import io.cairn.coordinator.leader.JobPlans;
 import io.cairn.protocol.FormatLevel;
 import java.nio.file.Files;

@@ -12,10 +12,10 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** A group of one replica; whoever is to be added does not answer. */
-class SilentGroup implements ReplicaGroup {
+public class SilentGroup implements ReplicaGroup {
   private final ReplicatedState replica;
 
-  SilentGroup(ReplicatedState replica) {
+  public SilentGroup(ReplicatedState replica) {
     this.replica = replica;
   }
 

@@ -1,0 +1,35 @@
+package io.cairn.coordinator.admin.commands;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.http.Body;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.http.Reply;
+import java.util.concurrent.CompletableFuture;
+
+/** Commands about agents. */
+public final class AgentCommands {
+  private AgentCommands() {}
+
+  /** Its tasks are to move off, and it gets no new ones; or it may get tasks again. */
+  public static CompletableFuture<Reply> drain(Command command, boolean draining) {
+    Body body = command.body().empty();
+    long now = System.currentTimeMillis();
+    return command.propose(
+        new Event.AgentDraining(body.requestId(), agent(command), draining, body.who(), now));
+  }
+
+  /** It is not expected back. */
+  public static CompletableFuture<Reply> remove(Command command) {
+    Body body = command.body().empty();
+    return command.propose(new Event.AgentRemoved(body.requestId(), agent(command), body.who()));
+  }
+
+  private static AgentId agent(Command command) {
+    String id = command.call().segment(1);
+    if (!AgentId.isOne(id)) {
+      throw ProblemException.of(404, "not-found", "no agent " + id);
+    }
+    return new AgentId(id);
+  }
+}

@@ -1,0 +1,41 @@
+package io.cairn.coordinator.admin.commands;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.http.Body;
+import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Reply;
+import java.util.concurrent.CompletableFuture;
+
+/** Shows and overrides what the operators of a job do with bad records. */
+public final class BadRecordCommands {
+  private BadRecordCommands() {}
+
+  private record Wanted(String operator, BadRecordOverride.Action action, @MayLack long limit) {}
+
+  /**
+   * Logs the override, and then restarts the job, because tasks learn the policy when they open. A
+   * job that somebody has cancelled stays so. Both steps can be repeated with the same request id.
+   */
+  public static CompletableFuture<Reply> override(Command command) {
+    Body body = command.body();
+    Wanted wanted = body.as(Wanted.class);
+    if (wanted.limit() < 0) {
+      throw Body.wrong("limit", "should be 1 or more, is " + wanted.limit());
+    }
+    long limit = wanted.limit() == 0 ? BadRecordOverride.DEFAULT_LIMIT : wanted.limit();
+    JobState job = command.job();
+    BadRecordOverride override =
+        new BadRecordOverride(wanted.operator(), wanted.action(), limit, body.who());
+    return command
+        .propose(new Event.BadRecordsOverridden(body.requestId(), job.id(), override))
+        .thenCompose(
+            reply ->
+                reply.status() != 200 || job.status() == JobStatus.CANCELLED
+                    ? CompletableFuture.completedFuture(reply)
+                    : JobCommands.restart(command, CheckpointId.NONE));
+  }
+}

@@ -1,0 +1,125 @@
+package io.cairn.coordinator.admin.commands;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.AbortCause;
+import io.cairn.coordinator.checkpoint.state.AbortReason;
+import io.cairn.coordinator.checkpoint.state.CheckpointKind;
+import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.http.Body;
+import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.JobLookup;
+import io.cairn.coordinator.http.Reply;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Commands about a job's checkpoints and savepoints, and how they are taken. */
+public final class CheckpointingCommands {
+  private CheckpointingCommands() {}
+
+  /** What a checkpoint uploads: what its base does not have, or all. */
+  private enum Mode {
+    INCREMENTAL,
+    FULL
+  }
+
+  private record Trigger(@MayLack @Nullable Mode mode) {}
+
+  /**
+   * What follows from it is in docs/architecture.md, "The way of a checkpoint through the code".
+   */
+  public static CompletableFuture<Reply> trigger(Command command) {
+    String requestId = command.body().requestId();
+    boolean full = command.body().as(Trigger.class).mode() == Mode.FULL;
+    return command.propose(
+        new Event.CheckpointRequest(
+            command.job().id(), CheckpointKind.MANUAL, requestId, full, "", ""),
+        "checkpointId");
+  }
+
+  private record Abort(@MayLack String reason) {}
+
+  public static CompletableFuture<Reply> abort(Command command) {
+    Body body = command.body();
+    CheckpointId id = new CheckpointId(JobLookup.positive("checkpoint", command.call().segment(3)));
+    String why = body.as(Abort.class).reason();
+    return command.propose(
+        new Event.AbortCheckpoint(
+            command.job().id(),
+            id,
+            AbortReason.PERSON,
+            why,
+            AbortCause.NO_TASK,
+            body.requestId(),
+            body.who()));
+  }
+
+  private record Change(@JsonSetter(contentNulls = Nulls.SKIP) Map<String, Long> settings) {}
+
+  /** What they must obey is checked when the change is applied, against the others' values. */
+  public static CompletableFuture<Reply> change(Command command) {
+    Map<String, Long> named = command.body().as(Change.class).settings();
+    if (named.isEmpty()) {
+      throw Body.wrong("settings", "should name at least one setting");
+    }
+    return change(command, command.body(), settings("settings", named));
+  }
+
+  public static CompletableFuture<Reply> pause(Command command, boolean paused) {
+    return change(command, command.body().empty(), Map.of(Setting.PAUSED, paused ? 1L : 0L));
+  }
+
+  private static CompletableFuture<Reply> change(
+      Command command, Body body, Map<Setting, Long> to) {
+    long now = System.currentTimeMillis();
+    return command.propose(
+        new Event.SettingsChanged(
+            body.requestId(), command.job().id(), body.who(), now, new TreeMap<>(to)),
+        "changeId");
+  }
+
+  /** The settings that a field names; PAUSED has commands of its own. */
+  static Map<Setting, Long> settings(String field, Map<String, Long> named) {
+    Map<String, Setting> known = new TreeMap<>();
+    EnumSet.complementOf(EnumSet.of(Setting.PAUSED)).forEach(one -> known.put(one.shown(), one));
+    Map<Setting, Long> values = new EnumMap<>(Setting.class);
+    for (Map.Entry<String, Long> each : named.entrySet()) {
+      Setting setting = known.get(each.getKey());
+      if (setting == null) {
+        throw Body.unknown(field + "." + each.getKey(), known.keySet());
+      }
+      values.put(setting, each.getValue());
+    }
+    return values;
+  }
+
+  private record Savepoint(@MayLack String name) {}
+
+  public static CompletableFuture<Reply> savepoint(Command command) {
+    Body body = command.body();
+    String name = body.as(Savepoint.class).name();
+    return command.propose(
+        new Event.CheckpointRequest(
+            command.job().id(),
+            CheckpointKind.SAVEPOINT,
+            body.requestId(),
+            false,
+            name,
+            body.who()),
+        "checkpointId");
+  }
+
+  public static CompletableFuture<Reply> deleteSavepoint(Command command) {
+    Body body = command.body().empty();
+    String name = command.call().segment(3);
+    return command.propose(
+        new Event.SavepointDeleted(body.requestId(), command.job().id(), name, body.who()),
+        "checkpointId");
+  }
+}

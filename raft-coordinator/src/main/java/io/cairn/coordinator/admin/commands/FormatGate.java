@@ -1,0 +1,64 @@
+package io.cairn.coordinator.admin.commands;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
+import io.cairn.coordinator.codec.RequiredLevel;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.protocol.FormatLevel;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Lets a command through when the cluster has the {@link FormatLevel} that it needs: an older
+ * member would not know what it says, and differ from the others. A new cluster begins at the first
+ * level and raises it at once; so whoever comes that early waits for it.
+ */
+final class FormatGate {
+  /** Twice as long as a leader takes to raise it, and well below {@link Limits#CONSENSUS}. */
+  private static final Duration WAIT = Duration.ofMillis(1_500);
+
+  private static final long LOOK_MILLIS = 50;
+
+  private FormatGate() {}
+
+  /** Completed when the cluster knows all that the event says; or by a {@link ProblemException}. */
+  static CompletableFuture<Integer> open(ReplicatedState replica, Event event) {
+    return await(replica, required(event), System.nanoTime() + WAIT.toNanos());
+  }
+
+  /**
+   * The fields of an event declare their levels. The one exception is a new meaning in an old
+   * field: the list of dropped operators may also name single states.
+   */
+  static RequiredLevel required(Event event) {
+    RequiredLevel declared = RequiredLevel.of(event);
+    if (event instanceof Event.SubmitJob submit
+        && submit.restore() != null
+        && submit.restore().dropsStates()) {
+      return declared.max(new RequiredLevel(RestoreOrigin.PROOF_LEVEL, "dropping a single state"));
+    }
+    return declared;
+  }
+
+  private static CompletableFuture<Integer> await(
+      ReplicatedState replica, RequiredLevel need, long untilNanos) {
+    int level = replica.state().members().format();
+    if (level >= need.level()) {
+      return CompletableFuture.completedFuture(level);
+    }
+    if (System.nanoTime() - untilNanos > 0) {
+      return CompletableFuture.failedFuture(
+          ProblemException.of(
+              409,
+              "format-level",
+              "%s needs format level %d, the cluster has %d until all its coordinators and agents"
+                      .formatted(need.feature(), need.level(), level)
+                  + " are upgraded, and answer"));
+    }
+    return CompletableFuture.runAsync(
+            () -> {}, CompletableFuture.delayedExecutor(LOOK_MILLIS, TimeUnit.MILLISECONDS))
+        .thenCompose(passed -> await(replica, need, untilNanos));
+  }
+}

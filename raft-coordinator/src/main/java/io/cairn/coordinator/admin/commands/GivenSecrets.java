@@ -1,0 +1,115 @@
+package io.cairn.coordinator.admin.commands;
+
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.http.Reply;
+import io.cairn.process.security.SecretArguments;
+import io.cairn.storage.blob.BlobInput;
+import io.cairn.storage.blob.BlobStore;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * Refuses a job that is given a password where its code asks for a reference: what is in the log
+ * stays there. {@code cairn job submit} does the same before it sends anything; this is for others.
+ * The job's jar says which arguments are secrets. Where the store does not show it soon, the job
+ * goes on: its agents will refuse it.
+ */
+public final class GivenSecrets {
+  /** A jar of 10 MB takes a tenth of that; a person waits for the answer. */
+  private static final Duration READING = Duration.ofSeconds(1);
+
+  private final BlobStore blobs;
+  private final Executor threads;
+
+  /** {@code threads} may wait for the blob store. */
+  public GivenSecrets(BlobStore blobs, Executor threads) {
+    this.blobs = blobs;
+    this.threads = threads;
+  }
+
+  /** Goes on with the command, or fails with a {@link ProblemException}. */
+  CompletableFuture<Reply> unlessIn(JobSpec spec, Supplier<CompletableFuture<Reply>> command) {
+    List<String> suspects = new ArrayList<>();
+    spec.arguments()
+        .forEach(
+            (name, value) -> {
+              if (!SecretArguments.isReference(value)) {
+                suspects.add(name);
+              }
+            });
+    if (suspects.isEmpty()) {
+      return command.get();
+    }
+    long until = System.nanoTime() + READING.toNanos();
+    CompletableFuture<List<String>> found;
+    try {
+      found = CompletableFuture.supplyAsync(() -> secretOnes(spec, suspects, until), threads);
+    } catch (RejectedExecutionException busy) {
+      return command.get();
+    }
+    return found
+        .completeOnTimeout(List.of(), READING.toMillis(), TimeUnit.MILLISECONDS)
+        .thenCompose(
+            secrets -> {
+              if (secrets.isEmpty()) {
+                return command.get();
+              }
+              return CompletableFuture.failedFuture(
+                  ProblemException.of(
+                      400,
+                      "invalid-job",
+                      "argument '%s' is a secret: say where it is on the agents, as file:PATH or"
+                              .formatted(secrets.get(0))
+                          + " env:NAME"));
+            });
+  }
+
+  private List<String> secretOnes(JobSpec spec, List<String> suspects, long untilNanos) {
+    try (BlobInput jar = blobs.open("jars/" + spec.jarSha256() + ".jar");
+        InputStream bytes = new Hurried(jar.stream(0), untilNanos)) {
+      suspects.retainAll(SecretArguments.in(bytes));
+      return suspects;
+    } catch (IOException unreadable) { // then the job will not start either
+      return List.of();
+    }
+  }
+
+  /** Ends with an error when its time is over. */
+  private static final class Hurried extends FilterInputStream {
+    private final long untilNanos;
+
+    private Hurried(InputStream from, long untilNanos) {
+      super(from);
+      this.untilNanos = untilNanos;
+    }
+
+    @Override
+    public int read() throws IOException {
+      check();
+      return super.read();
+    }
+
+    @Override
+    public int read(byte[] to, int offset, int length) throws IOException {
+      check();
+      return super.read(to, offset, length);
+    }
+
+    private void check() throws IOException {
+      if (System.nanoTime() - untilNanos > 0) {
+        throw new IOException("it takes too long", new TimeoutException());
+      }
+    }
+  }
+}

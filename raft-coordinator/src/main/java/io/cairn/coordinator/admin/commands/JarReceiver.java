@@ -1,0 +1,172 @@
+package io.cairn.coordinator.admin.commands;
+
+import io.cairn.coordinator.http.Failures;
+import io.cairn.coordinator.http.Limits;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.http.Reply;
+import io.cairn.storage.blob.BlobStore;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
+import org.eclipse.jetty.io.Content;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes jars that people send. Each is written to the blob store as it comes, and holds a thread
+ * only while there is something to write: so somebody on a slow line keeps nobody waiting. Safe for
+ * use by any thread; does not block.
+ */
+public final class JarReceiver {
+  /** After so many bytes another jar has its turn. */
+  private static final int TURN_BYTES = 1 << 20;
+
+  private final BlobStore blobs;
+  private final Executor threads;
+  private final LongSupplier nanoClock;
+  private final Semaphore places = new Semaphore(Limits.JARS_COMING);
+
+  /**
+   * Makes one.
+   *
+   * @param threads may wait for the blob store; take {@link Limits#JARS_COMING} tasks at once
+   */
+  public JarReceiver(BlobStore blobs, Executor threads, LongSupplier nanoClock) {
+    this.blobs = blobs;
+    this.threads = threads;
+    this.nanoClock = nanoClock;
+  }
+
+  /** The answer, when the whole jar is stored. */
+  public CompletableFuture<Reply> receive(Content.Source body, long length) {
+    if (length > Limits.MAX_JAR_BYTES) {
+      return CompletableFuture.failedFuture(JarUpload.tooLarge());
+    }
+    if (!places.tryAcquire()) {
+      return CompletableFuture.failedFuture(
+          ProblemException.of(
+              429,
+              "overloaded",
+              Limits.JARS_COMING + " jars are on their way to this coordinator; try again later"));
+    }
+    Receipt receipt = new Receipt(body);
+    receipt.goOn();
+    return receipt.answer.whenComplete((reply, failure) -> places.release());
+  }
+
+  /** One jar. Its steps follow one another, on any of the threads. */
+  private final class Receipt implements Runnable {
+    private final Content.Source body;
+    private final CompletableFuture<Reply> answer = new CompletableFuture<>();
+    private final LeastSpeed speed = new LeastSpeed();
+    private @Nullable JarUpload upload;
+
+    private Receipt(Content.Source body) {
+      this.body = body;
+    }
+
+    private void goOn() {
+      try {
+        threads.execute(this);
+      } catch (RejectedExecutionException closed) {
+        end(ProblemException.of(503, "no-leader", "this coordinator stops; try again"));
+      }
+    }
+
+    @Override
+    public void run() {
+      try {
+        JarUpload to = upload;
+        if (to == null) {
+          to = JarUpload.begin(blobs);
+          upload = to;
+        }
+        take(to);
+      } catch (IOException e) {
+        end(
+            ProblemException.of(
+                502, "blob-store", "the jar was not stored: " + Failures.firstLine(e)));
+      } catch (RuntimeException e) {
+        end(e);
+      }
+    }
+
+    /** What is there; Jetty says when there is more. */
+    private void take(JarUpload to) throws IOException {
+      for (long taken = 0; taken < TURN_BYTES; ) {
+        Content.Chunk chunk = body.read();
+        if (chunk == null) {
+          long since = nanoClock.getAsLong();
+          body.demand(
+              () -> {
+                speed.waited(nanoClock.getAsLong() - since);
+                goOn();
+              });
+          return;
+        }
+        if (Content.Chunk.isFailure(chunk)) {
+          throw ProblemException.of(
+              400, "malformed", "the jar did not come whole: " + chunk.getFailure());
+        }
+        byte[] bytes = new byte[chunk.remaining()];
+        chunk.getByteBuffer().get(bytes);
+        boolean last = chunk.isLast();
+        chunk.release();
+        to.write(bytes, bytes.length);
+        if (last) {
+          answer.complete(Reply.ok(Map.of("sha256", to.finish())));
+          return;
+        }
+        speed.took(bytes.length);
+        taken += bytes.length;
+      }
+      goOn();
+    }
+
+    private void end(RuntimeException why) {
+      JarUpload begun = upload;
+      if (begun != null) {
+        begun.abort();
+      }
+      answer.completeExceptionally(why);
+    }
+  }
+
+  /**
+   * Ends a jar that would never come to its end. A line that is silent, Jetty ends; on this one
+   * something comes now and then. Only the time counts in which the sender is waited for: the blob
+   * store may be slow too.
+   */
+  static final class LeastSpeed {
+    private long nanos;
+    private long bytes;
+
+    void waited(long more) {
+      nanos += more;
+    }
+
+    void took(int count) {
+      bytes += count;
+      if (nanos < Limits.JAR_SPEED_OVER.toNanos()) {
+        return;
+      }
+      if (bytes < Limits.LEAST_JAR_BYTES) {
+        throw ProblemException.of(
+            408,
+            "too-slow",
+            "only "
+                + bytes
+                + " bytes of the jar came within "
+                + Limits.JAR_SPEED_OVER.toSeconds()
+                + " s, and it takes at least "
+                + Limits.LEAST_JAR_BYTES
+                + "; send it over a better line");
+      }
+      nanos = 0;
+      bytes = 0;
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package io.cairn.coordinator.admin.commands;
+
+import io.cairn.coordinator.http.Limits;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.storage.blob.BlobOutput;
+import io.cairn.storage.blob.BlobStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.UUID;
+
+/**
+ * A job's jar on its way into the blob store. It gets the hash of its content for a name, so that
+ * the same one is stored once and no file is ever seen half written. Any coordinator may do it: the
+ * blob store is shared. Blocks; of one thread at a time.
+ *
+ * <p>Not in the job's directory: the jar must be durable before the log takes the job, and only
+ * then has the job an id. As jobs may share a jar, none is deleted with its job.
+ */
+final class JarUpload {
+  private static final int BUFFER_BYTES = 1 << 16;
+
+  private final BlobStore blobs;
+  private final String temporary = "jars/uploading/" + UUID.randomUUID();
+  private final BlobOutput out;
+  private final MessageDigest digest = sha256();
+  private long total;
+
+  private JarUpload(BlobStore blobs) throws IOException {
+    this.blobs = blobs;
+    this.out = blobs.create(temporary);
+  }
+
+  /** Whoever begins one ends it, by {@link #finish} or {@link #abort}. */
+  static JarUpload begin(BlobStore blobs) throws IOException {
+    return new JarUpload(blobs);
+  }
+
+  /** Stores a jar and answers the hash of its content. */
+  static String put(BlobStore blobs, InputStream content) throws IOException {
+    JarUpload upload = begin(blobs);
+    try {
+      byte[] buffer = new byte[BUFFER_BYTES];
+      for (int n = content.read(buffer); n >= 0; n = content.read(buffer)) {
+        upload.write(buffer, n);
+      }
+      return upload.finish();
+    } finally {
+      upload.abort();
+    }
+  }
+
+  /** Takes what comes next. */
+  void write(byte[] bytes, int length) throws IOException {
+    total += length;
+    if (total > Limits.MAX_JAR_BYTES) {
+      throw tooLarge();
+    }
+    digest.update(bytes, 0, length);
+    out.write(bytes, 0, length);
+  }
+
+  static ProblemException tooLarge() {
+    return ProblemException.of(
+        413, "too-large", "a jar has at most " + Limits.MAX_JAR_BYTES + " bytes");
+  }
+
+  /** The hash of the whole content, under which it is stored now. */
+  String finish() throws IOException {
+    if (total == 0) {
+      throw ProblemException.of(400, "malformed", "the body is empty; it should be a jar");
+    }
+    out.close();
+    String sha256 = HexFormat.of().formatHex(digest.digest());
+    // COMMIT POINT: from here on a job may name this jar.
+    blobs.publishOnce(temporary, "jars/" + sha256 + ".jar");
+    return sha256;
+  }
+
+  /** Leaves nothing behind; does nothing after {@link #finish}. */
+  void abort() {
+    out.abort();
+  }
+
+  private static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.cairn.coordinator.admin.commands;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.state.RestoreWish;
+import io.cairn.coordinator.checkpoint.state.StopMode;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.http.Body;
+import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Problem;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.http.Reply;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Commands that begin a job, end it, or give it another attempt. */
+public final class JobCommands {
+  private JobCommands() {}
+
+  public static CompletableFuture<Reply> submit(Command command, GivenSecrets secrets) {
+    String requestId = command.body().requestId();
+    Submission wanted = checked(() -> command.body().as(Submission.class));
+    JobSpec spec = checked(wanted::spec);
+    RestoreWish wish =
+        wanted.restore() == null
+            ? RestoreWish.continuing(List.of())
+            : wanted.restore().find(command.replica().state());
+    Event event = new Event.SubmitJob(requestId, spec, wish);
+    return secrets.unlessIn(spec, () -> command.propose(event, "jobId"));
+  }
+
+  /** What the records of a job refuse is the job's fault, and not that of one field. */
+  static <T> T checked(Supplier<T> job) {
+    try {
+      return job.get();
+    } catch (IllegalArgumentException e) {
+      throw ProblemException.of(400, "invalid-job", String.valueOf(e.getMessage()));
+    }
+  }
+
+  private record Stop(StopMode mode, @MayLack String savepoint) {}
+
+  public static CompletableFuture<Reply> stop(Command command) {
+    Body body = command.body();
+    Stop stop = body.as(Stop.class);
+    boolean saves = stop.mode() == StopMode.SAVEPOINT;
+    if (!saves && !stop.savepoint().isEmpty()) {
+      throw Body.wrong("savepoint", "goes only with the mode SAVEPOINT");
+    }
+    String who = saves || stop.mode() == StopMode.CONTINUE ? body.who() : "";
+    return command.propose(
+        new Event.StopJob(
+            body.requestId(), command.job().id(), stop.mode(), stop.savepoint(), who));
+  }
+
+  private record Rescale(@MayLack int parallelism, @MayLack SortedMap<String, Integer> operators) {}
+
+  public static CompletableFuture<Reply> rescale(Command command) {
+    Body body = command.body();
+    Rescale to = body.as(Rescale.class);
+    JobState job = command.job();
+    Event.RescaleJob event =
+        new Event.RescaleJob(
+            body.requestId(), job.id(), to.parallelism(), to.operators(), body.who());
+    Optional<Reply> advice =
+        RescaleAdvice.of(job.spec().graph(), event)
+            .map(words -> Reply.of(Problem.of(400, "invalid", words)));
+    return command
+        .propose(event)
+        .thenApply(told -> told.status() == 400 ? advice.orElse(told) : told);
+  }
+
+  private record Restart(@MayLack long from) {}
+
+  /** A job that has ended badly is submitted again as it was, and continues where it was. */
+  public static CompletableFuture<Reply> restart(Command command) {
+    return restart(command, new CheckpointId(command.body().as(Restart.class).from()));
+  }
+
+  /** The same from this checkpoint; NONE: from the newest. */
+  public static CompletableFuture<Reply> restart(Command command, CheckpointId from) {
+    Body body = command.body();
+    JobState job = command.job();
+    Event restart = new Event.RestartJob(body.requestId(), job.id(), body.who(), from);
+    boolean failed = job.status() == JobStatus.FAILED || job.status() == JobStatus.CANCELLED;
+    RestoreWish same = RestoreWish.continuing(List.of());
+    return failed && from.isNone()
+        ? command.propose(new Event.SubmitJob(body.requestId(), job.spec(), same), "jobId")
+        : command.propose(restart);
+  }
+}

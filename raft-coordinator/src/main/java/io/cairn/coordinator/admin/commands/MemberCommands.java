@@ -1,0 +1,187 @@
+package io.cairn.coordinator.admin.commands;
+
+import io.cairn.coordinator.cluster.Cluster;
+import io.cairn.coordinator.cluster.LeaderRoute;
+import io.cairn.coordinator.cluster.PeerClient;
+import io.cairn.coordinator.http.Body;
+import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.Failures;
+import io.cairn.coordinator.http.Problem;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.replication.ClusterMember;
+import io.cairn.coordinator.replication.MembershipChanges;
+import io.cairn.coordinator.replication.MembershipChanges.Order;
+import io.cairn.coordinator.replication.Term;
+import io.cairn.process.HostPort;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Commands about coordinators and their leader. Executed on the leader; each does nothing when it
+ * was done before, so a {@code requestId} is taken, but not needed.
+ */
+public final class MemberCommands {
+  /** What takes longer goes on; the caller asks again. */
+  private static final long WAIT_MILLIS = 2_000;
+
+  /** Of who does not say who it is. */
+  private static final String UNKNOWN = "unknown";
+
+  private static final long PAUSE_MILLIS = 20;
+  private static final Duration ANSWER = Duration.ofSeconds(3);
+  private static final Set<String> ANYWHERE = Set.of("0.0.0.0", "::");
+  private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
+
+  private final Cluster cluster;
+  private final LeaderRoute route;
+  private final MembershipChanges changes;
+  private final PeerClient peers;
+  private final Executor executor;
+
+  public MemberCommands(Cluster cluster, LeaderRoute route, PeerClient peers, Executor executor) {
+    this.peers = peers;
+    this.cluster = cluster;
+    this.route = route;
+    this.executor = executor;
+    this.changes = new MembershipChanges(cluster.replica(), cluster.group(), cluster.members());
+  }
+
+  public CompletableFuture<Reply> add(Call call) {
+    Body body = Body.of(call);
+    ClusterMember member = body.as(Member.class).checked();
+    String who = body.whoOr(UNKNOWN);
+    return changed(
+        call,
+        term -> mayJoin(member).thenCompose(may -> changes.add(new Order(term, who), member)));
+  }
+
+  public CompletableFuture<Reply> remove(Call call) {
+    String who = Body.of(call).empty().whoOr(UNKNOWN);
+    String id = call.segment(1);
+    return changed(call, term -> changes.remove(new Order(term, who), id));
+  }
+
+  public CompletableFuture<Reply> replace(Call call) {
+    Body body = Body.of(call);
+    ClusterMember by = body.as(Member.class).checked();
+    String who = body.whoOr(UNKNOWN);
+    String id = call.segment(1);
+    return changed(
+        call,
+        term -> mayJoin(by).thenCompose(may -> changes.replace(new Order(term, who), id, by)));
+  }
+
+  /** Tries the addresses, unless they are those that everybody uses already. */
+  private CompletableFuture<Void> mayJoin(ClusterMember member) {
+    if (cluster.group().status().voters().contains(member.raft())
+        && cluster.members().member(member.id()).equals(Optional.of(member))) {
+      return CompletableFuture.completedFuture(null);
+    }
+    String ours = cluster.replica().state().clusterId();
+    return peers
+        .get(member.admin(), "replica", ANSWER)
+        .orTimeout(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
+        .handle(
+            (view, failure) -> {
+              // Only now: an earlier call may have begun the change while this one waited.
+              boolean joining = changes.described(member);
+              String silence = failure == null ? "" : Failures.inShort(failure);
+              return NewMemberCheck.refusal(member, ours, joining, view, silence);
+            })
+        .thenCompose(
+            refusal ->
+                refusal.isPresent()
+                    ? CompletableFuture.failedFuture(refusal.get())
+                    : SessionProbe.accepts(member));
+  }
+
+  private record Transfer(@MayLack String from, @MayLack String to) {}
+
+  public CompletableFuture<Reply> transfer(Call call) {
+    Transfer wanted = Body.of(call).as(Transfer.class);
+    return route.onLeader(call, term -> transfer(wanted.from(), wanted.to()));
+  }
+
+  private CompletableFuture<Reply> transfer(String from, String to) {
+    String self = cluster.members().selfId();
+    if (to.equals(self) || !(from.isEmpty() || from.equals(self))) {
+      return CompletableFuture.completedFuture(Reply.ok(Map.of("leader", self)));
+    }
+    Optional<HostPort> raft = cluster.members().member(to).map(ClusterMember::raft);
+    if (raft.isEmpty() && !to.isEmpty()) {
+      throw ProblemException.of(404, "no-such-member", "there is no member " + to);
+    }
+    CompletableFuture<Reply> answer = new CompletableFuture<>();
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS);
+    return cluster
+        .group()
+        .transferLeadership(raft)
+        .thenCompose(
+            asked -> {
+              awaitOther(answer, deadline);
+              return answer;
+            });
+  }
+
+  private void awaitOther(CompletableFuture<Reply> answer, long deadline) {
+    String self = cluster.members().selfId();
+    Optional<String> leader = cluster.replica().leadership().leaderId();
+    if (leader.isPresent() && !leader.get().equals(self)) {
+      answer.complete(Reply.ok(Map.of("leader", leader.get())));
+    } else if (System.nanoTime() < deadline) {
+      CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, executor)
+          .execute(() -> awaitOther(answer, deadline));
+    } else {
+      answer.complete(
+          Reply.of(
+              Problem.of(
+                  409, "transfer-failed", "the other replica did not take over from " + self)));
+    }
+  }
+
+  private CompletableFuture<Reply> changed(
+      Call call, Function<Term, CompletableFuture<Void>> change) {
+    return route.onLeader(
+        call,
+        term ->
+            change
+                .apply(term)
+                .thenApply(done -> Reply.ok(Map.of("state", "DONE")))
+                .completeOnTimeout(
+                    Reply.accepted(Map.of("state", "IN_PROGRESS")),
+                    WAIT_MILLIS,
+                    TimeUnit.MILLISECONDS));
+  }
+
+  private record Member(String id, String raft, String session, String admin) {
+    ClusterMember checked() {
+      if (!ID.matcher(id).matches()) {
+        throw Body.wrong("id", "should be 1 to 32 of a-z 0-9 -, not beginning with -, is " + id);
+      }
+      return new ClusterMember(
+          id, address("raft", raft), address("session", session), address("admin", admin));
+    }
+  }
+
+  private static HostPort address(String field, String text) {
+    try {
+      HostPort address = HostPort.parse(text);
+      if (address.port() > 0 && !ANYWHERE.contains(address.host())) {
+        return address;
+      }
+    } catch (IllegalArgumentException e) {
+      throw Body.wrong(field, String.valueOf(e.getMessage()));
+    }
+    throw Body.wrong(
+        field, "should be host:port of one machine, as the others reach it, is " + text);
+  }
+}

@@ -1,0 +1,74 @@
+package io.cairn.coordinator.admin.commands;
+
+import io.cairn.coordinator.cluster.LeaderRoute;
+import io.cairn.coordinator.http.Body;
+import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.leader.JobPlans;
+import io.cairn.process.security.Principal;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * What job a stored jar defines, for whoever submits one without running its code first: a page, or
+ * a script. See {@link JobPlans}.
+ */
+public final class PlanCommands {
+  /** Three agents may have their turn. */
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  private final JobPlans plans;
+  private final LeaderRoute route;
+
+  public PlanCommands(JobPlans plans, LeaderRoute route) {
+    this.plans = plans;
+    this.route = route;
+  }
+
+  private record Question(
+      String jarSha256, @MayLack String entryClass, @MayLack Map<String, String> arguments) {}
+
+  public CompletableFuture<Reply> plan(Call call) {
+    Question asked = Body.of(call).as(Question.class);
+    return route.workOnLeader(call, term -> ask(asked));
+  }
+
+  private CompletableFuture<Reply> ask(Question asked) {
+    CompletableFuture<JobPlans.Answer> answer =
+        plans
+            .ask(asked.jarSha256(), asked.entryClass(), asked.arguments())
+            .orElseThrow(
+                () -> ProblemException.of(429, "overloaded", "too many ask; try again soon"));
+    return answer
+        .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        .handle(
+            (found, failure) -> {
+              if (found == null) {
+                throw failure instanceof TimeoutException
+                    ? ProblemException.of(
+                        503,
+                        "timeout",
+                        "no agent has answered; is one registered, of this release?")
+                    : new IllegalStateException("no answer of an agent", failure);
+              }
+              return reply(found);
+            });
+  }
+
+  private static Reply reply(JobPlans.Answer answer) {
+    if (!answer.refusal().isEmpty()) {
+      throw ProblemException.of(400, "invalid-job", answer.refusal());
+    }
+    if (answer.graph().isEmpty()) {
+      return Reply.ok(Map.of("entryClasses", answer.entryClasses()));
+    }
+    Body graph = new Body(answer.graph(), Principal.ANYBODY);
+    return Reply.ok(
+        Map.of("graph", JobCommands.checked(() -> graph.as(Submission.Graph.class).checked())));
+  }
+}

@@ -1,0 +1,167 @@
+package io.cairn.coordinator.admin.commands;
+
+import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.member.CounterFloors;
+import io.cairn.coordinator.checkpoint.state.ForeignCheckpoint;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.cluster.LeaderRoute;
+import io.cairn.coordinator.codec.RecordCodec;
+import io.cairn.coordinator.codec.StoredMetadata;
+import io.cairn.coordinator.http.Body;
+import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.leader.BlobOwnership;
+import io.cairn.coordinator.leader.ForeignStoreException;
+import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.storage.blob.BlobInfo;
+import io.cairn.storage.blob.BlobInput;
+import io.cairn.storage.blob.BlobStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/**
+ * A job goes on from a checkpoint that another cluster left in a blob store. The one who is asked
+ * reads it and fetches the job's code; the leader proposes. Files of the other cluster are read
+ * only.
+ */
+public final class RestoreCommands {
+  /** One entry of the log; a handle takes some 100 bytes, its segments' names apart. */
+  private static final int MAX_EVENT_BYTES = 4 << 20;
+
+  private final ReplicatedState replica;
+  private final BlobStore blobs;
+  private final StoreOpener stores;
+  private final Executor blocking;
+  private final LeaderRoute route;
+
+  /**
+   * Makes them.
+   *
+   * @param blobs the cluster's own store
+   * @param stores opens the others
+   * @param blocking bounded; work that waits for stores runs there
+   */
+  public RestoreCommands(
+      ReplicatedState replica,
+      BlobStore blobs,
+      StoreOpener stores,
+      Executor blocking,
+      LeaderRoute route) {
+    this.replica = replica;
+    this.blobs = blobs;
+    this.stores = stores;
+    this.blocking = blocking;
+    this.route = route;
+  }
+
+  /** What a person wants. */
+  private record Wish(String from, @MayLack String name, boolean older) {}
+
+  public CompletableFuture<Reply> restore(Call call) {
+    Body body = Body.of(call);
+    String requestId = body.requestId();
+    Wish wish = body.as(Wish.class);
+    ForeignPlace place = ForeignPlace.parse(wish.from());
+    return CompletableFuture.supplyAsync(() -> prepare(requestId, wish, place), blocking)
+        .thenCompose(
+            event ->
+                route.onLeader(
+                    call, term -> new Command(call, body, term, replica).propose(event, "jobId")));
+  }
+
+  private Event.RestoreJob prepare(String requestId, Wish wish, ForeignPlace place) {
+    String clusterId = replica.state().clusterId();
+    if (clusterId.isEmpty()) {
+      throw ProblemException.of(503, "no-leader", "the cluster is not founded yet; try again");
+    }
+    try (BlobStore foreign = stores.open(place.root())) {
+      new BlobOwnership(blobs).check(clusterId);
+      ForeignReader.Found found = new ForeignReader(foreign, place).find(wish.older());
+      JobSpec spec = named(found.metadata().spec(), wish.name());
+      fetchJar(foreign, place, spec.jarSha256());
+      Event.RestoreJob event = new Event.RestoreJob(requestId, spec, checkpoint(place, found));
+      int bytes = RecordCodec.encode(event).length;
+      if (bytes > MAX_EVENT_BYTES) {
+        throw ProblemException.of(
+            413,
+            "too-large",
+            "the checkpoint's handles take "
+                + bytes
+                + " bytes, at most "
+                + MAX_EVENT_BYTES
+                + " can be restored from; a savepoint has fewer segments");
+      }
+      return event;
+    } catch (ForeignStoreException e) {
+      throw ProblemException.of(409, "foreign-store", String.valueOf(e.getMessage()));
+    } catch (IOException e) {
+      throw ProblemException.of(
+          502, "blob-store", place.root() + " cannot be read: " + e.getMessage());
+    } catch (IllegalArgumentException e) {
+      throw ProblemException.of(400, "invalid-field", String.valueOf(e.getMessage()));
+    }
+  }
+
+  private ForeignCheckpoint checkpoint(ForeignPlace place, ForeignReader.Found found)
+      throws IOException {
+    StoredMetadata metadata = found.metadata();
+    long jobs = Math.max(metadata.floors().job(), metadata.job().value());
+    return new ForeignCheckpoint(
+        place.root().toString(),
+        found.handlesRoot(),
+        metadata.clusterId(),
+        metadata.job(),
+        metadata.checkpoint(),
+        metadata.attempt(),
+        new CounterFloors(Math.max(jobs, newestDirectory()), metadata.floors().incarnation()),
+        metadata.handles());
+  }
+
+  /** A root that was taken over has directories of jobs that this cluster did not number. */
+  private long newestDirectory() throws IOException {
+    long newest = 0;
+    for (BlobInfo job : blobs.list("jobs")) {
+      if (job.name().matches("[0-9]{1,12}")) {
+        newest = Math.max(newest, Long.parseLong(job.name()));
+      }
+    }
+    return newest;
+  }
+
+  private static JobSpec named(JobSpec spec, String name) {
+    return name.isEmpty()
+        ? spec
+        : new JobSpec(
+            name,
+            spec.graph(),
+            spec.jarSha256(),
+            spec.entryClass(),
+            spec.arguments(),
+            spec.policy());
+  }
+
+  /** Copies the job's code into the cluster's own store, unless it is there. */
+  private void fetchJar(BlobStore foreign, ForeignPlace place, String sha256) throws IOException {
+    String path = "jars/" + sha256 + ".jar";
+    if (blobs.exists(path)) {
+      return;
+    }
+    try (BlobInput jar = foreign.open(path);
+        InputStream content = jar.stream(0)) {
+      String found = JarUpload.put(blobs, content);
+      if (!found.equals(sha256)) {
+        throw ProblemException.of(422, "damaged", path + " has the SHA-256 " + found);
+      }
+    } catch (NoSuchFileException e) {
+      throw ProblemException.of(
+          404,
+          "no-such-jar",
+          path + " is missing, below " + place.root() + " and in this cluster's store");
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package io.cairn.coordinator.admin.commands;
+
+import io.cairn.coordinator.replication.ClusterMember;
+import io.cairn.coordinator.replication.GroupChangeException;
+import io.cairn.coordinator.replication.GroupChangeException.Reason;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** Whether agents would find somebody at a coordinator's session address. */
+final class SessionProbe {
+  /** As an agent waits for a connection. */
+  private static final int CONNECT_MILLIS = 1_000;
+
+  private SessionProbe() {}
+
+  /** Fails with a {@link GroupChangeException} when nobody takes connections there. */
+  static CompletableFuture<Void> accepts(ClusterMember member) {
+    return CompletableFuture.runAsync(() -> connect(member));
+  }
+
+  private static void connect(ClusterMember member) {
+    InetSocketAddress address = member.session().resolve();
+    try (Socket socket = new Socket()) {
+      socket.connect(address, CONNECT_MILLIS);
+    } catch (IOException e) {
+      throw new CompletionException(
+          new GroupChangeException(
+              Reason.UNREACHABLE,
+              "nobody takes agents at "
+                  + member.session()
+                  + ", which is to be the session address of "
+                  + member.id()
+                  + " ("
+                  + (address.isUnresolved() ? "the host name is not known" : e.getMessage())
+                  + "); nothing was changed"));
+    }
+  }
+}

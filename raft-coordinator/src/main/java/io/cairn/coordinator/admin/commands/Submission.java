@@ -1,0 +1,50 @@
+package io.cairn.coordinator.admin.commands;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.cairn.coordinator.checkpoint.graph.Edge;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
+import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.http.Body.MayLack;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/** The body of {@code POST /jobs}. What a job must obey, the records of its {@link #spec} check. */
+record Submission(
+    String name,
+    Graph graph,
+    String jarSha256,
+    String entryClass,
+    @MayLack SortedMap<String, String> arguments,
+    @MayLack @JsonSetter(contentNulls = Nulls.SKIP) Map<String, Long> policy,
+    @MayLack @Nullable RestoreReader restore) {
+  private static final int DEFAULT_KEY_GROUPS = 128;
+
+  /** Every ten seconds, given up after ten minutes, three kept, ten restarts without progress. */
+  private static final CheckpointPolicy DEFAULT_POLICY =
+      new CheckpointPolicy(10_000, 600_000, 0, 3, 10, 1_000);
+
+  record Graph(
+      List<OperatorNode> operators, List<Edge> edges, @MayLack @Nullable Integer keyGroups) {
+    JobGraph checked() {
+      return new JobGraph(operators, edges, keyGroups == null ? DEFAULT_KEY_GROUPS : keyGroups);
+    }
+  }
+
+  /** The jitter is an interval unless it is said. */
+  JobSpec spec() {
+    Map<Setting, Long> values = DEFAULT_POLICY.all();
+    Map<Setting, Long> said = CheckpointingCommands.settings("policy", policy);
+    values.put(
+        Setting.JITTER_MILLIS,
+        said.getOrDefault(Setting.INTERVAL_MILLIS, values.get(Setting.INTERVAL_MILLIS)));
+    values.putAll(said);
+    return new JobSpec(
+        name, graph.checked(), jarSha256, entryClass, arguments, CheckpointPolicy.of(values));
+  }
+}

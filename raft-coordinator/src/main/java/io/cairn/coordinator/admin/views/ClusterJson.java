@@ -1,0 +1,161 @@
+package io.cairn.coordinator.admin.views;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.checkpoint.state.AttemptState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.Drain;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Placement;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.coordinator.checkpoint.value.HashedMap;
+import io.cairn.coordinator.health.Churn;
+import io.cairn.coordinator.health.ReplicaRoute;
+import io.cairn.coordinator.replication.ClusterMember;
+import io.cairn.coordinator.replication.CurrentMembership;
+import io.cairn.coordinator.replication.Leadership;
+import io.cairn.protocol.FormatLevel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer of {@code GET /cluster}.
+ *
+ * @param id of the replica that answers
+ * @param leader null when it knows none
+ * @param stateHash 16 hexadecimal digits; equal on replicas at the same index
+ * @param formatLevel what every member and agent can read
+ * @param newestFormatLevel what this replica can read
+ * @param churn null where leaders stay
+ * @param agents a list of {@link AgentJson}, or JSON of it
+ */
+public record ClusterJson(
+    String clusterId,
+    String id,
+    @Nullable LeaderJson leader,
+    long term,
+    long appliedIndex,
+    String stateHash,
+    int formatLevel,
+    int newestFormatLevel,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Churn churn,
+    List<MemberJson> members,
+    Object agents) {
+
+  record LeaderJson(String id, long term, String admin) {}
+
+  record MemberJson(String id, String raft, String session, String admin, boolean leader) {}
+
+  /**
+   * An agent's newest run.
+   *
+   * @param since when it registered or, if it is LOST, when it was lost, in milliseconds since 1970
+   */
+  public record AgentJson(
+      String id,
+      long incarnation,
+      String state,
+      String host,
+      int port,
+      int slots,
+      int usedSlots,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long since,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DrainJson drain) {}
+
+  /** Who wants an agent to have no tasks, and since when, in milliseconds since 1970. */
+  record DrainJson(String who, long since) {
+    static @Nullable DrainJson of(@Nullable Drain drain) {
+      return drain == null ? null : new DrainJson(drain.who(), drain.wallMillis());
+    }
+  }
+
+  /**
+   * The view of a replica.
+   *
+   * @param index that the state has reached
+   * @param churn null where leaders stay
+   * @param agents see {@link #AGENTS}
+   */
+  static ClusterJson of(
+      ClusterState state,
+      long index,
+      Leadership leadership,
+      CurrentMembership membership,
+      @Nullable Churn churn,
+      Object agents) {
+    Optional<ClusterMember> leader = leadership.leaderId().flatMap(membership::member);
+    List<MemberJson> members = new ArrayList<>();
+    for (ClusterMember member : membership.members()) {
+      boolean leads = leader.isPresent() && leader.get().equals(member);
+      members.add(
+          new MemberJson(
+              member.id(),
+              member.raft().toString(),
+              member.session().toString(),
+              member.admin().toString(),
+              leads));
+    }
+    return new ClusterJson(
+        state.clusterId(),
+        membership.selfId(),
+        leader
+            .map(m -> new LeaderJson(m.id(), leadership.currentTerm(), m.admin().toString()))
+            .orElse(null),
+        leadership.currentTerm(),
+        index,
+        ReplicaRoute.hex(state.stateHash()),
+        state.members().format(),
+        FormatLevel.NEWEST,
+        churn,
+        members,
+        agents);
+  }
+
+  /** The agents, with how many of their slots are taken. */
+  static final JsonCache.View<AgentParts> AGENTS = new JsonCache.View<>(ClusterJson::agents);
+
+  /** All that {@link #AGENTS} is made of. */
+  record AgentParts(HashedMap<AgentId, AgentState> agents, List<JobParts> jobs)
+      implements JsonCache.Parts {
+    static AgentParts of(ClusterState state) {
+      List<JobParts> jobs = new ArrayList<>();
+      for (JobState job : state.jobs().values()) {
+        AttemptState attempt = job.attempt();
+        if (attempt != null && (attempt.status().isLive() || attempt.isPartlyDown())) {
+          jobs.add(new JobParts(job.spec().graph(), attempt));
+        }
+      }
+      return new AgentParts(state.agents(), jobs);
+    }
+  }
+
+  private record JobParts(JobGraph graph, AttemptState attempt) implements JsonCache.Parts {}
+
+  private static List<AgentJson> agents(AgentParts parts) {
+    Map<Placement, Integer> used = new HashMap<>();
+    for (JobParts job : parts.jobs()) {
+      Slots.of(job.graph(), job.attempt()).forEach(place -> used.merge(place, 1, Integer::sum));
+    }
+    List<AgentJson> views = new ArrayList<>();
+    for (AgentState agent : parts.agents().values()) {
+      views.add(
+          new AgentJson(
+              agent.id().value(),
+              agent.incarnation().value(),
+              agent.shownStatus().name(),
+              agent.dataHost(),
+              agent.dataPort(),
+              agent.slots(),
+              used.getOrDefault(new Placement(agent.id(), agent.incarnation()), 0),
+              agent.sinceWallMillis(),
+              DrainJson.of(agent.drain())));
+    }
+    return views;
+  }
+}

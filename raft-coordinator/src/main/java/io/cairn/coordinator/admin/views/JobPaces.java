@@ -1,0 +1,234 @@
+package io.cairn.coordinator.admin.views;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.cluster.LeaderRoute;
+import io.cairn.coordinator.cluster.PeerClient;
+import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.progress.JobProgress;
+import io.cairn.coordinator.progress.ProgressText;
+import io.cairn.coordinator.progress.RecentPaces;
+import io.cairn.coordinator.progress.TaskCounters;
+import io.cairn.coordinator.progress.TaskPace;
+import io.cairn.coordinator.progress.Trouble;
+import io.cairn.coordinator.progress.WatermarkText;
+import io.cairn.coordinator.progress.Watermarks;
+import io.cairn.coordinator.replication.ClusterMember;
+import io.cairn.coordinator.replication.CurrentMembership;
+import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.process.Repeated;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How all jobs that run get on, in one small answer, and how they did lately. Many pages ask for it
+ * every few seconds, so it is made once a second at most. The leader alone knows it; the others ask
+ * it now and then, so that the next leader remembers the recent past. Any thread.
+ */
+public final class JobPaces {
+  private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** A curve as wide as a thumb has no more points than that: 30. */
+  private static final int TOGETHER = 2;
+
+  private static final Duration LEADER_ANSWERS = Duration.ofSeconds(2);
+
+  private final ReplicatedState replica;
+  private final ProgressQueries movements;
+  private final LeaderRoute route;
+  private final Leading leader;
+  private final LongSupplier nanoClock;
+  private final RecentPaces recent;
+  private final Kept plain = new Kept(false);
+  private final Kept withRecent = new Kept(true);
+
+  /**
+   * A job.
+   *
+   * @param told as in {@link ProgressJson}
+   * @param recordsPerSecond that its sources emit; absent while not known
+   * @param busiest the task that has the least time left, and how busy it is; absent while unknown
+   * @param left of its input, in a unit of the sources' own; absent where they do not say it
+   * @param fallsBehind whether more comes in than it reads
+   * @param behindMillis how far the time of its streams is behind the clock; absent without one
+   * @param aheadMillis how far a watermark is ahead of the clock; absent unless one is
+   * @param delayed whether a trouble delays its output; {@code told} then says which
+   * @param recent only if it was asked for
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record JobPaceJson(
+      long id,
+      String told,
+      @Nullable Double recordsPerSecond,
+      @Nullable String busiest,
+      @Nullable Integer busyPercent,
+      @Nullable Long left,
+      @Nullable Long caughtUpInMillis,
+      boolean fallsBehind,
+      @Nullable Long behindMillis,
+      @Nullable Long aheadMillis,
+      boolean delayed,
+      @Nullable RecentJson recent) {}
+
+  /** An answer, for a second. */
+  private final class Kept {
+    private final boolean curves;
+    private @Nullable Reply reply;
+    private long madeAt;
+
+    private Kept(boolean curves) {
+      this.curves = curves;
+    }
+
+    private synchronized Reply get() {
+      long now = nanoClock.getAsLong();
+      Reply made = reply;
+      if (made == null || now - madeAt >= KEPT_NANOS) {
+        made = Reply.ok(Map.of("jobs", jobs(curves)));
+        reply = made;
+        madeAt = now;
+      }
+      return made;
+    }
+  }
+
+  /** Who else may lead, and how it is asked. */
+  public record Leading(CurrentMembership members, PeerClient peers) {}
+
+  public JobPaces(
+      ReplicatedState replica,
+      ProgressQueries movements,
+      RecentPaces recent,
+      LeaderRoute route,
+      Leading leader,
+      LongSupplier nanoClock) {
+    this.replica = replica;
+    this.recent = recent;
+    this.leader = leader;
+    this.movements = movements;
+    this.route = route;
+    this.nanoClock = nanoClock;
+  }
+
+  public Repeated.Running start() {
+    return new Repeated("note how jobs get on", this::note)
+        .start("admin-paces", RecentPaces.EVERY_MILLIS, RecentPaces.EVERY_MILLIS);
+  }
+
+  /** {@code GET /movement}. */
+  public CompletableFuture<Reply> all(Call call) {
+    Kept kept = call.query().containsKey("recent") ? withRecent : plain;
+    return route.onLeader(call, term -> CompletableFuture.completedFuture(kept.get()));
+  }
+
+  /** For the curves of one job. */
+  public RecentJson recent(JobId job) {
+    return RecentJson.of(recent.of(job), 1, recent.millisAgo());
+  }
+
+  /** Adds a point to each job's curve. */
+  private void note() {
+    if (replica.leadership().isReady()) {
+      Map<JobId, RecentPaces.Point> now = new HashMap<>();
+      live().forEach(job -> now.put(job.id(), point(job)));
+      recent.add(now);
+      return;
+    }
+    leader.members().otherLeader(replica.leadership()).ifPresent(this::learn);
+  }
+
+  /** An older leader does not know the question; then there is nothing to remember. */
+  private void learn(ClusterMember from) {
+    var unused =
+        leader
+            .peers()
+            .get(from.admin(), "movement", LEADER_ANSWERS)
+            .thenAccept(
+                answer -> {
+                  Map<JobId, RecentPaces.Point> now = new HashMap<>();
+                  answer
+                      .path("jobs")
+                      .forEach(job -> now.put(new JobId(job.path("id").asLong()), point(job)));
+                  recent.add(now);
+                });
+  }
+
+  private static RecentPaces.Point point(JsonNode job) {
+    return new RecentPaces.Point(
+        job.path("recordsPerSecond").asDouble(-1),
+        job.path("left").asLong(-1),
+        job.path("busyPercent").asInt(0));
+  }
+
+  private RecentPaces.Point point(JobState job) {
+    JobProgress movement = movements.of(job);
+    TaskCounters.Input input = movement.input();
+    // Of a job that runs nothing may have been heard yet; one that does not run does nothing.
+    double otherwise = job.status() == JobStatus.RUNNING ? -1 : 0;
+    return new RecentPaces.Point(
+        movement.recordsPerSecond().orElse(otherwise),
+        input == null ? -1 : input.left(),
+        busyPercent(movement.tasks().get(movement.busiest())));
+  }
+
+  private List<JobState> live() {
+    List<JobState> live = new ArrayList<>();
+    for (JobState job : replica.state().jobs().values()) {
+      if (!job.status().isEnded()) {
+        live.add(job);
+      }
+    }
+    return live;
+  }
+
+  private List<JobPaceJson> jobs(boolean curves) {
+    List<JobPaceJson> jobs = new ArrayList<>();
+    long agoMillis = recent.millisAgo();
+    for (JobState job : live()) {
+      RecentJson past = curves ? RecentJson.of(recent.of(job.id()), TOGETHER, agoMillis) : null;
+      jobs.add(view(job.id(), movements.of(job), movements.troubles(job), past));
+    }
+    return jobs;
+  }
+
+  private static JobPaceJson view(
+      JobId id, JobProgress job, List<Trouble> troubles, @Nullable RecentJson past) {
+    int busiest = job.busiest();
+    TaskPace pace = job.tasks().get(busiest);
+    TaskCounters.Input input = job.input();
+    OptionalDouble rate = job.recordsPerSecond();
+    OptionalLong caughtUp = job.caughtUpInMillis();
+    OptionalLong time = WatermarkText.millis(job);
+    long ahead = Watermarks.aheadMillis(job, System.currentTimeMillis());
+    return new JobPaceJson(
+        id.value(),
+        ProgressText.of(job, troubles),
+        rate.isPresent() ? TaskPace.rounded(rate.getAsDouble()) : null,
+        pace == null ? null : job.graph().taskName(busiest),
+        pace == null ? null : busyPercent(pace),
+        input == null ? null : input.left(),
+        caughtUp.isPresent() ? caughtUp.getAsLong() : null,
+        job.fallsBehind(),
+        time.isPresent() ? Math.max(0, System.currentTimeMillis() - time.getAsLong()) : null,
+        ahead > 0 ? ahead : null,
+        troubles.stream().anyMatch(trouble -> trouble.kind().delaysOutput()),
+        past);
+  }
+
+  private static int busyPercent(@Nullable TaskPace pace) {
+    return pace == null ? 0 : pace.lately().busyPercent();
+  }
+}

@@ -1,0 +1,135 @@
+package io.cairn.coordinator.admin.views;
+
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.JobStatus;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.cluster.LeaderRoute;
+import io.cairn.coordinator.health.JobTroubles;
+import io.cairn.coordinator.health.StandstillAlarms.StandstillJson;
+import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.JobLookup;
+import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.metrics.HealthMeters;
+import io.cairn.coordinator.progress.JobProgress;
+import io.cairn.coordinator.progress.ReportedProgress;
+import io.cairn.coordinator.progress.TaskPace;
+import io.cairn.coordinator.progress.Trouble;
+import io.cairn.coordinator.replication.ReplicatedState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/** How jobs get on. The leader alone hears it; the others ask it. Any thread. */
+public final class ProgressQueries implements HealthMeters.Heard {
+  /** More stand still for one reason, and are one alarm. */
+  private static final int MOST = 100;
+
+  /** Many ask; the agents speak every two seconds. */
+  private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final ReplicatedState replica;
+  private final ReportedProgress live;
+  private final LeaderRoute route;
+  private final LongSupplier nanoClock;
+  private final JobTroubles troubles = new JobTroubles();
+  private List<StandstillJson> last = List.of();
+  private long lookedAt;
+
+  public ProgressQueries(
+      ReplicatedState replica, ReportedProgress live, LeaderRoute route, LongSupplier nanoClock) {
+    this.replica = replica;
+    this.live = live;
+    this.route = route;
+    this.nanoClock = nanoClock;
+    this.lookedAt = nanoClock.getAsLong() - KEPT_NANOS;
+  }
+
+  /** {@code GET /jobs/{job}/movement}; {@code recent} knows how a job got on before. */
+  public CompletableFuture<Reply> movement(Call call, Function<JobId, RecentJson> recent) {
+    return route.onLeader(
+        call,
+        term -> {
+          JobState job = JobLookup.asked(replica.state(), call);
+          Predicate<OperatorNode> shown = JobLookup.operators(call, job.spec().graph());
+          return CompletableFuture.completedFuture(
+              Reply.ok(
+                  ProgressJson.of(
+                      job,
+                      of(job),
+                      troubles(job),
+                      shown,
+                      recent.apply(job.id()),
+                      System.currentTimeMillis())));
+        });
+  }
+
+  @Override
+  public ClusterState led() {
+    return replica.leadership().isReady() ? replica.state() : ClusterState.empty();
+  }
+
+  @Override
+  public JobProgress of(JobState job) {
+    JobGraph graph = job.spec().graph();
+    SortedMap<Integer, TaskPace> tasks = live.of(job.id());
+    tasks.keySet().removeIf(task -> !graph.hasTask(task)); // of before a rescale
+    return new JobProgress(graph, tasks);
+  }
+
+  /** Those that stand still, as far as this coordinator hears of tasks: empty where none leads. */
+  public synchronized List<StandstillJson> standstills() {
+    judge();
+    return last;
+  }
+
+  /** What keeps the output of all jobs from arriving; empty unless this coordinator leads. */
+  public synchronized List<JobTroubles.TroubleJson> allTroubles() {
+    judge();
+    return troubles.all(replica.state(), nowMillis());
+  }
+
+  @Override
+  public synchronized List<Trouble> troubles(JobState job) {
+    judge();
+    return troubles.of(job.id(), nowMillis());
+  }
+
+  private long nowMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong());
+  }
+
+  private void judge() {
+    long now = nanoClock.getAsLong();
+    if (now - lookedAt >= KEPT_NANOS) {
+      lookedAt = now;
+      last = look();
+      if (replica.leadership().isReady()) {
+        troubles.judge(replica.state(), this::of, nowMillis(), System.currentTimeMillis());
+      } else {
+        troubles.forget();
+      }
+    }
+  }
+
+  private List<StandstillJson> look() {
+    List<StandstillJson> found = new ArrayList<>();
+    for (JobState job : replica.state().jobs().values()) {
+      if (job.status() == JobStatus.RUNNING && found.size() < MOST) {
+        of(job)
+            .standstill()
+            .ifPresent(
+                still ->
+                    found.add(new StandstillJson(job.spec().name(), still.millis(), still.why())));
+      }
+    }
+    return found;
+  }
+}

@@ -1,0 +1,174 @@
+package io.cairn.coordinator.admin.views;
+
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.value.CheckpointId;
+import io.cairn.coordinator.cluster.AgeWatch;
+import io.cairn.coordinator.cluster.Cluster;
+import io.cairn.coordinator.health.Churn;
+import io.cairn.coordinator.http.Call;
+import io.cairn.coordinator.http.JobLookup;
+import io.cairn.coordinator.http.Json;
+import io.cairn.coordinator.http.Limits;
+import io.cairn.coordinator.http.ProblemException;
+import io.cairn.coordinator.http.Reply;
+import io.cairn.coordinator.leader.LiveProgress;
+import io.cairn.coordinator.replication.CurrentMembership;
+import io.cairn.coordinator.replication.ReplicatedState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** What is read. Any thread; a view is made on the thread that completes the read. */
+public final class Reads {
+  private static final int DEFAULT_ROWS = 20;
+
+  private final ReplicatedState replica;
+  private final CurrentMembership membership;
+  private final AgeWatch ages;
+  private final LiveProgress live;
+  private final Executor readers;
+  private final JsonCache kept = new JsonCache();
+
+  /** Makes answers on the executor: whoever answers futures of the log has other work. */
+  public Reads(Cluster cluster, LiveProgress live, Executor readers) {
+    this.replica = cluster.replica();
+    this.membership = cluster.members();
+    this.ages = cluster.ages();
+    this.live = live;
+    this.readers = readers;
+  }
+
+  public CompletableFuture<Reply> cluster(Call call) {
+    return read(call, upToDate -> Reply.ok(clusterView()));
+  }
+
+  public CompletableFuture<Reply> agents(Call call) {
+    return read(call, state -> Reply.ok(Map.of("agents", agents(state))));
+  }
+
+  private Json agents(ClusterState state) {
+    return kept.of(ClusterJson.AGENTS, "", ClusterJson.AgentParts.of(state));
+  }
+
+  public CompletableFuture<Reply> leaders(Call call) {
+    int limit = limit(call);
+    return read(call, state -> Reply.ok(LeadersJson.of(state, limit)));
+  }
+
+  public CompletableFuture<Reply> jobs(Call call) {
+    return read(call, state -> Reply.ok(Map.of("jobs", jobs(state))));
+  }
+
+  private List<Json> jobs(ClusterState state) {
+    List<Json> rows = new ArrayList<>();
+    for (JobState job : state.jobs().values()) {
+      rows.add(kept.of(JobJson.VIEW, "row of " + job.id(), JobJson.Parts.of(state, job, null)));
+    }
+    return rows;
+  }
+
+  public CompletableFuture<Reply> job(Call call) {
+    return read(
+        call,
+        state -> {
+          JobState job = JobLookup.asked(state, call);
+          Predicate<OperatorNode> shown = JobLookup.operators(call, job.spec().graph());
+          JobJson.Parts parts = JobJson.detailed(state, job, shown, kept);
+          String what = job.id() + " with " + call.query().getOrDefault("operator", "");
+          return Reply.ok(kept.of(JobJson.VIEW, what, parts));
+        });
+  }
+
+  public CompletableFuture<Reply> settings(Call call) {
+    int limit = limit(call);
+    return read(
+        call, state -> Reply.ok(SettingsJson.of(state, JobLookup.asked(state, call), limit)));
+  }
+
+  public CompletableFuture<Reply> badRecords(Call call) {
+    return read(
+        call, state -> Reply.ok(Map.of("overrides", JobLookup.asked(state, call).badRecords())));
+  }
+
+  /** Only the leader hears what agents log. */
+  public CompletableFuture<Reply> logs(Call call) {
+    int limit = limit(call);
+    return read(
+        call,
+        state ->
+            Reply.ok(Map.of("lines", live.log().newest(JobLookup.asked(state, call).id(), limit))));
+  }
+
+  public CompletableFuture<Reply> savepoints(Call call) {
+    return read(
+        call, state -> Reply.ok(SavepointJson.SavepointListJson.of(JobLookup.asked(state, call))));
+  }
+
+  public CompletableFuture<Reply> checkpoints(Call call) {
+    int limit = limit(call);
+    return read(
+        call,
+        state -> {
+          JobState job = JobLookup.asked(state, call);
+          return Reply.ok(CheckpointJson.CheckpointListJson.of(state, job, live, kept, limit));
+        });
+  }
+
+  private static int limit(Call call) {
+    String text = call.query().getOrDefault("limit", Integer.toString(DEFAULT_ROWS));
+    return (int) Math.min(Limits.MAX_ROWS, JobLookup.positive("limit", text));
+  }
+
+  public CompletableFuture<Reply> checkpoint(Call call) {
+    long id = JobLookup.positive("checkpoint", call.segment(3));
+    return read(
+        call,
+        state -> {
+          JobState job = JobLookup.asked(state, call);
+          CheckpointState checkpoint = job.checkpoint(new CheckpointId(id));
+          if (checkpoint == null) {
+            throw ProblemException.of(
+                404, "no-such-checkpoint", job.id() + " has no checkpoint " + id + " (any more)");
+          }
+          return checkpoint(state, job, checkpoint);
+        });
+  }
+
+  private Reply checkpoint(ClusterState state, JobState job, CheckpointState checkpoint) {
+    CheckpointJson.Parts parts = CheckpointJson.Parts.of(job, checkpoint, true);
+    return Reply.ok(
+        CheckpointJson.isSettled(checkpoint)
+            ? kept.of(CheckpointJson.SETTLED, checkpoint.id() + " of " + job.id(), parts)
+            : CheckpointJson.of(parts, state.elapsedMillis(), live));
+  }
+
+  /** With the index that belongs to the state, so that replicas can be compared. */
+  private ClusterJson clusterView() {
+    while (true) {
+      long index = replica.appliedIndex();
+      ClusterState state = replica.state();
+      if (index == replica.appliedIndex()) {
+        Churn churn = Churn.of(state, ages.of(state), replica.lateness());
+        return ClusterJson.of(state, index, replica.leadership(), membership, churn, agents(state));
+      }
+    }
+  }
+
+  private CompletableFuture<Reply> read(Call call, Function<ClusterState, Reply> view) {
+    CompletableFuture<ClusterState> state =
+        call.wantsStale()
+            ? CompletableFuture.completedFuture(replica.state())
+            : replica.readLinearizable();
+    return state
+        .orTimeout(Limits.consensus(replica).toMillis(), TimeUnit.MILLISECONDS)
+        .thenApplyAsync(view, readers);
+  }
+}

@@ -1,0 +1,98 @@
+package io.cairn.coordinator.admin.views;
+
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.snapshot.SnapshotStats;
+import io.cairn.coordinator.checkpoint.snapshot.TaskProgress;
+import io.cairn.coordinator.checkpoint.state.CheckpointState;
+import java.util.EnumSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The task that a checkpoint waits for or, when it has all acks, waited for longest.
+ *
+ * @param agent empty where the placement is not kept
+ * @param part what that task does, or what took it longest
+ * @param millis how long that took; 0 while it goes on
+ */
+record SlowestJson(int task, String operator, int instance, String agent, Part part, long millis) {
+  /** Of a task's snapshot, in their order. */
+  enum Part {
+    /** It goes on, and a barrier has not come. */
+    BARRIER,
+    /** It took long from the first barrier to the last. */
+    ALIGNMENT,
+    /** The snapshot is written to the agent's disk. */
+    LOCAL,
+    /** The snapshot goes to the blob store. */
+    UPLOAD
+  }
+
+  /** Null when nothing is known of its tasks any more. */
+  static @Nullable SlowestJson of(CheckpointJson.Parts parts) {
+    CheckpointState checkpoint = parts.checkpoint();
+    boolean unfinished = checkpoint.status().isUnfinished();
+    int slowest = -1;
+    long most = -1;
+    for (int task = 0; task < checkpoint.taskCount(); task++) {
+      TaskProgress progress = checkpoint.tasks().get(task);
+      long weight = unfinished ? missing(progress) : spent(progress);
+      if (weight > most) {
+        slowest = task;
+        most = weight;
+      }
+    }
+    JobGraph graph = parts.graph();
+    if (most <= 0 || !graph.hasTask(slowest)) {
+      return null;
+    }
+    TaskProgress progress = checkpoint.tasks().get(slowest);
+    Part part = unfinished ? doing(progress) : longest(progress);
+    return new SlowestJson(
+        slowest,
+        graph.operatorOf(slowest).id(),
+        graph.instanceOf(slowest),
+        parts.agentOf(slowest),
+        part,
+        unfinished || progress == null ? 0 : millis(progress.stats(), part));
+  }
+
+  /** How much is left to do, in parts. */
+  private static long missing(@Nullable TaskProgress progress) {
+    return progress == null
+        ? Part.values().length
+        : progress.isAcked() ? 0 : EnumSet.range(doing(progress), Part.UPLOAD).size();
+  }
+
+  private static Part doing(@Nullable TaskProgress progress) {
+    if (progress == null) {
+      return Part.BARRIER;
+    }
+    return switch (progress.phase()) {
+      case STARTED -> Part.LOCAL;
+      default -> Part.UPLOAD;
+    };
+  }
+
+  private static long spent(@Nullable TaskProgress progress) {
+    SnapshotStats stats = progress == null ? SnapshotStats.NONE : progress.stats();
+    return stats.alignMillis() + stats.localMillis() + stats.uploadMillis();
+  }
+
+  private static Part longest(@Nullable TaskProgress progress) {
+    Part longest = Part.UPLOAD;
+    SnapshotStats stats = progress == null ? SnapshotStats.NONE : progress.stats();
+    for (Part part : Part.values()) {
+      longest = millis(stats, part) > millis(stats, longest) ? part : longest;
+    }
+    return longest;
+  }
+
+  private static long millis(SnapshotStats stats, Part part) {
+    return switch (part) {
+      case BARRIER -> 0;
+      case ALIGNMENT -> stats.alignMillis();
+      case LOCAL -> stats.localMillis();
+      case UPLOAD -> stats.uploadMillis();
+    };
+  }
+}

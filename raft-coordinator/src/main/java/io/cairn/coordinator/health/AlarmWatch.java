@@ -1,0 +1,103 @@
+package io.cairn.coordinator.health;
+
+import io.cairn.coordinator.alarm.Alarm;
+import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.alarm.RankedAlarms;
+import io.cairn.coordinator.alarm.Severity;
+import io.cairn.coordinator.replication.Leadership;
+import io.cairn.process.Repeated;
+import io.cairn.process.metrics.Metrics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Judges the cluster every few seconds, also when nobody looks: for the metric {@code
+ * cairn_verdict}, and so that the leader's log tells when users began to lose something, and when
+ * that was over. On a thread of its own.
+ */
+public final class AlarmWatch {
+  private static final Logger log = LoggerFactory.getLogger(AlarmWatch.class);
+  private static final long PAUSE_MILLIS = 5_000;
+
+  private static final RankedAlarms NO_MAJORITY =
+      RankedAlarms.of(
+          List.of(
+              Alarm.critical(AlarmKind.NO_LEADER, "cluster", "no coordinator leads")
+                  .because("there is no majority")
+                  .next("start the others")));
+
+  private final HealthCheck health;
+  private final Supplier<Leadership> leadership;
+  private volatile RankedAlarms last = RankedAlarms.of(List.of());
+  private Map<String, Alarm> told = Map.of();
+
+  public AlarmWatch(HealthCheck health, Supplier<Leadership> leadership) {
+    this.health = health;
+    this.leadership = leadership;
+  }
+
+  public Repeated.Running start() {
+    return new Repeated("judge the cluster", this::look)
+        .start("alarms", PAUSE_MILLIS, PAUSE_MILLIS);
+  }
+
+  public void register(Metrics metrics) {
+    metrics.gauge(
+        "verdict",
+        "0 when all is well, 1 when redundancy is lost, 2 when users lose something",
+        this::severity);
+  }
+
+  private int severity() {
+    RankedAlarms now = last;
+    return now.alarms().isEmpty() ? 0 : now.isCritical() ? 2 : 1;
+  }
+
+  /** Bounded by the limits of {@link HealthCheck}. */
+  private void look() {
+    last =
+        health
+            .judged(false)
+            .handle((found, none) -> found == null ? NO_MAJORITY : found.verdict())
+            .join();
+    tell(last);
+  }
+
+  /** The output of one job may wait for several stores, and each has its line in the log. */
+  private static String store(Alarm alarm) {
+    return alarm.kind() == AlarmKind.OUTPUT_WAITS ? " " + alarm.what() : "";
+  }
+
+  private void tell(RankedAlarms verdict) {
+    Map<String, Alarm> now = new LinkedHashMap<>();
+    if (leadership.get().isReady()) {
+      for (Alarm alarm : verdict.alarms()) {
+        if (alarm.severity() == Severity.CRITICAL) {
+          now.put(alarm.kind() + " " + alarm.subjects().get(0) + store(alarm), alarm);
+        }
+      }
+      now.forEach(
+          (key, alarm) -> {
+            if (!told.containsKey(key)) {
+              log.warn(
+                  "alarm: {}: {}; {}; {}",
+                  alarm.subject(),
+                  alarm.what(),
+                  alarm.why(),
+                  alarm.next());
+            }
+          });
+      told.forEach(
+          (key, alarm) -> {
+            if (!now.containsKey(key)) {
+              log.info("over: {}: {}", alarm.subject(), alarm.what());
+            }
+          });
+    }
+    told = now;
+  }
+}

@@ -1,0 +1,50 @@
+package io.cairn.coordinator.health;
+
+import io.cairn.coordinator.alarm.Alarm;
+import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.health.ReplicaComparison.Answer;
+import io.cairn.process.tls.PeerName;
+import io.cairn.process.tls.Tls;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Processes that are silent because their certificates have ended. Pure. */
+public final class Certificates {
+  private static final Map<AlarmKind, String> SILENT =
+      Map.of(
+          AlarmKind.AGENT_LOST, PeerName.AGENT,
+          AlarmKind.COORDINATOR, PeerName.COORDINATOR);
+
+  private Certificates() {}
+
+  /** For the other coordinators. */
+  public record ExpiredJson(String kind, String id, String end) {
+    public static List<ExpiredJson> of(Optional<Tls> tls) {
+      return tls.stream()
+          .flatMap(each -> each.expiredPeers().lately().stream())
+          .map(peer -> new ExpiredJson(peer.name().kind(), peer.name().id(), peer.end().toString()))
+          .toList();
+    }
+  }
+
+  /** The same alarms; those of such processes say so. */
+  static List<Alarm> explained(List<Answer> answers, List<Alarm> alarms) {
+    Map<PeerName, String> ends = new HashMap<>();
+    for (ExpiredJson peer : Answer.rows(answers, "expiredPeers", ExpiredJson.class)) {
+      ends.put(new PeerName(peer.kind(), peer.id()), peer.end());
+    }
+    return alarms.stream().map(alarm -> explained(alarm, ends)).toList();
+  }
+
+  private static Alarm explained(Alarm alarm, Map<PeerName, String> ends) {
+    String kind = SILENT.getOrDefault(alarm.kind(), "");
+    String end = ends.get(new PeerName(kind, alarm.subject()));
+    return end == null || kind.isEmpty()
+        ? alarm
+        : alarm
+            .because("its certificate ended at " + end)
+            .next("give it a new one: 'cairn tls issue'");
+  }
+}

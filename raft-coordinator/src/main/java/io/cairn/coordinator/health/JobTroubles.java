@@ -1,0 +1,134 @@
+package io.cairn.coordinator.health;
+
+import io.cairn.coordinator.alarm.Alarm;
+import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.alarm.Severity;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Pace;
+import io.cairn.coordinator.checkpoint.value.JobId;
+import io.cairn.coordinator.health.ReplicaComparison.Answer;
+import io.cairn.coordinator.progress.JobProgress;
+import io.cairn.coordinator.progress.Trouble;
+import io.cairn.coordinator.progress.TroubleMemory;
+import io.cairn.coordinator.progress.TroubleRules;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * What keeps the output of jobs from arriving. The leader judges it and remembers it; whoever
+ * answers for the cluster's health makes alarms of what the leader says. Not thread-safe.
+ */
+public final class JobTroubles {
+  /** Of some 700 bytes each at most, in every answer to another coordinator. */
+  private static final int MOST = 300;
+
+  private Map<JobId, TroubleMemory> jobs = Map.of();
+
+  /**
+   * A trouble, for the other coordinators and in the HTTP API.
+   *
+   * @param kind that of its alarm
+   * @param operator empty if it concerns the whole job
+   * @param next what a person can do
+   */
+  public record TroubleJson(
+      String job,
+      String kind,
+      String operator,
+      String severity,
+      String what,
+      String why,
+      long forMillis,
+      String next) {
+    public static TroubleJson of(JobState job, Trouble trouble) {
+      return new TroubleJson(
+          job.spec().name(),
+          AlarmKind.valueOf(trouble.kind().name()).word(),
+          trouble.operator(),
+          (trouble.critical() ? Severity.CRITICAL : Severity.WARNING).word(),
+          trouble.what(),
+          trouble.why(),
+          trouble.forMillis(),
+          trouble.cure());
+    }
+  }
+
+  /**
+   * Judges all jobs that have not ended, and forgets the others.
+   *
+   * @param nowMillis by a clock that only goes forward, as in all methods
+   * @param wallMillis since 1970
+   */
+  public void judge(
+      ClusterState state, Function<JobState, JobProgress> heard, long nowMillis, long wallMillis) {
+    Map<JobId, TroubleMemory> next = new HashMap<>();
+    for (JobState job : state.jobs().values()) {
+      if (job.status().isEnded()) {
+        continue;
+      }
+      TroubleMemory memory = jobs.getOrDefault(job.id(), TroubleMemory.EMPTY);
+      JobProgress movement = heard.apply(job);
+      if (movement.tasks().isEmpty()) {
+        next.put(job.id(), memory.unchanged(nowMillis));
+      } else {
+        long every = Pace.of(job, state.elapsedMillis()).everyMillis();
+        List<Trouble> known = memory.troubles(nowMillis);
+        next.put(
+            job.id(), memory.with(TroubleRules.of(movement, known, every, wallMillis), nowMillis));
+      }
+    }
+    jobs = next;
+  }
+
+  /** Another coordinator leads. */
+  public void forget() {
+    jobs = Map.of();
+  }
+
+  public List<Trouble> of(JobId job, long nowMillis) {
+    return jobs.getOrDefault(job, TroubleMemory.EMPTY).troubles(nowMillis);
+  }
+
+  /** Those of all jobs, the critical ones first. */
+  public List<TroubleJson> all(ClusterState state, long nowMillis) {
+    List<TroubleJson> all = new ArrayList<>();
+    for (JobState job : state.jobs().values()) {
+      of(job.id(), nowMillis).forEach(trouble -> all.add(TroubleJson.of(job, trouble)));
+    }
+    all.sort(Comparator.comparing(one -> !one.severity().equals(Severity.CRITICAL.word())));
+    return List.copyOf(all.subList(0, Math.min(MOST, all.size())));
+  }
+
+  /**
+   * An alarm for each trouble in the coordinators' answers. No other alarm of a job replaces them,
+   * since only they name the server. A kind that only a newer release knows is left out.
+   *
+   * @param now in milliseconds since 1970, by the clock of the log
+   */
+  static List<Alarm> alarms(List<Answer> answers, long now) {
+    List<Alarm> alarms = new ArrayList<>();
+    Set<List<String>> seen = new HashSet<>();
+    for (TroubleJson row : Answer.rows(answers, "jobTroubles", TroubleJson.class)) {
+      boolean critical = row.severity().equals(Severity.CRITICAL.word());
+      Severity severity = critical ? Severity.CRITICAL : Severity.WARNING;
+      if (seen.add(List.of(row.job(), row.kind(), row.what()))) {
+        Arrays.stream(AlarmKind.values())
+            .filter(kind -> kind.word().equals(row.kind()))
+            .map(kind -> Alarm.of(severity, kind, row.job(), row.what()))
+            .map(
+                alarm ->
+                    alarm.becauseAtLength(row.why()).since(now - row.forMillis()).next(row.next()))
+            .forEach(alarms::add);
+      }
+    }
+    return alarms;
+  }
+}

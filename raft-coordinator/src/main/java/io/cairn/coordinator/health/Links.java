@@ -1,0 +1,72 @@
+package io.cairn.coordinator.health;
+
+import io.cairn.coordinator.alarm.Alarm;
+import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.checkpoint.state.AgentState;
+import io.cairn.coordinator.health.ReplicaComparison.Answer;
+import io.cairn.coordinator.leader.FailedLinks;
+import io.cairn.coordinator.replication.ReplicatedState;
+import io.cairn.process.HostPort;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Agents that do not reach each other. The leader alone hears it. Any thread. */
+public final class Links {
+  private static final int MOST = 100;
+
+  private final ReplicatedState replica;
+  private final FailedLinks heard;
+
+  /** For the other coordinators; {@code address} is that of {@code to}. */
+  record LinkJson(String from, String to, String address, long forMillis, String why) {}
+
+  public Links(ReplicatedState replica, FailedLinks heard) {
+    this.replica = replica;
+    this.heard = heard;
+  }
+
+  /** As far as this coordinator hears of them: empty where none leads. */
+  public List<LinkJson> failed() {
+    List<LinkJson> all = new ArrayList<>();
+    for (AgentState from : replica.state().agents().values()) {
+      heard
+          .of(from, replica.state())
+          .forEach(
+              (to, link) ->
+                  all.add(
+                      new LinkJson(
+                          from.id().value(),
+                          to.value(),
+                          HostPort.text(link.host(), link.port()),
+                          link.forMillis(),
+                          link.why())));
+      if (all.size() >= MOST) {
+        return all.subList(0, MOST);
+      }
+    }
+    return all;
+  }
+
+  /**
+   * One for each pair.
+   *
+   * @param answers of all coordinators
+   * @param now in milliseconds since 1970, by the clock of the log
+   */
+  static List<Alarm> alarms(List<Answer> answers, long now) {
+    List<Alarm> alarms = new ArrayList<>();
+    Set<Set<String>> pairs = new HashSet<>();
+    for (LinkJson link : Answer.rows(answers, "failedLinks", LinkJson.class)) {
+      if (pairs.add(Set.of(link.from(), link.to()))) {
+        alarms.add(
+            Alarm.warning(AlarmKind.LINK, link.from(), "does not reach agent " + link.to())
+                .because(link.why())
+                .since(now - link.forMillis())
+                .next("open " + link.address() + " to " + link.from()));
+      }
+    }
+    return alarms;
+  }
+}

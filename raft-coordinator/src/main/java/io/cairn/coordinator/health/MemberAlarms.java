@@ -1,0 +1,207 @@
+package io.cairn.coordinator.health;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.coordinator.alarm.Alarm;
+import io.cairn.coordinator.alarm.AlarmKind;
+import io.cairn.coordinator.alarm.Severity;
+import io.cairn.coordinator.http.Failures;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What needs attention of the coordinators themselves, and of the store as they see it. Pure. */
+final class MemberAlarms {
+  /** An answer takes a fraction of a second to come; people don't mind so much. */
+  private static final long MAX_CLOCK_MILLIS = 2_000;
+
+  private MemberAlarms() {}
+
+  /**
+   * The alarms, in no order.
+   *
+   * @param members as they were judged
+   * @param answers by which they were judged
+   * @param churn null where leaders stay
+   * @param confirmed whether a majority took part: then silence proves nothing against it
+   * @param now in milliseconds since 1970, by the clock of the log
+   */
+  static List<Alarm> of(
+      List<ReplicaComparison.MemberHealth> members,
+      List<ReplicaComparison.Answer> answers,
+      @Nullable Churn churn,
+      boolean confirmed,
+      long now) {
+    List<Alarm> alarms = new ArrayList<>();
+    if (churn != null) {
+      alarms.add(
+          Alarm.warning(AlarmKind.CHURN, "cluster", churn.leaders() + " leaders in the last minute")
+              .because(churn.cause())
+              .next("give the coordinators more, and disks of their own"));
+    }
+    long silent =
+        members.stream()
+            .filter(member -> member.verdict() == ReplicaComparison.Verdict.UNREACHABLE)
+            .count();
+    long spare = (members.size() - 1) / 2 - silent;
+    boolean lost = spare < 0 && !confirmed;
+    // Who hears nobody may believe for a while that the last leader still leads.
+    if (lost || members.stream().noneMatch(member -> member.role().equals("LEADER"))) {
+      alarms.add(
+          Alarm.critical(AlarmKind.NO_LEADER, "cluster", "no coordinator leads")
+              .because(
+                  lost
+                      ? silent + " of " + members.size() + " do not answer"
+                      : "an election is going on")
+              .next("cairn member list"));
+    }
+    for (ReplicaComparison.MemberHealth member : members) {
+      ofMember(member, spare, confirmed, alarms);
+    }
+    ofDisks(members, answers, now, alarms);
+    ofStore(members, answers, now, alarms);
+    ofClocks(answers, alarms);
+    return alarms;
+  }
+
+  /** Nothing is decided by them; but what people see is dated by the leader's. */
+  private static void ofClocks(List<ReplicaComparison.Answer> answers, List<Alarm> alarms) {
+    List<ReplicaComparison.Answer> known =
+        answers.stream()
+            .filter(answer -> answer.status() != null)
+            .sorted(Comparator.comparingLong(ReplicaComparison.Answer::clockAheadMillis))
+            .toList();
+    if (known.isEmpty()) {
+      return;
+    }
+    long most = known.get((known.size() - 1) / 2).clockAheadMillis();
+    for (ReplicaComparison.Answer answer : known) {
+      long ahead = answer.clockAheadMillis() - most;
+      if (Math.abs(ahead) > MAX_CLOCK_MILLIS) {
+        String how = span(Math.abs(ahead)) + (ahead > 0 ? " ahead of" : " behind");
+        alarms.add(
+            Alarm.warning(
+                    AlarmKind.CLOCK, answer.member().id(), "its clock is " + how + " the others")
+                .because("times in lists and logs are wrong while it leads")
+                .next("set its clock, and let NTP keep it"));
+      }
+    }
+  }
+
+  private static String span(long millis) {
+    double seconds = millis / 1_000.0;
+    if (seconds < 120) {
+      return Math.round(seconds) + " s";
+    }
+    return seconds < 7_200 ? Math.round(seconds / 60) + " min" : Math.round(seconds / 3_600) + " h";
+  }
+
+  private static void ofMember(
+      ReplicaComparison.MemberHealth member, long spare, boolean confirmed, List<Alarm> alarms) {
+    Alarm alarm =
+        switch (member.verdict()) {
+          case OK, NOT_COMPARED ->
+              member.role().equals("NOT_VOTING")
+                  ? Alarm.warning(AlarmKind.COORDINATOR, member.id(), "does not vote yet")
+                  : null;
+          case DIFFERS, FOREIGN ->
+              Alarm.critical(
+                  AlarmKind.DIVERGED,
+                  member.id(),
+                  member.verdict() == ReplicaComparison.Verdict.DIFFERS
+                      ? "holds another state than the others"
+                      : "is no member of this cluster");
+          case UNREACHABLE ->
+              Alarm.of(
+                  spare < 0 && !confirmed ? Severity.CRITICAL : Severity.WARNING,
+                  AlarmKind.COORDINATOR,
+                  member.id(),
+                  "does not answer; " + left(spare, confirmed));
+          case LAGS, EMPTY ->
+              Alarm.warning(AlarmKind.COORDINATOR, member.id(), "does not know the latest");
+        };
+    if (alarm != null) {
+      alarms.add(alarm.because(member.detail()).next(step(member)));
+    }
+  }
+
+  private static String left(long spare, boolean confirmed) {
+    if (spare > 0) {
+      return "the cluster bears " + spare + " more";
+    }
+    if (spare < 0 && confirmed) {
+      return "a majority still decides";
+    }
+    return spare == 0 ? "the cluster bears no further loss" : "no majority is left";
+  }
+
+  private static String step(ReplicaComparison.MemberHealth member) {
+    return switch (member.verdict()) {
+      case UNREACHABLE ->
+          (member.detail().startsWith(Failures.REFUSED)
+                  ? "start it again"
+                  : "kill it if it hangs, start it")
+              + ", or 'cairn member replace "
+              + member.id()
+              + "'";
+      case DIFFERS -> "stop it, and 'cairn member replace " + member.id() + "'";
+      default -> "cairn member list";
+    };
+  }
+
+  /** The log goes on for a while in the room that it has; then the coordinator ends. */
+  private static void ofDisks(
+      List<ReplicaComparison.MemberHealth> members,
+      List<ReplicaComparison.Answer> answers,
+      long now,
+      List<Alarm> alarms) {
+    for (int i = 0; i < answers.size(); i++) {
+      JsonNode trouble = trouble(answers.get(i), "diskTrouble");
+      if (trouble != null) {
+        String id = members.get(i).id();
+        alarms.add(
+            Alarm.warning(AlarmKind.COORDINATOR, id, "cannot write to its disk")
+                .because(trouble.path("why").asText())
+                .since(now - trouble.path("forMillis").asLong())
+                .next("make room there, or 'cairn member replace " + id + "'"));
+      }
+    }
+  }
+
+  /** Null where there is none, and where a coordinator is too old to know. */
+  private static @Nullable JsonNode trouble(ReplicaComparison.Answer answer, String with) {
+    JsonNode status = answer.status();
+    JsonNode trouble = status == null ? null : status.get(with);
+    return trouble == null || trouble.isNull() ? null : trouble;
+  }
+
+  /** The leader's sight decides: without the store it completes no checkpoint. */
+  private static void ofStore(
+      List<ReplicaComparison.MemberHealth> members,
+      List<ReplicaComparison.Answer> answers,
+      long now,
+      List<Alarm> alarms) {
+    List<Alarm> found = new ArrayList<>();
+    Alarm leaders = null;
+    for (int i = 0; i < answers.size(); i++) {
+      JsonNode trouble = trouble(answers.get(i), "storeTrouble");
+      if (trouble == null) {
+        continue;
+      }
+      boolean leads = members.get(i).role().equals("LEADER");
+      Alarm alarm =
+          Alarm.of(
+                  leads ? Severity.CRITICAL : Severity.WARNING,
+                  AlarmKind.STORE,
+                  members.get(i).id(),
+                  "does not reach the blob store")
+              .because(trouble.path("why").asText())
+              .since(now - trouble.path("forMillis").asLong())
+              .next("look at the store, and at the network to it");
+      leaders = leads ? alarm : leaders;
+      found.add(alarm);
+    }
+    // What the leader says is enough where it says it too.
+    alarms.addAll(leaders == null ? found : List.of(leaders));
+  }
+}

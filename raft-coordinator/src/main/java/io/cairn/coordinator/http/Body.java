@@ -1,0 +1,235 @@
+package io.cairn.coordinator.http;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.CoercionAction;
+import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
+import com.fasterxml.jackson.databind.deser.std.StringDeserializer;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.type.LogicalType;
+import io.cairn.coordinator.checkpoint.value.Text;
+import io.cairn.process.security.Principal;
+import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSON of a command, read into records. Strict: a missing field, a wrong type, a blank text or
+ * a field that the record lacks is a 400 that names it. Every command may say {@code requestId} and
+ * {@code who} beside its own fields.
+ */
+public final class Body {
+  private static final int LONGEST_SHOWN = 80;
+  private static final List<String> OF_SENDER = List.of("requestId", "who");
+  private static final ObjectMapper JSON =
+      JsonMapper.builder()
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+          .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+          .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+          .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+          .withCoercionConfig(
+              LogicalType.Textual,
+              text ->
+                  Arrays.stream(CoercionInputShape.values())
+                      .forEach(shape -> text.setCoercion(shape, CoercionAction.Fail)))
+          .annotationIntrospector(new Strict())
+          .build();
+
+  /** A field that may be absent, as flags always may. Then it is empty, 0, or else null. */
+  @Retention(RetentionPolicy.RUNTIME)
+  public @interface MayLack {}
+
+  private record Nothing() {}
+
+  private record Sender(@MayLack String requestId, @MayLack String who) {}
+
+  private record Sample(String text, int number, boolean flag, Map<String, Long> numbers) {}
+
+  private final ObjectNode own;
+  private final Sender sender;
+  private final Principal principal;
+
+  public Body(String text, Principal principal) {
+    this.principal = principal;
+    this.own = object(text);
+    this.sender = read(own.deepCopy().retain(OF_SENDER), Sender.class);
+    own.remove(OF_SENDER);
+  }
+
+  public static Body of(Call call) {
+    return new Body(call.body(), call.caller().principal());
+  }
+
+  /** Reads and writes one that nobody has sent: Jackson takes 50 ms for its first record. */
+  public static void rehearse() {
+    ObjectNode sample = object("{\"text\": \"a\", \"number\": 1, \"numbers\": {\"a\": 1}}");
+    var unused = new Body(sample.toString(), Principal.ANYBODY).as(Sample.class);
+  }
+
+  private static ObjectNode object(String text) {
+    try {
+      if (JSON.readTree(text) instanceof ObjectNode object) {
+        return object;
+      }
+      throw ProblemException.of(400, "malformed", "the body should be a JSON object");
+    } catch (JsonProcessingException e) {
+      String where = e.getLocation() == null ? "" : " at line " + e.getLocation().getLineNr();
+      throw ProblemException.of(
+          400, "malformed", "the body is not JSON" + where + ": " + e.getOriginalMessage());
+    }
+  }
+
+  /** A command that is repeated with the same one has the same answer. */
+  public String requestId() {
+    return name("requestId", sender.requestId());
+  }
+
+  /** Who gives the command: by name when that is proved, else as the body says. */
+  public String who() {
+    return principal.isKnown() ? principal.name() : name("who", sender.who());
+  }
+
+  /** The same, where nobody has to say it. */
+  public String whoOr(String unknown) {
+    return principal.isKnown() || !sender.who().isEmpty() ? who() : unknown;
+  }
+
+  private static String name(String field, String name) {
+    if (name.isEmpty() || name.length() > Text.MAX_NAME_LENGTH) {
+      String what = name.isEmpty() ? "is missing; it should be a text of" : "should have";
+      throw wrong(field, what + " at most " + Text.MAX_NAME_LENGTH + " characters");
+    }
+    return name;
+  }
+
+  /**
+   * The command's own fields.
+   *
+   * @throws IllegalArgumentException when a record's constructor refuses them
+   */
+  public <R extends Record> R as(Class<R> type) {
+    return read(own, type);
+  }
+
+  /** This, of a command that has no fields of its own. */
+  public Body empty() {
+    var unused = as(Nothing.class);
+    return this;
+  }
+
+  /** For a value that only its command can judge. */
+  public static ProblemException wrong(String field, String what) {
+    return ProblemException.of(400, "invalid-field", field + ": " + what);
+  }
+
+  public static ProblemException unknown(String field, Set<String> known) {
+    return wrong(field, "is not a known field; the fields here are " + String.join(", ", known));
+  }
+
+  private static <R> R read(JsonNode body, Class<R> type) {
+    try {
+      return JSON.treeToValue(body, type);
+    } catch (JsonMappingException e) {
+      throw e.getCause() instanceof IllegalArgumentException refused ? refused : wrong(body, e);
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("a tree is JSON already", e);
+    }
+  }
+
+  private static ProblemException wrong(JsonNode body, JsonMappingException e) {
+    String path = "";
+    JsonNode value = body;
+    for (JsonMappingException.Reference step : e.getPath()) {
+      String name = step.getFieldName();
+      path += name == null ? "[" + step.getIndex() + "]" : path.isEmpty() ? name : "." + name;
+      value = name == null ? value.path(step.getIndex()) : value.path(name);
+    }
+    if (e instanceof UnrecognizedPropertyException strange) {
+      Set<String> known = new TreeSet<>(e.getPath().size() == 1 ? OF_SENDER : List.of());
+      strange.getKnownPropertyIds().forEach(name -> known.add(name.toString()));
+      return unknown(path, known);
+    }
+    String wanted =
+        e instanceof MismatchedInputException other && other.getTargetType() != null
+            ? inWords(other.getTargetType())
+            : "a number nearer to 0";
+    String shown = Text.cut(value.toString(), LONGEST_SHOWN);
+    return value.isMissingNode() || value.isNull()
+        ? wrong(path, "is missing; it should be " + wanted)
+        : wrong(path, "should be " + wanted + ", is " + shown);
+  }
+
+  private static String inWords(Class<?> type) {
+    if (type.isEnum()) {
+      return "one of " + Arrays.toString(type.getEnumConstants()).replaceAll("[\\[\\]]", "");
+    }
+    if (type == String.class || type == boolean.class) {
+      return type == String.class ? "a text that is not blank" : "true or false";
+    }
+    if (type.isPrimitive() || Number.class.isAssignableFrom(type)) {
+      return "a whole number";
+    }
+    return Collection.class.isAssignableFrom(type) ? "a list" : "an object";
+  }
+
+  /** Tells Jackson of {@link MayLack}, and that no field is blank. */
+  private static final class Strict extends JacksonAnnotationIntrospector {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public Boolean hasRequiredMarker(AnnotatedMember field) {
+      return !field.hasAnnotation(MayLack.class) && field.getRawType() != boolean.class;
+    }
+
+    @Override
+    public JsonSetter.Value findSetterInfo(Annotated field) {
+      boolean canBeEmpty = field.getRawType() == String.class || field.getType().isContainerType();
+      Nulls absent =
+          hasRequiredMarker((AnnotatedMember) field)
+              ? Nulls.FAIL
+              : canBeEmpty ? Nulls.AS_EMPTY : Nulls.SET;
+      return JsonSetter.Value.construct(absent, Nulls.FAIL)
+          .withOverrides(super.findSetterInfo(field));
+    }
+
+    @Override
+    public @Nullable Object findDeserializer(Annotated of) {
+      return of instanceof AnnotatedMember && of.getRawType() == String.class
+          ? NotBlank.class
+          : null;
+    }
+  }
+
+  private static final class NotBlank extends StringDeserializer {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public String deserialize(JsonParser in, DeserializationContext context) throws IOException {
+      String text = super.deserialize(in, context);
+      return text.isBlank() ? context.reportInputMismatch(String.class, "blank") : text;
+    }
+  }
+}

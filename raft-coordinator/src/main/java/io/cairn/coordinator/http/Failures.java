@@ -1,0 +1,100 @@
+package io.cairn.coordinator.http;
+
+import io.cairn.coordinator.replication.CommandRejectedException;
+import io.cairn.coordinator.replication.GroupChangeException;
+import io.cairn.coordinator.replication.NotLeaderException;
+import io.cairn.coordinator.replication.OutcomeUnknownException;
+import io.cairn.process.Futures;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpTimeoutException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
+import org.eclipse.jetty.http.HttpException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a failed future means to the one who asked. */
+public final class Failures {
+  private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
+
+  /** Nobody listens there: the process is gone. */
+  public static final String REFUSED = "connection refused";
+
+  /** What the JDK says when the other side, or what is in front of it, closes at once. */
+  private static final String NO_BYTES = "header parser received no bytes";
+
+  private Failures() {}
+
+  public static Problem problemOf(Throwable failure) {
+    Throwable cause = Futures.unwrap(failure);
+    if (cause instanceof ProblemException known) {
+      return known.problem();
+    }
+    if (cause instanceof NotLeaderException) {
+      return Problem.of(503, "no-leader", cause.getMessage() + "; try again");
+    }
+    if (cause instanceof OutcomeUnknownException) {
+      return Problem.of(
+          503,
+          "outcome-unknown",
+          cause.getMessage() + "; repeat the request with the same requestId");
+    }
+    if (cause instanceof CommandRejectedException) {
+      return Problem.of(429, "overloaded", cause.getMessage() + "; try again later");
+    }
+    if (cause instanceof RejectedExecutionException) {
+      return Problem.of(429, "overloaded", "too many requests wait for an answer; try again later");
+    }
+    if (cause instanceof GroupChangeException refused) {
+      return problemOf(refused);
+    }
+    if (cause instanceof TimeoutException) {
+      return Problem.of(
+          503,
+          "timeout",
+          "no answer from a quorum in time; a command may have happened: repeat it with the same"
+              + " requestId");
+    }
+    if (cause instanceof HttpException bad && bad.getCode() < 500) {
+      return Problem.of(
+          bad.getCode(), BadHttp.code(bad.getCode()), String.valueOf(bad.getReason()));
+    }
+    LOG.error("a request failed in a way that was not foreseen", cause);
+    return Problem.of(500, "internal", "an error of this coordinator; its log says more");
+  }
+
+  private static Problem problemOf(GroupChangeException refused) {
+    String why = String.valueOf(refused.getMessage());
+    return switch (refused.reason()) {
+      case BUSY -> Problem.of(409, "change-in-progress", why);
+      case UNREACHABLE -> Problem.of(409, "member-unreachable", why);
+      case QUORUM -> Problem.of(409, "quorum-at-risk", why);
+      case NO_SUCH_MEMBER -> Problem.of(404, "no-such-member", why);
+      case INVALID -> Problem.of(400, "invalid", why);
+      case CONFLICT -> Problem.of(409, "conflict", why);
+      case LIMIT -> Problem.of(429, "limit", why);
+    };
+  }
+
+  /** Why another coordinator did not answer, in a few words. */
+  public static String inShort(Throwable failure) {
+    Throwable cause = Futures.unwrap(failure);
+    if (cause instanceof HttpTimeoutException || cause instanceof TimeoutException) {
+      return "no answer";
+    }
+    if (cause instanceof ConnectException) {
+      return REFUSED;
+    }
+    String why = String.valueOf(cause.getMessage());
+    return why.contains(NO_BYTES) ? "it hangs up" : why;
+  }
+
+  /** HDFS puts its own stack trace into the messages of its exceptions. */
+  public static String firstLine(IOException failure) {
+    String message = failure.getMessage();
+    return message == null || message.isBlank()
+        ? failure.toString()
+        : message.strip().lines().findFirst().orElse(message);
+  }
+}

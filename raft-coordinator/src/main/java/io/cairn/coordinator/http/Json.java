@@ -1,0 +1,85 @@
+package io.cairn.coordinator.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.SerializedString;
+import com.fasterxml.jackson.databind.JsonSerializable;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.cfg.MutableConfigOverride;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
+import io.cairn.coordinator.progress.JobFlow;
+import io.cairn.coordinator.progress.JobHealth;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A view that has been written: an answer, or a part of others. Immutable, for any thread. */
+public final class Json implements JsonSerializable {
+  /** Of records that are not this package's it is said here what is left out. */
+  private static final ObjectMapper WRITER =
+      JsonMapper.builder()
+          .withConfigOverride(OperatorNode.class, without(Include.NON_DEFAULT))
+          .withConfigOverride(JobFlow.OperatorPace.class, without(Include.NON_NULL))
+          .withConfigOverride(JobFlow.EdgePace.class, without(Include.NON_NULL))
+          .withConfigOverride(JobHealth.Sink.class, without(Include.NON_NULL))
+          .build();
+
+  private final byte[] bytes;
+
+  /** Made when it is first part of another. */
+  private volatile @Nullable SerializedString part;
+
+  private Json(byte[] bytes) {
+    this.bytes = bytes;
+  }
+
+  private static Consumer<MutableConfigOverride> without(Include what) {
+    return type -> type.setInclude(JsonInclude.Value.construct(what, what));
+  }
+
+  public static Json of(Object view) {
+    try {
+      return new Json(WRITER.writeValueAsBytes(view));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException("a view that is not JSON: " + view.getClass(), e);
+    }
+  }
+
+  /** In UTF-8. */
+  ByteBuffer bytes() {
+    return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
+  }
+
+  public int length() {
+    return bytes.length;
+  }
+
+  @Override
+  public void serialize(JsonGenerator into, SerializerProvider serializers) throws IOException {
+    SerializedString made = part;
+    if (made == null) {
+      made = new SerializedString(toString());
+      part = made;
+    }
+    into.writeRawValue(made);
+  }
+
+  @Override
+  public void serializeWithType(
+      JsonGenerator into, SerializerProvider serializers, TypeSerializer type) throws IOException {
+    serialize(into, serializers);
+  }
+
+  @Override
+  public String toString() {
+    return new String(bytes, UTF_8);
+  }
+}
