@@ -98,8 +98,8 @@ class OpenApiTest {
     document.at("/components/schemas/ProblemCode/enum").forEach(code -> listed.add(code.asText()));
     Set<String> used = new TreeSet<>();
     Pattern made = Pattern.compile("\\.of\\(\\s*[45]\\d\\d,\\s*\"([a-z-]+)\"");
-    try (Stream<Path> sources = Files.list(Path.of("src/main/java/io/cairn/coordinator/admin"))) {
-      for (Path source : sources.toList()) {
+    try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
+      for (Path source : sources.filter(Files::isRegularFile).toList()) {
         Matcher matcher = made.matcher(Files.readString(source));
         while (matcher.find()) {
           used.add(matcher.group(1));
