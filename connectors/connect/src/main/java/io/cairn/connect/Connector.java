@@ -38,7 +38,7 @@ public final class Connector {
 
   /** What the job has chosen to do with records that cannot be passed on. */
   private record Handling(
-      BadRecordPolicy policy,
+      @Nullable BadRecordPolicy policy,
       @Nullable SideOutput<BadSourceRecord> deadLetters,
       boolean ignoresDeletes) {}
 
@@ -56,8 +56,7 @@ public final class Connector {
    * @param type the class's full name
    */
   public static Connector of(String type) {
-    return new Connector(
-        type, Map.of(), Map.of(), new Handling(BadRecordPolicy.fail(), null, false));
+    return new Connector(type, Map.of(), Map.of(), new Handling(null, null, false));
   }
 
   /**
@@ -178,10 +177,7 @@ public final class Connector {
   }
 
   private <T> Supplier<Source<T>> sourceOf(Supplier<Conversion<T>> conversion) {
-    if (policy().action() == BadRecordPolicy.Action.DEAD_LETTER && deadLetters().isEmpty()) {
-      throw new IllegalArgumentException(
-          this + " is to write dead letters: say where with Connector.deadLetters");
-    }
+
     return () -> new ConnectSource<>(this, conversion.get());
   }
 
@@ -212,7 +208,12 @@ public final class Connector {
   }
 
   BadRecordPolicy policy() {
-    return handling.policy();
+    return chosenPolicy().orElse(BadRecordPolicy.fail());
+  }
+
+  /** Returns the policy that the job has chosen with {@link #onBadRecord}, if it has chosen one. */
+  Optional<BadRecordPolicy> chosenPolicy() {
+    return Optional.ofNullable(handling.policy());
   }
 
   Optional<SideOutput<BadSourceRecord>> deadLetters() {

@@ -3,6 +3,7 @@ package io.cairn.connect;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.BadRecords;
+import io.cairn.api.DeadLetter;
 import io.cairn.api.Output;
 import io.cairn.api.SideOutput;
 import io.cairn.api.TaskContext;
@@ -29,7 +30,21 @@ final class Emitter<T> {
   Emitter(Connector connector, Conversion<T> conversion, TaskContext context, Failures failures) {
     this.conversion = conversion;
     this.deadLetters = connector.deadLetters();
-    this.policy = new BadRecords(context, connector.policy(), deadLetters.isPresent());
+    boolean hasDeadLetters = deadLetters.isPresent() || context.hasDeadLetterSink();
+    boolean usesJobSink = deadLetters.isEmpty() && context.hasDeadLetterSink();
+    BadRecordPolicy chosen =
+        connector
+            .chosenPolicy()
+            .orElse(usesJobSink ? BadRecordPolicy.deadLetter() : BadRecordPolicy.fail());
+    this.policy = new BadRecords(context, chosen, hasDeadLetters);
+    if (chosen.action() == BadRecordPolicy.Action.DEAD_LETTER
+        && policy.action() == BadRecordPolicy.Action.DEAD_LETTER
+        && !hasDeadLetters) {
+      throw new IllegalArgumentException(
+          connector
+              + " is to write dead letters, but the job has no sink for them; add one with"
+              + " JobBuilder.deadLetters");
+    }
     this.failures = failures;
   }
 
@@ -62,9 +77,16 @@ final class Emitter<T> {
       log.warn("the record at {} is bad: {}", position, failures.describe(why));
       throw e;
     }
-    if (policy.action() == BadRecordPolicy.Action.DEAD_LETTER) {
+    if (policy.action() != BadRecordPolicy.Action.DEAD_LETTER) {
+      return;
+    }
+    BadSourceRecord bad = BadSourceRecord.of(record, position, failures.describe(why));
+    if (deadLetters.isPresent()) {
+      out.emit(deadLetters.get(), bad);
+    } else {
+      String text = bad.value().or(bad::key).orElse("");
       out.emit(
-          deadLetters.orElseThrow(), BadSourceRecord.of(record, position, failures.describe(why)));
+          DeadLetter.OUTPUT, DeadLetter.of(DeadLetter.Kind.BROKEN, position, text, bad.error()));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.cairn.connect;
 
+import static io.cairn.connect.MemoryContext.withDeadLetterSink;
 import static io.cairn.connect.ScriptedConnectors.reading;
 import static io.cairn.connect.SourceRun.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,8 +12,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.Change;
+import io.cairn.api.DeadLetter;
 import io.cairn.api.Serializers;
 import io.cairn.api.SideOutput;
+import io.cairn.api.TypedInput;
+import io.cairn.formats.Required;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -179,7 +183,8 @@ class ConnectSourceTest {
             .set("transforms.some.type", "org.apache.kafka.connect.transforms.ReplaceField$Value")
             .set("transforms.some.include", "id,amount")
             .onBadRecord(BadRecordPolicy.deadLetter());
-    assertThrows(IllegalArgumentException.class, () -> connector.source(Order.class));
+    assertThrows(
+        IllegalArgumentException.class, () -> new SourceRun<>(connector.source(Order.class)));
     var letters = new SideOutput<>("bad", Serializers.records(BadSourceRecord.class));
     try (var run = new SourceRun<>(connector.deadLetters(letters).source(Order.class))) {
       run.untilRead(1);
@@ -188,6 +193,72 @@ class ConnectSourceTest {
       assertSays("private", ((BadSourceRecord) run.side.get(0)).value().orElseThrow());
       assertSays("a transform threw DataException", ((BadSourceRecord) run.side.get(1)).error());
     }
+  }
+
+  @Test
+  void badRecordsGoToTheDeadLetterSinkOfTheJobUpToTheDefaultLimit() throws Exception {
+    put(1, "many");
+    put(2, 5);
+    try (var run = new SourceRun<>(QUEUE.source(Order.class), withDeadLetterSink())) {
+      run.untilRead(1);
+      assertEquals(1, run.side.size());
+      DeadLetter letter = (DeadLetter) run.side.get(0);
+      assertEquals(DeadLetter.Kind.BROKEN, letter.kind());
+      assertEquals("'orders' {at=1}", letter.position());
+      assertSays("\"amount\":\"many\"", letter.text());
+      assertSays("Order.amount does not fit", letter.reason());
+
+      for (int i = 0; i <= BadRecordPolicy.DEFAULT_LIMIT; i++) {
+        put(3 + i, "many");
+      }
+      assertSays("more than 100 in a row are bad", run.untilFailure());
+      assertEquals(1 + BadRecordPolicy.DEFAULT_LIMIT, run.side.size());
+    }
+  }
+
+  @Test
+  void thePolicyOfASourceWinsOverTheDeadLetterSinkOfTheJob() throws Exception {
+    put(1, "many");
+    Connector failing = QUEUE.onBadRecord(BadRecordPolicy.fail());
+    try (var run = new SourceRun<>(failing.source(Order.class), withDeadLetterSink())) {
+      assertSays("bad record at 'orders' {at=1}", run.untilFailure());
+      assertEquals(List.of(), run.side);
+    }
+  }
+
+  @Test
+  void theSideOutputOfASourceWinsOverTheDeadLetterSinkOfTheJob() throws Exception {
+    put(1, "many");
+    put(2, 5);
+    Connector own =
+        QUEUE
+            .onBadRecord(BadRecordPolicy.deadLetter())
+            .deadLetters(new SideOutput<>("bad", Serializers.records(BadSourceRecord.class)));
+    try (var run = new SourceRun<>(own.source(Order.class), withDeadLetterSink())) {
+      run.untilRead(1);
+      assertEquals(
+          List.of(BadSourceRecord.class), run.side.stream().map(Object::getClass).toList());
+    }
+  }
+
+  @Test
+  void aRecordWithoutARequiredValueIsBad() throws Exception {
+    @Required
+    record Named(int id, String name) {}
+    put(1, 5);
+    try (var run = new SourceRun<>(QUEUE.source(Named.class))) {
+      assertSays("its value for Named.name does not fit", run.untilFailure());
+    }
+  }
+
+  @Test
+  void sourcesKnowTheSerializerOfTheirRecords() {
+    assertEquals(Serializers.records(Order.class).schema(), schemaOf(QUEUE.source(Order.class)));
+    assertEquals(Change.serializer(Order.class).schema(), schemaOf(QUEUE.changes(Order.class)));
+  }
+
+  private static String schemaOf(Object source) {
+    return ((TypedInput<?>) source).recordSerializer().orElseThrow().schema();
   }
 
   @Test

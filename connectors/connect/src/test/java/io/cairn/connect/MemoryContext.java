@@ -27,10 +27,25 @@ final class MemoryContext implements TaskContext, InputSplit, TaskBlocks {
   /** Whether the source has last said that it has read to the end. */
   private boolean idle;
 
+  private boolean hasDeadLetterSink;
+
+  /** Returns the context of a job that has a dead-letter sink. */
+  static MemoryContext withDeadLetterSink() {
+    MemoryContext context = new MemoryContext();
+    context.hasDeadLetterSink = true;
+    return context;
+  }
+
+  @Override
+  public boolean hasDeadLetterSink() {
+    return hasDeadLetterSink;
+  }
+
   /** A context with the lists that this one has now, as after a restore. */
   MemoryContext copy() {
     MemoryContext copy = new MemoryContext();
     lists.forEach((name, list) -> copy.lists.put(name, new ArrayList<>(list)));
+    copy.hasDeadLetterSink = hasDeadLetterSink;
     return copy;
   }
 

@@ -39,7 +39,7 @@ public final class Avro<T extends Record> implements FileFormat<T>, TypedInput<T
    * @throws IllegalArgumentException if one is of a type that Avro has not
    */
   public static <T extends Record> Avro<T> of(Class<T> type) {
-    return new Avro<>(RecordMapping.of(type).inColumns(true));
+    return new Avro<>(Mappings.of(type).inColumns(true));
   }
 
   /** The name of a component's field, where it is quite another. */

@@ -155,7 +155,7 @@ final class AvroOutput {
           out.setItemCount(map.size());
           for (Map.Entry<?, ?> entry : map.entrySet()) {
             out.startItem();
-            out.writeString(mapping.spelling().text(entry.getKey()));
+            out.writeString(mapping.spelling().text(MapType.checkedKey(entry.getKey())));
             column.value.write(entry.getValue(), out);
           }
           out.writeMapEnd();
@@ -182,7 +182,7 @@ final class AvroOutput {
           out.setItemCount(map.size());
           for (Map.Entry<?, ?> one : map.entrySet()) {
             out.startItem();
-            key.value.write(one.getKey(), out);
+            key.value.write(MapType.checkedKey(one.getKey()), out);
             entry.value.write(one.getValue(), out);
           }
           out.writeArrayEnd();

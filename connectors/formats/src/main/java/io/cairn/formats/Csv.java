@@ -67,7 +67,7 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
    * @throws IllegalArgumentException if a component is of a type that does not fit into a cell
    */
   public static <T extends Record> Csv<T> of(Class<T> type) {
-    return of(RecordMapping.of(type));
+    return of(Mappings.of(type));
   }
 
   static <T extends Record> Csv<T> of(RecordMapping<T> mapping) {

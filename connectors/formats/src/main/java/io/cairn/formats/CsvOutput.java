@@ -104,7 +104,11 @@ final class CsvOutput<T extends Record> implements RecordWriter<T> {
         separate(i);
         row.append(unseen ? "\"\"" : mapping.spelling().written());
       } else {
-        add(i, value, components.get(i).type());
+        try {
+          add(i, value, components.get(i).type());
+        } catch (UnfitValueException e) {
+          throw new IOException(e.in(components.get(i).name()).getMessage(), e);
+        }
       }
     }
     end();

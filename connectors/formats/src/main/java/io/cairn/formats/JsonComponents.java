@@ -19,7 +19,7 @@ public final class JsonComponents {
 
   /** For the components of this class. */
   public JsonComponents(Class<? extends Record> type) {
-    this.record = RecordMapping.of(type).record();
+    this.record = Mappings.of(type).record();
     this.input =
         new JsonInput(
             Mappers.build(JsonMapper.builder(), new JavaTimeModule()), Spelling.standard());

@@ -37,7 +37,7 @@ public final class JsonLines<T extends Record> implements FileFormat<T>, TypedIn
 
   /** Objects of which each becomes a record. */
   public static <T extends Record> JsonLines<T> of(Class<T> type) {
-    return of(RecordMapping.of(type));
+    return of(Mappings.of(type));
   }
 
   static <T extends Record> JsonLines<T> of(RecordMapping<T> mapping) {
@@ -132,7 +132,11 @@ public final class JsonLines<T extends Record> implements FileFormat<T>, TypedIn
     return new RecordWriter<>() {
       @Override
       public void write(T record) throws IOException {
-        output.value(record, mapping.record(), out);
+        try {
+          output.value(record, mapping.record(), out);
+        } catch (UnfitValueException e) {
+          throw new IOException(e.getMessage(), e);
+        }
         out.writeRaw('\n');
       }
 

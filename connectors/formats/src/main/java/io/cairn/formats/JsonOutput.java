@@ -47,7 +47,11 @@ final class JsonOutput {
     for (int i = 0; i < titles.length; i++) {
       RecordType.Component component = type.components().get(i);
       out.writeFieldName(titles[i]);
-      value(component.in(record), component.type(), out);
+      try {
+        value(component.in(record), component.type(), out);
+      } catch (UnfitValueException e) {
+        throw e.in(component.name());
+      }
     }
     out.writeEndObject();
   }
@@ -79,7 +83,7 @@ final class JsonOutput {
     if (type.hasKeysOfText()) {
       out.writeStartObject();
       for (Map.Entry<?, ?> entry : map.entrySet()) {
-        out.writeFieldName(spelling.text(entry.getKey()));
+        out.writeFieldName(spelling.text(MapType.checkedKey(entry.getKey())));
         value(entry.getValue(), type.value(), out);
       }
       out.writeEndObject();
@@ -89,7 +93,7 @@ final class JsonOutput {
     for (Map.Entry<?, ?> entry : map.entrySet()) {
       out.writeStartObject();
       out.writeFieldName(MapType.KEY);
-      value(entry.getKey(), type.key(), out);
+      value(MapType.checkedKey(entry.getKey()), type.key(), out);
       out.writeFieldName(MapType.VALUE);
       value(entry.getValue(), type.value(), out);
       out.writeEndObject();

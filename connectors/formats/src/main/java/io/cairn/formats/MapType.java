@@ -50,10 +50,7 @@ record MapType(ValueType key, ValueType value, Supplier<Map<Object, Object>> map
       if (!(entry instanceof @Nullable Object[] pair) || pair.length != 2) {
         throw ValueType.unfit(found, "a map");
       }
-      Object name = key.from(pair[0], spelling);
-      if (name == null) {
-        throw new UnfitValueException("has a key that is null", null);
-      }
+      Object name = checkedKey(key.from(pair[0], spelling));
       try {
         put(made, name, value.from(pair[1], spelling));
       } catch (UnfitValueException e) {
@@ -61,6 +58,18 @@ record MapType(ValueType key, ValueType value, Supplier<Map<Object, Object>> map
       }
     }
     return made;
+  }
+
+  /**
+   * Returns the given key of a map.
+   *
+   * @throws UnfitValueException if the key is null, which no format can represent
+   */
+  static Object checkedKey(@Nullable Object key) {
+    if (key == null) {
+      throw new UnfitValueException("has a key that is null", null);
+    }
+    return key;
   }
 
   @SuppressWarnings("NullAway") // these maps take null

@@ -34,7 +34,7 @@ public final class Messages {
 
   /** The same, with values written in some other way where they are texts in JSON. */
   public static <T extends Record> Supplier<MessageForm<T>> json(Class<T> type, Spelling spelling) {
-    RecordMapping<T> mapping = RecordMapping.of(type).spelling(spelling);
+    RecordMapping<T> mapping = Mappings.of(type).spelling(spelling);
     return new TypedForms<>(
         type,
         () ->
@@ -49,14 +49,14 @@ public final class Messages {
    * @throws IllegalArgumentException if the schema lacks a component that is no {@code Optional}
    */
   public static <T extends Record> Supplier<MessageForm<T>> avro(Class<T> type, String schema) {
-    RecordMapping<T> mapping = RecordMapping.of(type).inColumns(true);
+    RecordMapping<T> mapping = Mappings.of(type).inColumns(true);
     Schema written = new Schema.Parser().parse(schema);
     return new TypedForms<>(type, () -> new AvroMessage<>(mapping, written));
   }
 
   /** The schema that a record has by itself, as Avro's JSON: for {@link #avro} and for others. */
   public static String avroSchema(Class<? extends Record> type) {
-    return AvroOutput.of(RecordMapping.of(type).inColumns(true)).schema().toString();
+    return AvroOutput.of(Mappings.of(type).inColumns(true)).schema().toString();
   }
 
   /** Text in UTF-8. */

@@ -34,7 +34,7 @@ public final class Parquet<T extends Record> implements FileFormat<T>, TypedInpu
    * @throws IllegalArgumentException if one is of a type that no column can have
    */
   public static <T extends Record> Parquet<T> of(Class<T> type) {
-    return new Parquet<>(RecordMapping.of(type).inColumns(false));
+    return new Parquet<>(Mappings.of(type).inColumns(false));
   }
 
   /** The name of a component's column, where it is quite another. */

@@ -134,7 +134,7 @@ record ParquetOutput(RecordMapping<?> mapping) {
                 out,
                 one -> {
                   if (one instanceof Map.Entry<?, ?> pair) {
-                    writeField(key, 0, pair.getKey(), out);
+                    writeField(key, 0, MapType.checkedKey(pair.getKey()), out);
                     writeField(entry, 1, pair.getValue(), out);
                   }
                 }));

@@ -22,8 +22,8 @@ record RecordMapping<T extends Record>(
     Map<String, DecimalForm> decimals,
     Spelling spelling) {
 
-  static <T extends Record> RecordMapping<T> of(Class<T> type) {
-    return new RecordMapping<>(type, ValueTypes.of(type), Map.of(), Map.of(), Spelling.standard());
+  static <T extends Record> RecordMapping<T> of(Class<T> type, RecordType record) {
+    return new RecordMapping<>(type, record, Map.of(), Map.of(), Spelling.standard());
   }
 
   RecordMapping<T> columnName(String component, String title) {

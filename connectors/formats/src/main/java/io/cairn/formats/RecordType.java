@@ -12,7 +12,7 @@ final class RecordType implements ValueType {
    *
    * @param getter as (Object)Object
    */
-  record Component(String name, ValueType type, MethodHandle getter) {
+  record Component(String name, ValueType type, boolean required, MethodHandle getter) {
 
     /** Its value in a record. */
     @Nullable Object in(Object record) {
@@ -79,7 +79,11 @@ final class RecordType implements ValueType {
   Object make(@Nullable Object[] parts, List<String> called, Spelling spelling) {
     for (int i = 0; i < parts.length; i++) {
       try {
-        parts[i] = components.get(i).type().from(parts[i], spelling);
+        Component component = components.get(i);
+        parts[i] = component.type().from(parts[i], spelling);
+        if (parts[i] == null && component.required()) {
+          throw new UnfitValueException("is required, but it is missing or null", null);
+        }
       } catch (UnfitValueException e) {
         throw e.in(called.get(i));
       }

@@ -42,12 +42,12 @@ record Row(List<@Nullable Object> values) {
   static void complete(RecordType type, Map<String, ValueType> columns) {
     List<RecordType.Component> components = new ArrayList<>();
     columns.forEach(
-        (name, value) -> components.add(new RecordType.Component(name, value, NO_GETTER)));
+        (name, value) -> components.add(new RecordType.Component(name, value, false, NO_GETTER)));
     type.complete(components);
   }
 
   static RecordMapping<Row> mapping(RecordType type) {
-    return new RecordMapping<>(Row.class, type, Map.of(), Map.of(), Spelling.standard());
+    return RecordMapping.of(Row.class, type);
   }
 
   /** Its values as text; null where nothing stands. */

@@ -71,7 +71,7 @@ public final class SchemaRegistry {
    * @param subject under which it is: usually the name of the topic, and {@code -value}
    */
   public <T extends Record> Supplier<MessageForm<T>> avro(Class<T> type, String subject) {
-    RecordMapping<T> mapping = RecordMapping.of(type).inColumns(true);
+    RecordMapping<T> mapping = Mappings.of(type).inColumns(true);
     RegistryClient client = new RegistryClient(place, toString(), login, patience);
     return new TypedForms<>(type, () -> new RegistryMessage<>(mapping, client, subject, true));
   }

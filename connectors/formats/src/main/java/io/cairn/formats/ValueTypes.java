@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +23,15 @@ import org.jspecify.annotations.Nullable;
 final class ValueTypes {
   private final Map<Class<?>, RecordType> known = new HashMap<>();
 
-  private ValueTypes() {}
+  private final Predicate<RecordComponent> isRequired;
+
+  private ValueTypes(Predicate<RecordComponent> isRequired) {
+    this.isRequired = isRequired;
+  }
 
   /** The type of a record class. */
-  static RecordType of(Class<? extends Record> type) {
-    return new ValueTypes().record(type);
+  static RecordType of(Class<? extends Record> type, Predicate<RecordComponent> isRequired) {
+    return new ValueTypes(isRequired).record(type);
   }
 
   private RecordType record(Class<?> type) {
@@ -53,7 +58,8 @@ final class ValueTypes {
                 .unreflect(part.getAccessor())
                 .asType(MethodType.methodType(Object.class, Object.class));
         components.add(
-            new RecordType.Component(part.getName(), value(part.getGenericType()), getter));
+            new RecordType.Component(
+                part.getName(), value(part.getGenericType()), isRequired.test(part), getter));
       }
       record.complete(components);
       return record;

@@ -1,11 +1,11 @@
 package io.cairn.formats;
 
 import io.cairn.api.files.BrokenRecordException;
-import io.cairn.api.files.FileFormat;
 import io.cairn.api.files.ReadFormat;
 import io.cairn.api.files.RecordFile;
 import io.cairn.api.files.RecordReader;
 import io.cairn.api.files.RecordWriter;
+import io.cairn.api.files.WriteFormat;
 import io.cairn.storage.blob.BlobInput;
 import io.cairn.storage.blob.BlobOutput;
 import io.cairn.storage.blob.InMemoryBlobStore;
@@ -32,7 +32,7 @@ final class Octets {
     return of(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  static <T> byte[] written(FileFormat<T> format, List<T> records) throws IOException {
+  static <T> byte[] written(WriteFormat<T> format, List<T> records) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RecordWriter<T> writer = format.begin(bytes);
     for (T record : records) {

@@ -159,6 +159,24 @@ abstract class TableRules {
   }
 
   @Test
+  @SuppressWarnings("NullOptional") // A job can make this mistake too.
+  void aNullComponentIsWrittenAsNullUnlessItsColumnIsNotNull() throws Exception {
+    tables()
+        .execute(
+            "create table sparse (id int, code varchar(8), amount numeric(4, 2), shop int)",
+            "create table dense (id int, body varchar(8) not null)");
+
+    Tables.write(database().insert(Order.class, "sparse"), List.of(new Order(1, null, null, 2)));
+    List<Refusal> found =
+        refusals(
+            database().insert(Note.class, "dense"), List.of(new Note(1, "a"), new Note(2, null)));
+
+    assertEquals(List.of("1:null:null:2"), tables().rows("select * from sparse"));
+    assertEquals(List.of(1), indexes(found));
+    assertSays(reason(found, 0), "column body", "not null");
+  }
+
+  @Test
   void aNullInTheKeyIsABadRecord() throws Exception {
     tables()
         .execute(
