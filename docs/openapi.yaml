@@ -555,7 +555,7 @@ paths:
       operationId: jobLogs
       x-role: viewer
       tags: [jobs]
-      summary: What a job has logged lately, and the agents about it; only the leader knows
+      summary: The newest log lines of a job, and of the agents about it; a follower asks the leader
       parameters: [{$ref: "#/components/parameters/consistency"}, {$ref: "#/components/parameters/limit"}]
       responses:
         "200":
@@ -909,7 +909,7 @@ components:
         agents: {type: array, items: {$ref: "#/components/schemas/Agent"}}
     Agent:
       type: object
-      required: [id, incarnation, state, host, port, slots, usedSlots]
+      required: [id, incarnation, state, host, port, slots, usedSlots, tasks]
       properties:
         id: {type: string}
         incarnation: {$ref: "#/components/schemas/Id"}
@@ -917,7 +917,8 @@ components:
         host: {type: string}
         port: {type: integer}
         slots: {$ref: "#/components/schemas/Count"}
-        usedSlots: {$ref: "#/components/schemas/Count"}
+        usedSlots: {type: integer, minimum: 0, description: "The slots that are taken. From format level 8 on, an operator chain takes one slot; below it, every task takes one"}
+        tasks: {type: integer, minimum: 0, description: The tasks that run on the agent or are being deployed there}
         since: {type: integer, format: int64, description: "When this run registered or, if it is LOST, when it was lost, in milliseconds since 1970; absent when not known"}
         drain:
           type: object
@@ -1128,16 +1129,18 @@ components:
     JobState: {type: string, enum: [SUBMITTED, DEPLOYING, RUNNING, SALVAGING, RESTARTING, HELD, STOPPING, FINISHED, FAILED, CANCELLED]}
     Job:
       type: object
-      required: [id, name, state, attempt, tasks, runningTasks, restarts, reason, lastCompleted, running, counts, checkpointing, operators]
+      required: [id, name, state, attempt, tasks, slots, runningTasks, restarts, reason, lastCompleted, running, counts, checkpointing, operators]
       properties:
         id: {$ref: "#/components/schemas/Id"}
         name: {type: string}
         state: {$ref: "#/components/schemas/JobState"}
         attempt: {$ref: "#/components/schemas/Count"}
         tasks: {$ref: "#/components/schemas/Count"}
+        slots: {type: integer, minimum: 1, description: "The slots that the job needs: one for each operator chain"}
         runningTasks: {$ref: "#/components/schemas/Count"}
         restarts: {$ref: "#/components/schemas/Count"}
-        reason: {type: string, description: Why it last failed or ended}
+        reason: {type: string, description: "Why it last failed, restarted or ended. It stays when the job runs again"}
+        reasonAt: {type: integer, format: int64, description: "When the reason arose, in milliseconds since 1970; absent without a reason, and for a reason that an older release recorded"}
         lastCompleted: {$ref: "#/components/schemas/Count"}
         running: {type: array, items: {$ref: "#/components/schemas/Id"}}
         counts: {$ref: "#/components/schemas/Counts"}
@@ -1181,6 +1184,8 @@ components:
               from: {type: string}
               to: {type: string}
               partitioning: {type: string, enum: [FORWARD, HASH, REBALANCE]}
+              unchained: {type: boolean, description: "Whether the job keeps the operators of a forward edge in separate threads and slots; absent when not"}
+              side: {type: string, description: The side output at which the edge begins; absent for the main output}
         operators:
           type: array
           description: In graph order
@@ -1257,6 +1262,8 @@ components:
               from: {type: string}
               to: {type: string}
               partitioning: {type: string, enum: [forward, hash, rebalance, FORWARD, HASH, REBALANCE]}
+              unchained: {type: boolean, description: "Whether the job keeps the operators of a forward edge in separate threads and slots; dropped below format level 8"}
+              side: {type: string, description: "The side output at which the edge begins; dropped below format level 8"}
     Submission:
       type: object
       required: [requestId, name, jarSha256, entryClass, graph]

@@ -38,7 +38,10 @@ record Graph(int sources, int lanes, boolean apart) {
             OperatorNode.of("write", OperatorNode.Kind.SINK, lanes));
     List<Edge> edges =
         List.of(
-            new Edge("read", "count", apart ? Edge.Partitioning.FORWARD : Edge.Partitioning.HASH),
+            // A simulated source always has a thread of its own.
+            apart
+                ? new Edge("read", "count", Edge.Partitioning.FORWARD, true, "")
+                : new Edge("read", "count", Edge.Partitioning.HASH),
             new Edge("count", "write", Edge.Partitioning.FORWARD));
     return new JobSpec(
         name,

@@ -149,6 +149,7 @@ final class Reached {
         "LOST->REGISTERED+",
         "REGISTERED drains",
         "REGISTERED drains no more",
+        "runs more tasks than it has slots",
         "REGISTERED->REGISTERED+");
     add(
         "fault: ",

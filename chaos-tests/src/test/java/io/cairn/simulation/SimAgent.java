@@ -25,6 +25,9 @@ import java.util.TreeMap;
 
 /** An agent process: the shipped session and hosted jobs, around modelled tasks. */
 final class SimAgent {
+  /** The third agent, where there is one, has so few slots that chains often fill it. */
+  private static final String SMALL_AGENT = "a3";
+
   final String id;
   private final Cluster cluster;
   private final World world;
@@ -55,7 +58,7 @@ final class SimAgent {
               .setNonce(nonce())
               .setDataHost(id)
               .setDataPort(1)
-              .setSlots(100)
+              .setSlots(id.equals(SMALL_AGENT) ? 3 : 100)
               .setFormatLevel(FormatLevel.NEWEST)
               .build();
       this.uploads = new Uploads(SimAgent.this, cluster.store(id, life, () -> crash("in store")));

@@ -83,6 +83,9 @@ final class Transitions {
         }
       }
     }
+    if (event instanceof Event.StartAttempt || event instanceof Event.FormatRaised) {
+      SlotCheck.observe(world, after);
+    }
   }
 
   private void observe(AgentState old, AgentState agent) {

@@ -1,18 +1,24 @@
 package io.cairn.agent;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.api.JobPlan;
+import io.cairn.api.Partitioning;
+import java.util.List;
 
 /**
- * What coordinators are told of a job's plan: the {@code graph} of {@code POST /jobs}. What is
- * usual is left out, as an older coordinator refuses a field that it does not know.
+ * Writes a job's plan as the {@code graph} of {@code POST /jobs}. A field that has its default
+ * value is left out, because an older coordinator refuses every field that it does not know.
  */
 public final class GraphJson {
+  private static final String UNCHAINED = "unchained";
+  private static final String SIDE = "side";
+
   private GraphJson() {}
 
-  /** The graph of this plan. */
+  /** Returns the graph of this plan. */
   public static ObjectNode of(JobPlan plan) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("keyGroups", plan.keyGroups());
@@ -28,13 +34,36 @@ public final class GraphJson {
       }
     }
     ArrayNode edges = json.putArray("edges");
-    for (JobPlan.Edge<?> way : plan.edges()) {
-      edges
-          .addObject()
-          .put("from", plan.nodes().get(way.from()).id())
-          .put("to", plan.nodes().get(way.to()).id())
-          .put("partitioning", way.told().name());
+    for (JobPlan.Edge<?> edge : plan.edges()) {
+      ObjectNode written =
+          edges
+              .addObject()
+              .put("from", plan.nodes().get(edge.from()).id())
+              .put("to", plan.nodes().get(edge.to()).id())
+              .put("partitioning", edge.told().name());
+      if (edge.partitioning() == Partitioning.FORWARD && !edge.isChained()) {
+        written.put(UNCHAINED, true);
+      }
+      if (!edge.side().isEmpty()) {
+        written.put(SIDE, edge.side());
+      }
     }
     return json;
+  }
+
+  /**
+   * Removes the fields of edges that coordinators before release 0.4.0 refuse. The job runs the
+   * same without them.
+   *
+   * @param graph a result of {@link #of}, which is changed in place
+   * @return whether the graph had such a field
+   */
+  public static boolean removeEdgeDetails(JsonNode graph) {
+    boolean removed = false;
+    for (JsonNode edge : graph.path("edges")) {
+      removed |= edge.has(UNCHAINED) || edge.has(SIDE);
+      ((ObjectNode) edge).remove(List.of(UNCHAINED, SIDE));
+    }
+    return removed;
   }
 }

@@ -1,13 +1,17 @@
 package io.cairn.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.JobPlan;
 import io.cairn.api.Serializers;
+import io.cairn.api.SideOutput;
 import io.cairn.api.Stream;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -37,5 +41,28 @@ final class GraphJsonTest {
                            {"from": "rules", "to": "judge", "partitioning": "REBALANCE"}]}
                 """),
         GraphJson.of(plan));
+  }
+
+  @Test
+  void anEdgeNamesItsSideOutputAndSaysThatItIsUnchained() throws Exception {
+    Job job =
+        (builder, arguments) -> {
+          Stream<Long> read = builder.source("read", 1, () -> null, Serializers.longs());
+          read.side(new SideOutput<>("late", Serializers.longs())).sink("late", 1, () -> null);
+          read.separateThread().sink("write", 1, () -> null);
+        };
+    JsonNode graph = GraphJson.of(JobDefinition.of(job, JobArguments.of(Map.of())).plan());
+
+    assertEquals(
+        new ObjectMapper()
+            .readTree(
+"""
+[{"from": "read", "to": "late", "partitioning": "FORWARD", "side": "late"},
+ {"from": "read", "to": "write", "partitioning": "FORWARD", "unchained": true}]
+"""),
+        graph.path("edges"));
+    assertTrue(GraphJson.removeEdgeDetails(graph));
+    graph.path("edges").forEach(edge -> assertEquals(3, edge.size(), edge.toString()));
+    assertFalse(GraphJson.removeEdgeDetails(graph));
   }
 }

@@ -22,13 +22,16 @@ public final class FormatLevel {
    * records may come in pieces. 7: a person can set an operator's policy for bad records; sources
    * and sinks keep the identity of what they read and write.
    */
-  public static final int NEWEST = 7;
+  public static final int NEWEST = 8;
 
   /** From which snapshots may hold records that barriers have overtaken. */
   public static final int OVERTAKING = 4;
 
   /** From which the timers of tasks are rows by time, and may have names. */
   public static final int TIMED_ROWS = 6;
+
+  /** The level from which an operator chain takes one slot, instead of one slot for each task. */
+  public static final int CHAIN_SLOTS = 8;
 
   private FormatLevel() {}
 

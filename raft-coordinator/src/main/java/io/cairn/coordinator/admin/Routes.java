@@ -98,7 +98,7 @@ final class Routes {
     add(VIEWER, "GET jobs/*/checkpoints", of.reads::checkpoints);
     add(VIEWER, "GET jobs/*/checkpoints/*", of.reads::checkpoint);
     add(VIEWER, "GET jobs/*/savepoints", of.reads::savepoints);
-    add(VIEWER, "GET jobs/*/logs", of.reads::logs);
+    add(VIEWER, "GET jobs/*/logs", call -> leader.onLeader(call, term -> of.reads.logs(call)));
     add(VIEWER, "GET jobs/*/bad-records", of.reads::badRecords);
     add(VIEWER, "GET jobs/*/settings", of.reads::settings);
     add(VIEWER, "GET jobs/*/movement", call -> of.movements.movement(call, of.paces::recent));

@@ -182,11 +182,14 @@ public final class StateAlarms {
   }
 
   private Alarm notRunning(JobState job) {
-    int tasks = job.spec().graph().taskCount();
+    int needed = Slots.needed(state, job.spec().graph());
+    // The slots of the job's own failover regions that still run are part of what it needs.
+    boolean partlyRuns = job.attempt() != null && job.attempt().isPartlyDown();
+    long free = partlyRuns ? Slots.free(state, Slots.usedExcept(state, job.id())) : freeSlots;
     boolean waits = job.status() == JobStatus.SUBMITTED || job.status() == JobStatus.RESTARTING;
-    if (waits && tasks > freeSlots) {
+    if (waits && needed > free) {
       return told(job, AlarmKind.JOB_NOT_RUNNING, "does not run: too few free slots")
-          .because("it needs " + tasks + ", " + freeSlots + " are free")
+          .because("it needs " + needed + ", " + free + " are free")
           .next("start another agent");
     }
     Optional<Alarm> failing = keepsFailing(job);

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.cfg.MutableConfigOverride;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
+import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.progress.JobFlow;
 import io.cairn.coordinator.progress.JobHealth;
@@ -27,6 +28,7 @@ public final class Json implements JsonSerializable {
   private static final ObjectMapper WRITER =
       JsonMapper.builder()
           .withConfigOverride(OperatorNode.class, without(Include.NON_DEFAULT))
+          .withConfigOverride(Edge.class, without(Include.NON_DEFAULT))
           .withConfigOverride(JobFlow.OperatorPace.class, without(Include.NON_NULL))
           .withConfigOverride(JobFlow.EdgePace.class, without(Include.NON_NULL))
           .withConfigOverride(JobHealth.Sink.class, without(Include.NON_NULL))

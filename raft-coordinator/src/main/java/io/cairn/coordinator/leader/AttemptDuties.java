@@ -1,6 +1,8 @@
 package io.cairn.coordinator.leader;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.OperatorChains;
+import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointState;
@@ -73,14 +75,16 @@ final class AttemptDuties {
   private static Optional<List<Placement>> place(
       LeaderView view, JobState job, List<AgentState> present, boolean kept) {
     Map<AgentId, Integer> taken = view.takenExcept(job.id());
+    OperatorChains chains = Slots.chains(view.state(), job.spec().graph());
     if (kept) {
-      return TaskPlacement.place(job, present, taken, task -> view.keeper(job, present, task));
+      return TaskPlacement.place(
+          job, chains, present, taken, task -> view.keeper(job, present, task));
     }
     List<AgentState> roomy =
         present.stream().filter(agent -> !view.seen(agent).said().diskFull()).toList();
-    return TaskPlacement.place(job, linked(view, roomy), taken, task -> null)
-        .or(() -> TaskPlacement.place(job, linked(view, present), taken, task -> null))
-        .or(() -> TaskPlacement.place(job, present, taken, task -> null));
+    return TaskPlacement.place(job, chains, linked(view, roomy), taken, task -> null)
+        .or(() -> TaskPlacement.place(job, chains, linked(view, present), taken, task -> null))
+        .or(() -> TaskPlacement.place(job, chains, present, taken, task -> null));
   }
 
   /** Without those that the most others are cut off from, until each of the rest reaches each. */

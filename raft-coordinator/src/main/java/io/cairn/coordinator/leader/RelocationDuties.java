@@ -1,6 +1,8 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.coordinator.checkpoint.graph.OperatorChains;
 import io.cairn.coordinator.checkpoint.rules.DrainRules;
+import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
@@ -35,7 +37,9 @@ final class RelocationDuties {
         others.add(agent);
       }
     }
-    return TaskPlacement.place(job, others, view.takenExcept(job.id()), task -> null).isPresent();
+    OperatorChains chains = Slots.chains(view.state(), job.spec().graph());
+    return TaskPlacement.place(job, chains, others, view.takenExcept(job.id()), task -> null)
+        .isPresent();
   }
 
   /** One that was aborted is not asked for again at once. */

@@ -3,6 +3,7 @@ package io.cairn.coordinator.leader;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorChains;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,16 +19,18 @@ final class TaskGroups {
   private TaskGroups() {}
 
   /** All tasks, each in one group, ascending within it; {@code share}: the most in one part. */
-  static List<List<Integer>> of(JobGraph graph, int share) {
+  static List<List<Integer>> of(JobGraph graph, OperatorChains chains, int share) {
     FailoverRegions parts = new FailoverRegions(graph);
     Map<Integer, List<Integer>> whole = new TreeMap<>();
+    Map<Integer, Integer> slots = new TreeMap<>();
     for (int task = 0; task < graph.taskCount(); task++) {
       whole.computeIfAbsent(parts.of(task), part -> new ArrayList<>()).add(task);
+      slots.merge(parts.of(task), chains.isHead(task) ? 1 : 0, Integer::sum);
     }
     List<List<Integer>> groups = new ArrayList<>();
     for (List<Integer> chain : of(graph)) {
       List<Integer> part = whole.get(parts.of(chain.get(0)));
-      if (part == null || part.size() > share) {
+      if (part == null || slots.getOrDefault(parts.of(chain.get(0)), 0) > share) {
         groups.add(chain);
       } else if (part.get(0).equals(chain.get(0))) {
         groups.add(part);

@@ -1,5 +1,6 @@
 package io.cairn.coordinator.leader;
 
+import io.cairn.coordinator.checkpoint.graph.OperatorChains;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>While the blob store is known to lack files of the job, a copy counts for more than the share.
  */
 final class TaskPlacement {
+  private final OperatorChains chains;
   private final SortedMap<AgentId, Room> rooms = new TreeMap<>();
 
   private static final class Room {
@@ -36,7 +39,9 @@ final class TaskPlacement {
     }
   }
 
-  private TaskPlacement(List<AgentState> agents, Map<AgentId, Integer> used) {
+  private TaskPlacement(
+      OperatorChains chains, List<AgentState> agents, Map<AgentId, Integer> used) {
+    this.chains = chains;
     for (AgentState agent : agents) {
       int free = agent.slots() - used.getOrDefault(agent.id(), 0);
       rooms.put(agent.id(), new Room(new Placement(agent.id(), agent.incarnation()), free));
@@ -53,33 +58,36 @@ final class TaskPlacement {
    */
   static Optional<List<Placement>> place(
       JobState job,
+      OperatorChains chains,
       List<AgentState> agents,
       Map<AgentId, Integer> used,
       IntFunction<@Nullable AgentId> keepers) {
-    return new TaskPlacement(agents, used).place(job, keepers);
+    return new TaskPlacement(chains, agents, used).place(job, keepers);
   }
 
   private Optional<List<Placement>> place(JobState job, IntFunction<@Nullable AgentId> keepers) {
     int tasks = job.spec().graph().taskCount();
     Placement[] places = new Placement[tasks];
-    int missing = tasks - stay(job, places);
+    stay(job, places);
+    long missing = IntStream.range(0, tasks).filter(task -> needsSlot(task, places)).count();
     long free =
         rooms.values().stream().mapToLong(room -> Math.max(0, room.free - room.taken)).sum();
     if (free < missing) {
       return Optional.empty();
     }
-    int share = (tasks + rooms.size() - 1) / Math.max(1, rooms.size());
+    int share = (chains.count() + rooms.size() - 1) / Math.max(1, rooms.size());
     boolean lost = !job.files().missing().all().isEmpty();
     for (int task = 0; task < tasks; task++) {
-      AgentId keeper = places[task] == null ? keepers.apply(task) : null;
+      int head = chains.headOf(task);
+      AgentId keeper = places[head] == null ? keepers.apply(task) : null;
       Room room = keeper == null ? null : rooms.get(keeper);
       if (room != null && room.taken < room.free && (lost || room.taken < share)) {
-        places[task] = take(room);
+        places[head] = take(room);
       }
     }
     List<List<Integer>> homeless = new ArrayList<>();
-    for (List<Integer> whole : TaskGroups.of(job.spec().graph(), share)) {
-      List<Integer> group = whole.stream().filter(task -> places[task] == null).toList();
+    for (List<Integer> whole : TaskGroups.of(job.spec().graph(), chains, share)) {
+      List<Integer> group = whole.stream().filter(task -> needsSlot(task, places)).toList();
       if (group.isEmpty()) {
         continue;
       }
@@ -95,30 +103,38 @@ final class TaskPlacement {
       for (int task : group) {
         Room room = together == null ? leastLoaded(1) : together;
         if (room == null) {
-          throw new IllegalStateException("more tasks than free slots, though they were counted");
+          throw new IllegalStateException("more chains than free slots, though they were counted");
         }
         places[task] = take(room);
+      }
+    }
+    for (int task = 0; task < tasks; task++) {
+      if (places[task] == null) {
+        places[task] = places[chains.headOf(task)];
       }
     }
     return Optional.of(List.of(places));
   }
 
+  /** Returns whether the task is the head of a chain that has no place yet. */
+  private boolean needsSlot(int task, Placement[] places) {
+    return places[task] == null && chains.isHead(task);
+  }
+
   /** Tasks that go on while others begin anew stay where they are; how many these are. */
-  private int stay(JobState job, Placement[] places) {
-    int staying = 0;
+  private void stay(JobState job, Placement[] places) {
     List<Placement> running = job.status().hasLiveAttempt() ? List.of() : Slots.of(job);
     for (int task = 0; task < running.size(); task++) {
       Placement at = running.get(task);
       if (!at.equals(Placement.NOWHERE)) {
         places[task] = at;
-        staying++;
+
         Room room = rooms.get(at.agent());
-        if (room != null) {
+        if (room != null && chains.takesSlot(task, running)) {
           room.taken++;
         }
       }
     }
-    return staying;
   }
 
   /** That of the first of them, if it has slots for all. */

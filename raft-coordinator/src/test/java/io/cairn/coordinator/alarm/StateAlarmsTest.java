@@ -222,6 +222,26 @@ class StateAlarmsTest {
         after(0, Scenario.submitted(wide)));
   }
 
+  @Test
+  void fromLevel8OnAJobNeedsASlotForEachChain() {
+    Scenario wide =
+        Scenario.submitted(Samples.pipeline("wide", 41)).then(new Event.FormatRaised(8));
+    assertEquals(
+        "critical wide: does not run: too few free slots; it needs 82, 80 are free",
+        after(0, wide));
+  }
+
+  @Test
+  void regionsThatStillRunDoNotCountAgainstTheirOwnJob() {
+    Scenario s =
+        Scenario.submitted(Samples.apart("wide", 40))
+            .then(new Event.FormatRaised(8))
+            .then(Samples.start(1, 0, 0, 80, Scenario.PLACE))
+            .allRunning(1);
+    s.then(Samples.register("a2", "smaller", 1)).then(Samples.status(1, 1, 0, TaskPhase.FAILED, 0));
+    assertEquals("warning wide: is RESTARTING; read/0 failed: why", after(0, s));
+  }
+
   private static Scenario failed() {
     Scenario scenario = Scenario.running(JOB);
     for (int attempt = 1; !scenario.job().status().isEnded(); attempt++) {

@@ -10,9 +10,13 @@ import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.StateMachine;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.Edge;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.BadRecordOverride;
 import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.state.RestoreWish;
@@ -49,6 +53,9 @@ class FormatLevelTest {
       var override = new BadRecordOverride("read", BadRecordOverride.Action.DEAD_LETTER, 5, "ada");
       events.add(new Event.BadRecordsOverridden("bad", new JobId(3), override));
     }
+    if (level >= 8) {
+      events.addAll(chainsThatFillAnAgent());
+    }
     return StateMachine.apply(ClusterState.empty(), new Batch(5, 1_700_000_000_000L, events))
         .next();
   }
@@ -83,6 +90,25 @@ class FormatLevelTest {
             "second",
             Samples.sourceOnly("changed"),
             RestoreWish.continuing(List.of("read/position"))));
+  }
+
+  /** Three tasks in two chains get the two slots of agent a3, and then one of them fails. */
+  private static List<Event> chainsThatFillAnAgent() {
+    JobGraph graph =
+        new JobGraph(
+            List.of(
+                OperatorNode.of("read", OperatorNode.Kind.SOURCE, 1),
+                OperatorNode.of("write", OperatorNode.Kind.SINK, 1),
+                OperatorNode.of("late", OperatorNode.Kind.SINK, 1)),
+            List.of(
+                new Edge("read", "write", Edge.Partitioning.FORWARD),
+                new Edge("read", "late", Edge.Partitioning.FORWARD, true, "too-late")),
+            8);
+    return List.of(
+        Samples.register("a3", "n3", 2),
+        new Event.SubmitJob("chains", Samples.spec("chains", graph, Samples.POLICY)),
+        Samples.start(4, 0, 0, 3, new Placement(new AgentId("a3"), new Incarnation(3))),
+        Samples.status(4, 1, 0, TaskPhase.FAILED, 0));
   }
 
   private static byte[] snapshot(ClusterState state) throws IOException {
@@ -122,6 +148,17 @@ class FormatLevelTest {
     RestoreOrigin origin = at(6).job(new JobId(3)).savepoints().origin();
     assertTrue(origin.unproven());
     assertEquals(List.of("read/position"), origin.droppedStates());
+  }
+
+  @Test
+  void aSnapshotOfLevel8HasTheDetailsOfEdgesAndTheTimeOfAReason() throws Exception {
+    JobState job =
+        SnapshotCodec.read(new ByteArrayInputStream(golden("snapshot-level-8.txt")))
+            .existing(new JobId(4));
+    assertEquals(
+        new Edge("read", "late", Edge.Partitioning.FORWARD, true, "too-late"),
+        job.spec().graph().edges().get(1));
+    assertEquals(1_700_000_000_000L, job.counters().reasonWallMillis());
   }
 
   @Test

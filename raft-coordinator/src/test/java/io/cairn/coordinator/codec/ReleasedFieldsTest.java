@@ -24,8 +24,11 @@ import org.junit.jupiter.api.Test;
  * so records and components may be renamed.
  */
 class ReleasedFieldsTest {
-  /** Raise it with each release that has a new level, and add the lines that the test then asks. */
-  private static final int RELEASED_LEVEL = 6;
+  /**
+   * The highest level whose fields are frozen. When you raise it, add the lines that the test asks
+   * for.
+   */
+  private static final int RELEASED_LEVEL = 7;
 
   private final Schema schema = SchemaBuilder.stored();
 

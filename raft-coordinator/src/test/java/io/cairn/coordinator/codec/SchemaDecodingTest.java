@@ -11,6 +11,7 @@ import io.cairn.coordinator.checkpoint.Samples;
 import io.cairn.coordinator.checkpoint.Scenario;
 import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.snapshot.Ack;
@@ -149,6 +150,11 @@ class SchemaDecodingTest {
     CheckpointId checkpoint = new CheckpointId(1);
     OperatorNode fixed = new OperatorNode("read", OperatorNode.Kind.SOURCE, 1, true);
     JobGraph graph = new JobGraph(List.of(fixed), List.of(), 8);
+    JobGraph withSideOutput =
+        new JobGraph(
+            List.of(fixed, OperatorNode.of("write", OperatorNode.Kind.SINK, 1)),
+            List.of(new Edge("read", "write", Edge.Partitioning.FORWARD, true, "late")),
+            8);
     SnapshotHandle handle = SnapshotHandle.inline(new byte[] {1}, 1);
     SnapshotStats stats =
         SnapshotStats.of(LongStream.rangeClosed(1, SnapshotStats.COUNT).toArray());
@@ -164,6 +170,7 @@ class SchemaDecodingTest {
         new Event.BadRecordsOverridden("bad", job, skip),
         new Event.FilesMissing(job, List.of(Samples.segment(1, 1, "lost"))),
         new Event.AgentRemoved("remove", new AgentId("a2"), "ada"),
+        new Event.SubmitJob("side", Samples.spec("side", withSideOutput, Samples.POLICY)),
         new Event.TaskStatusUpdate(
             job, attempt, 0, TaskPhase.FAILED, checkpoint, "why", SalvageWait.NONE, true));
   }

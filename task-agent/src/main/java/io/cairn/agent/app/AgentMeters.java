@@ -149,7 +149,7 @@ final class AgentMeters {
         uploader::unfinished);
     // The older name is also that of all slots of the cluster, on a coordinator.
     for (String name : List.of("agent.slots", "slots")) {
-      metrics.gauge(name, "How many tasks may run here", () -> slots);
+      metrics.gauge(name, "Slots of this agent; an operator chain takes one", () -> slots);
     }
   }
 

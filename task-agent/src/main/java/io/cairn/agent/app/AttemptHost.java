@@ -125,7 +125,7 @@ final class AttemptHost implements HostedJobs.Host {
   /** On a worker. */
   private void prepare() {
     int held = services.stuck().count();
-    if (held > 0 && held + placedHere() > services.slots()) {
+    if (held > 0 && held + DeploymentSlots.on(services.agentId(), deploy) > services.slots()) {
       String reason =
           held
               + " of "
@@ -154,12 +154,6 @@ final class AttemptHost implements HostedJobs.Host {
       TaskFailure failure = new TaskFailure(known.task(), reason, null, false, incurable);
       services.agentThread().execute(() -> failed(failure, known.damagedCheckpoint()));
     }
-  }
-
-  private long placedHere() {
-    return deploy.getPlacesList().stream()
-        .filter(place -> place.getAgentId().equals(services.agentId()))
-        .count();
   }
 
   private void start(AttemptPreparation.Prepared prepared) {

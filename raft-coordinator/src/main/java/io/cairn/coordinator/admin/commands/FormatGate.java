@@ -1,12 +1,16 @@
 package io.cairn.coordinator.admin.commands;
 
 import io.cairn.coordinator.checkpoint.event.Event;
+import io.cairn.coordinator.checkpoint.graph.Edge;
+import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.codec.RequiredLevel;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.protocol.FormatLevel;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -40,6 +44,31 @@ final class FormatGate {
       return declared.max(new RequiredLevel(RestoreOrigin.PROOF_LEVEL, "dropping a single state"));
     }
     return declared;
+  }
+
+  /**
+   * Returns a submission whose edges the cluster can store. Below format level 8, an edge cannot
+   * say that it is unchained or name its side output. A job runs without that information, so the
+   * submission is not refused. If the level is not raised in time, the information is dropped.
+   */
+  static CompletableFuture<Event> fitted(ReplicatedState replica, Event.SubmitJob submit) {
+    JobGraph graph = submit.spec().graph();
+    List<Edge> plain =
+        graph.edges().stream()
+            .map(edge -> new Edge(edge.from(), edge.to(), edge.partitioning()))
+            .toList();
+    if (plain.equals(graph.edges())) {
+      return CompletableFuture.completedFuture(submit);
+    }
+    JobSpec older =
+        submit.spec().withGraph(new JobGraph(graph.operators(), plain, graph.keyGroups()));
+    Event withoutDetails = new Event.SubmitJob(submit.requestId(), older, submit.restore());
+    // If the job needs a higher level anyway, waiting here too would use up the request's time.
+    if (required(withoutDetails).level() > replica.state().members().format()) {
+      return CompletableFuture.completedFuture(submit);
+    }
+    return open(replica, submit)
+        .handle((level, refusal) -> refusal == null ? submit : withoutDetails);
   }
 
   private static CompletableFuture<Integer> await(

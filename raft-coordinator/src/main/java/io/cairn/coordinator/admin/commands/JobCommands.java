@@ -30,8 +30,11 @@ public final class JobCommands {
         wanted.restore() == null
             ? RestoreWish.continuing(List.of())
             : wanted.restore().find(command.replica().state());
-    Event event = new Event.SubmitJob(requestId, spec, wish);
-    return secrets.unlessIn(spec, () -> command.propose(event, "jobId"));
+    return secrets.unlessIn(
+        spec,
+        () ->
+            FormatGate.fitted(command.replica(), new Event.SubmitJob(requestId, spec, wish))
+                .thenCompose(event -> command.propose(event, "jobId")));
   }
 
   /** What the records of a job refuse is the job's fault, and not that of one field. */

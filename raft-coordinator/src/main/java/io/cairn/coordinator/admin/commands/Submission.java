@@ -8,6 +8,7 @@ import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.Setting;
+import io.cairn.coordinator.checkpoint.value.Text;
 import io.cairn.coordinator.http.Body.MayLack;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +30,25 @@ record Submission(
   private static final CheckpointPolicy DEFAULT_POLICY =
       new CheckpointPolicy(10_000, 600_000, 0, 3, 10, 1_000);
 
+  /** An edge in a request. Clients of older releases send neither of the last two fields. */
+  record GraphEdge(
+      String from,
+      String to,
+      Edge.Partitioning partitioning,
+      boolean unchained,
+      @MayLack String side) {
+    Edge checked() {
+      return new Edge(from, to, partitioning, unchained, Text.cut(side, Text.MAX_NAME_LENGTH));
+    }
+  }
+
   record Graph(
-      List<OperatorNode> operators, List<Edge> edges, @MayLack @Nullable Integer keyGroups) {
+      List<OperatorNode> operators, List<GraphEdge> edges, @MayLack @Nullable Integer keyGroups) {
     JobGraph checked() {
-      return new JobGraph(operators, edges, keyGroups == null ? DEFAULT_KEY_GROUPS : keyGroups);
+      return new JobGraph(
+          operators,
+          edges.stream().map(GraphEdge::checked).toList(),
+          keyGroups == null ? DEFAULT_KEY_GROUPS : keyGroups);
     }
   }
 

@@ -2,6 +2,7 @@ package io.cairn.coordinator.admin.views;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorChains;
 import io.cairn.coordinator.checkpoint.rules.Slots;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
@@ -65,6 +66,7 @@ public record ClusterJson(
       int port,
       int slots,
       int usedSlots,
+      int tasks,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) long since,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DrainJson drain) {}
 
@@ -121,7 +123,7 @@ public record ClusterJson(
   static final JsonCache.View<AgentParts> AGENTS = new JsonCache.View<>(ClusterJson::agents);
 
   /** All that {@link #AGENTS} is made of. */
-  record AgentParts(HashedMap<AgentId, AgentState> agents, List<JobParts> jobs)
+  record AgentParts(HashedMap<AgentId, AgentState> agents, List<JobParts> jobs, Integer formatLevel)
       implements JsonCache.Parts {
     static AgentParts of(ClusterState state) {
       List<JobParts> jobs = new ArrayList<>();
@@ -131,7 +133,7 @@ public record ClusterJson(
           jobs.add(new JobParts(job.spec().graph(), attempt));
         }
       }
-      return new AgentParts(state.agents(), jobs);
+      return new AgentParts(state.agents(), jobs, state.members().format());
     }
   }
 
@@ -139,11 +141,16 @@ public record ClusterJson(
 
   private static List<AgentJson> agents(AgentParts parts) {
     Map<Placement, Integer> used = new HashMap<>();
+    Map<Placement, Integer> tasks = new HashMap<>();
     for (JobParts job : parts.jobs()) {
-      Slots.of(job.graph(), job.attempt()).forEach(place -> used.merge(place, 1, Integer::sum));
+      List<Placement> places = Slots.of(job.graph(), job.attempt());
+      places.forEach(place -> tasks.merge(place, 1, Integer::sum));
+      Slots.taken(OperatorChains.of(job.graph(), parts.formatLevel()), places)
+          .forEach(slot -> used.merge(slot, 1, Integer::sum));
     }
     List<AgentJson> views = new ArrayList<>();
     for (AgentState agent : parts.agents().values()) {
+      Placement place = new Placement(agent.id(), agent.incarnation());
       views.add(
           new AgentJson(
               agent.id().value(),
@@ -152,7 +159,8 @@ public record ClusterJson(
               agent.dataHost(),
               agent.dataPort(),
               agent.slots(),
-              used.getOrDefault(new Placement(agent.id(), agent.incarnation()), 0),
+              used.getOrDefault(place, 0),
+              tasks.getOrDefault(place, 0),
               agent.sinceWallMillis(),
               DrainJson.of(agent.drain())));
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.cairn.coordinator.checkpoint.graph.Edge;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorChains;
 import io.cairn.coordinator.checkpoint.graph.OperatorNode;
 import io.cairn.coordinator.checkpoint.rules.HoldRules;
 import io.cairn.coordinator.checkpoint.rules.Slots;
@@ -58,9 +59,11 @@ public record JobJson(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long since,
     long attempt,
     int tasks,
+    int slots,
     int runningTasks,
     long restarts,
     String reason,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) long reasonAt,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String waitsFor,
     long lastCompleted,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long lastCompletedAt,
@@ -180,11 +183,12 @@ public record JobJson(
    *     its pace follows the clock
    * @param placement in the answer about one job
    */
-  record Parts(JobState job, @Nullable ClusterState state, @Nullable Json placement)
+  record Parts(
+      JobState job, Integer formatLevel, @Nullable ClusterState state, @Nullable Json placement)
       implements JsonCache.Parts {
     static Parts of(ClusterState state, JobState job, @Nullable Json placement) {
       boolean alone = !waits(job) && !job.policy().hasGoal();
-      return new Parts(job, alone ? null : state, placement);
+      return new Parts(job, state.members().format(), alone ? null : state, placement);
     }
   }
 
@@ -225,9 +229,11 @@ public record JobJson(
         since == 0 ? null : since,
         job.attemptNumber().value(),
         job.spec().graph().taskCount(),
+        OperatorChains.of(job.spec().graph(), parts.formatLevel()).count(),
         Slots.running(job),
         job.counters().restarts(),
         job.reason(),
+        job.counters().reasonWallMillis(),
         waitsFor(state, job),
         job.newestCompleted().value(),
         completedAt(job),
@@ -253,9 +259,7 @@ public record JobJson(
     if (job.status() == JobStatus.HELD) {
       return HoldRules.wayOut(job);
     }
-    return state != null && waits(job)
-        ? Slots.lack(state, job, job.spec().graph().taskCount())
-        : null;
+    return state != null && waits(job) ? Slots.lack(state, job, job.spec().graph()) : null;
   }
 
   private static boolean waits(JobState job) {

@@ -2,10 +2,29 @@ package io.cairn.coordinator.checkpoint.graph;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
+import io.cairn.coordinator.checkpoint.value.Hash64;
+import io.cairn.coordinator.checkpoint.value.Text;
 
-/** Records flow from one operator to another. */
+/**
+ * An edge of a job's graph, along which records flow from one operator to another. Two operators
+ * may be connected by several edges.
+ *
+ * @param from the id of the sending operator
+ * @param to the id of the receiving operator
+ * @param partitioning how the records are distributed over the receiver's tasks
+ * @param unchained whether the job keeps the two operators in separate threads, although the edge
+ *     is a forward edge
+ * @param side the name of the side output at which the edge begins, or an empty string for the main
+ *     output
+ */
 public record Edge(
-    @Field(1) String from, @Field(2) String to, @Field(3) Partitioning partitioning) {
+    @Field(1) String from,
+    @Field(2) String to,
+    @Field(3) Partitioning partitioning,
+    @Field(value = 4, level = OperatorChains.FORMAT_LEVEL, feature = "an edge that is not chained")
+        boolean unchained,
+    @Field(value = 5, level = OperatorChains.FORMAT_LEVEL, feature = "the name of a side output")
+        String side) {
   /** Which task of the next operator gets a record. */
   public enum Partitioning implements Coded {
     /** Task i to task i; both parallelisms are equal. */
@@ -14,5 +33,26 @@ public record Edge(
     HASH,
     /** Round robin. */
     REBALANCE
+  }
+
+  /** Checks the length of the side output's name. */
+  public Edge {
+    Text.name("the name of a side output", side);
+  }
+
+  /** Creates an edge that begins at the main output and allows chaining. */
+  public Edge(String from, String to, Partitioning partitioning) {
+    this(from, to, partitioning, false, "");
+  }
+
+  /** Adds the edge to a hash. Fields of later format levels count only if they are set. */
+  public void addTo(Hash64 hash) {
+    hash.add(from).add(to).add(partitioning.code());
+    if (unchained) {
+      hash.add("unchained");
+    }
+    if (!side.isEmpty()) {
+      hash.add("side").add(side);
+    }
   }
 }

@@ -118,12 +118,11 @@ public final class AttemptRules {
       return "the placement has " + placement.size() + " tasks, the job has " + tasks;
     }
     List<Placement> running = job.status().hasLiveAttempt() ? List.of() : Slots.of(job);
-    Map<AgentId, Integer> wanted = new TreeMap<>();
+
     for (int task = 0; task < tasks; task++) {
       Placement place = placement.get(task);
       Placement now = running.isEmpty() ? Placement.NOWHERE : running.get(task);
       if (now.equals(place)) {
-        wanted.merge(place.agent(), 1, Integer::sum);
         continue; // also on an agent that is to have no more tasks
       }
       if (!now.equals(Placement.NOWHERE)) {
@@ -136,7 +135,10 @@ public final class AttemptRules {
             + " is not registered as incarnation "
             + place.incarnation();
       }
-      wanted.merge(place.agent(), 1, Integer::sum);
+    }
+    Map<AgentId, Integer> wanted = new TreeMap<>();
+    for (Placement slot : Slots.taken(Slots.chains(state, job.spec().graph()), placement)) {
+      wanted.merge(slot.agent(), 1, Integer::sum);
     }
     Map<AgentId, Integer> used = Slots.usedExcept(state, job.id());
     for (Map.Entry<AgentId, Integer> entry : wanted.entrySet()) {

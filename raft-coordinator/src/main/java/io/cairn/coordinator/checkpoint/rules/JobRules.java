@@ -63,13 +63,13 @@ final class JobRules {
     long due = state.elapsedMillis() + waitMillis;
     JobState failed =
         now.withStatus(to)
-            .withReason(cause.detail())
             .withAttempt(
                 down.isEmpty()
                     ? attempt.withStatus(AttemptStatus.FAILED)
                     : attempt.partlyDown(down, now.spec().graph()))
             .withCounters(now.counters().plusRestart(state.elapsedMillis()))
-            .withBudget(new RestartBudget(before + 1, due < 0 ? Long.MAX_VALUE : due));
+            .withBudget(new RestartBudget(before + 1, due < 0 ? Long.MAX_VALUE : due))
+            .withReasonAt(cause.detail(), state.wallMillis());
     return state.with(failed);
   }
 
@@ -111,7 +111,9 @@ final class JobRules {
     JobState now = next.existing(job.id());
     AttemptState attempt = now.attempt();
     JobState ended =
-        now.withStatus(how).withReason(Text.reason(reason)).withScale(now.scale().withWish(null));
+        now.withStatus(how)
+            .withReasonAt(Text.reason(reason), state.wallMillis())
+            .withScale(now.scale().withWish(null));
     return next.with(
         attempt == null ? ended : ended.withAttempt(attempt.withStatus(AttemptStatus.ENDED)));
   }

@@ -51,7 +51,7 @@ final class RescaleRules {
     if (graph.equals(job.spec().graph())) {
       return Verdict.accepted(state, attempt);
     }
-    String lack = Slots.lack(state, job, graph.taskCount());
+    String lack = Slots.lack(state, job, graph);
     if (lack != null) {
       return Verdict.conflict(state, lack);
     }
@@ -142,7 +142,7 @@ final class RescaleRules {
     if (completed.kind() != CheckpointKind.RESCALE || !isWaiting(job)) {
       return state;
     }
-    ClusterState over = over(state, job, job.reason(), REPLACED);
+    ClusterState over = over(state, job, REPLACED);
     return over.with(switched(over.existing(id)));
   }
 
@@ -172,11 +172,16 @@ final class RescaleRules {
    * want acks cannot complete.
    */
   static ClusterState over(ClusterState state, JobState job, String reason, AbortCause cause) {
+    JobState explained = job.withReasonAt(Text.reason(reason), state.wallMillis());
+    return over(state.with(explained), explained, cause);
+  }
+
+  /** Ends the attempt in the same way, but keeps the job's earlier reason and its time. */
+  private static ClusterState over(ClusterState state, JobState job, AbortCause cause) {
     ClusterState next = Ending.abortAll(state, job, open -> open.status().wantsAcks(), cause);
     JobState held =
         next.existing(job.id())
             .withStatus(JobStatus.RESTARTING)
-            .withReason(Text.reason(reason))
             .withBudget(new RestartBudget(0, state.elapsedMillis()));
     AttemptState attempt = job.attempt();
     return next.with(
@@ -190,12 +195,12 @@ final class RescaleRules {
     if (wish == null || needsForeign(job)) {
       return state;
     }
-    int tasks = job.spec().graph().withParallelism(wish.parallelism()).taskCount();
-    String lack = Slots.lack(state, job, tasks);
+    String lack = Slots.lack(state, job, job.spec().graph().withParallelism(wish.parallelism()));
     return state.with(
         lack == null
             ? switched(job)
-            : job.withReason(Text.reason(job.reason() + "; not rescaled: " + lack))
+            : job.withReasonAt(
+                    Text.reason(job.reason() + "; not rescaled: " + lack), state.wallMillis())
                 .withScale(job.scale().withWish(null)));
   }
 

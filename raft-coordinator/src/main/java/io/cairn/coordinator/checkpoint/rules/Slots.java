@@ -2,6 +2,7 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.graph.FailoverRegions;
 import io.cairn.coordinator.checkpoint.graph.JobGraph;
+import io.cairn.coordinator.checkpoint.graph.OperatorChains;
 import io.cairn.coordinator.checkpoint.state.AgentState;
 import io.cairn.coordinator.checkpoint.state.AttemptState;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
@@ -19,6 +20,31 @@ import org.jspecify.annotations.Nullable;
 public final class Slots {
   private Slots() {}
 
+  /** Returns the chains of a graph as the cluster counts them at its present format level. */
+  public static OperatorChains chains(ClusterState state, JobGraph graph) {
+    return OperatorChains.of(graph, state.members().format());
+  }
+
+  /** Returns how many slots a job with this graph needs. */
+  public static int needed(ClusterState state, JobGraph graph) {
+    return chains(state, graph).count();
+  }
+
+  /**
+   * Returns one element for each slot that the tasks of a job take, which names the slot's agent.
+   *
+   * @param places where each task runs, as {@link #of(JobState)} returns it
+   */
+  public static List<Placement> taken(OperatorChains chains, List<Placement> places) {
+    List<Placement> slots = new ArrayList<>();
+    for (int task = 0; task < places.size(); task++) {
+      if (!places.get(task).equals(Placement.NOWHERE) && chains.takesSlot(task, places)) {
+        slots.add(places.get(task));
+      }
+    }
+    return slots;
+  }
+
   /** Taken slots per agent; agents without any are absent. */
   public static SortedMap<AgentId, Integer> used(ClusterState state) {
     return count(state, null);
@@ -30,11 +56,12 @@ public final class Slots {
   }
 
   /** Why so many tasks of the job cannot be placed now, and what to do; null when they can. */
-  public static @Nullable String lack(ClusterState state, JobState job, int tasks) {
+  public static @Nullable String lack(ClusterState state, JobState job, JobGraph graph) {
+    int needed = needed(state, graph);
     long free = free(state, usedExcept(state, job.id()));
-    return tasks <= free
+    return needed <= free
         ? null
-        : tasks + " slots are needed, " + free + " are there for it; start another agent first";
+        : needed + " slots are needed, " + free + " are there for it; start another agent first";
   }
 
   /** Of the agents that may get tasks, beside those that are used. */
@@ -52,9 +79,10 @@ public final class Slots {
     SortedMap<AgentId, Integer> used = new TreeMap<>();
     for (JobState job : state.jobs().values()) {
       if (!job.id().equals(except)) {
-        for (Placement place : of(job)) {
-          if (!place.equals(Placement.NOWHERE)) {
-            used.merge(place.agent(), 1, Integer::sum);
+        List<Placement> places = of(job);
+        if (!places.isEmpty()) {
+          for (Placement slot : taken(chains(state, job.spec().graph()), places)) {
+            used.merge(slot.agent(), 1, Integer::sum);
           }
         }
       }

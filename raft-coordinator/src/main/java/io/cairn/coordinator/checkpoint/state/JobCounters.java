@@ -32,11 +32,13 @@ public record JobCounters(
             level = 5,
             ignorable = true)
         FailureGap failures,
-    @Field(42) long statusSinceWallMillis)
+    @Field(42) long statusSinceWallMillis,
+    @Field(value = 51, level = 8, ignorable = true) long reasonWallMillis)
     implements JobCountersEdit.With {
   /** Of a new job. */
   public static final JobCounters ZERO =
-      new JobCounters(CheckpointId.NONE, Attempt.NONE, 0, 0, 0, Restores.NONE, FailureGap.NONE, 0);
+      new JobCounters(
+          CheckpointId.NONE, Attempt.NONE, 0, 0, 0, Restores.NONE, FailureGap.NONE, 0, 0);
 
   public JobCounters plusCompleted() {
     return with().completed(completed + 1).done();

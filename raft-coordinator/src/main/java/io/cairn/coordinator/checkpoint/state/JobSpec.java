@@ -70,7 +70,7 @@ public record JobSpec(
     }
     hash.add(graph.operators().size());
     for (Edge edge : graph.edges()) {
-      hash.add(edge.from()).add(edge.to()).add(edge.partitioning().code());
+      edge.addTo(hash);
     }
     hash.add(graph.edges().size());
     arguments.forEach((key, value) -> hash.add(key).add(value));

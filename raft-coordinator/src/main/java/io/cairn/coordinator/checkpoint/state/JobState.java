@@ -163,6 +163,14 @@ public record JobState(
     return withSavepoints(savepoints.withScale(now));
   }
 
+  /** Returns a copy with another reason, and with the wall-clock time at which it arose. */
+  public JobState withReasonAt(String now, long wallMillis) {
+    return with()
+        .reason(now)
+        .counters(counters.withReasonWallMillis(now.isEmpty() ? 0 : wallMillis))
+        .done();
+  }
+
   @Override
   public JobState withSpec(JobSpec now) {
     return with().spec(now).specHash(now.computeHash()).done();

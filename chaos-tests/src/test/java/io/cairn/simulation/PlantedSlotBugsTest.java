@@ -1,0 +1,37 @@
+package io.cairn.simulation;
+
+import static net.bytebuddy.matcher.ElementMatchers.named;
+
+import java.util.Map;
+import net.bytebuddy.asm.MemberSubstitution;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Proves {@link SlotCheck} with bugs that are planted in the coordinators' count of slots. */
+@Tag("simulator")
+class PlantedSlotBugsTest {
+  private static final String CHAINS = "io.cairn.coordinator.checkpoint.graph.OperatorChains";
+
+  @RegisterExtension final PlantedBugs planted = new PlantedBugs();
+
+  @Test
+  void anUnchainedOperatorThatGetsNoSlot() throws Exception {
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "slots are miscounted",
+        Map.of(
+            CHAINS,
+            MemberSubstitution.relaxed().method(named("unchained")).stub().on(named("of"))));
+  }
+
+  @Test
+  void aChainedTaskThatTakesASlotOfItsOwn() throws Exception {
+    planted.mustBeFound(
+        Walk.CLUSTER,
+        "slots are miscounted",
+        Map.of(
+            CHAINS,
+            MemberSubstitution.relaxed().method(named("equals")).stub().on(named("takesSlot"))));
+  }
+}

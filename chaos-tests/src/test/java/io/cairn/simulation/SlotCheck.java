@@ -1,0 +1,50 @@
+package io.cairn.simulation;
+
+import io.cairn.coordinator.checkpoint.rules.Slots;
+import io.cairn.coordinator.checkpoint.state.ClusterState;
+import io.cairn.coordinator.checkpoint.state.JobState;
+import io.cairn.coordinator.checkpoint.state.Placement;
+import io.cairn.coordinator.checkpoint.value.AgentId;
+import io.cairn.protocol.FormatLevel;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Checks the coordinators' count of slots against the threads that the simulated agents run. */
+final class SlotCheck {
+  private SlotCheck() {}
+
+  static void observe(World world, ClusterState state) {
+    boolean byChain = state.members().format() >= FormatLevel.CHAIN_SLOTS;
+    Map<AgentId, Integer> slots = new TreeMap<>();
+    Map<AgentId, Integer> tasks = new TreeMap<>();
+    for (JobState job : state.jobs().values()) {
+      Graph graph = Graph.of(job.spec().graph());
+      List<Placement> places = Slots.of(job);
+      for (int task = 0; task < places.size(); task++) {
+        Placement place = places.get(task);
+        boolean chained = byChain && graph.isSink(task);
+        // An agent with room for both is always there, so not even older levels spread a chain.
+        Violation.unless(
+            !chained || place.equals(places.get(graph.inputs(task).get(0))),
+            "the chain of task %d of %s is spread over two agents",
+            task,
+            job.id());
+        if (!place.equals(Placement.NOWHERE)) {
+          tasks.merge(place.agent(), 1, Integer::sum);
+          slots.merge(place.agent(), chained ? 0 : 1, Integer::sum);
+        }
+      }
+    }
+    Map<AgentId, Integer> counted = Slots.used(state);
+    Violation.unless(slots.equals(counted), "slots are miscounted: %s, not %s", counted, slots);
+    slots.forEach(
+        (agent, used) -> {
+          int size = state.agent(agent).slots();
+          Violation.unless(used <= size, "agent %s uses %d of %d slots", agent, used, size);
+          if (tasks.get(agent) > size) {
+            world.count("agent runs more tasks than it has slots");
+          }
+        });
+  }
+}

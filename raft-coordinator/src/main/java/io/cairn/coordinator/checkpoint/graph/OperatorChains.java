@@ -1,0 +1,89 @@
+package io.cairn.coordinator.checkpoint.graph;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The operator chains of a job's graph. The tasks of a chain share one thread and one slot.
+ *
+ * <p>An operator is chained to its upstream operator if its only input is a forward edge that is
+ * not marked as {@link Edge#unchained}. Task i of the operator then belongs to the same chain as
+ * task i of the upstream operator. Agents form their threads by the same rule. This class is
+ * immutable.
+ */
+public final class OperatorChains {
+  /** The format level from which a chain takes one slot. Below it, every task takes a slot. */
+  public static final int FORMAT_LEVEL = 8;
+
+  private static final int NONE = -1;
+
+  /** For each task, the upstream task that it is chained to, or {@link #NONE}. */
+  private final int[] upstream;
+
+  private OperatorChains(int[] upstream) {
+    this.upstream = upstream;
+  }
+
+  /**
+   * Returns the chains as a cluster of this format level counts them. Below {@link #FORMAT_LEVEL},
+   * every task is a chain of its own.
+   */
+  public static OperatorChains of(JobGraph graph, int formatLevel) {
+    int[] upstream = new int[graph.taskCount()];
+    Arrays.fill(upstream, NONE);
+    if (formatLevel < FORMAT_LEVEL) {
+      return new OperatorChains(upstream);
+    }
+    Map<String, Integer> inputs = new HashMap<>();
+    graph.edges().forEach(edge -> inputs.merge(edge.to(), 1, Integer::sum));
+    for (Edge edge : graph.edges()) {
+      if (edge.partitioning() == Edge.Partitioning.FORWARD
+          && !edge.unchained()
+          && inputs.getOrDefault(edge.to(), 0) == 1) {
+        int from = graph.firstTask(edge.from());
+        int to = graph.firstTask(edge.to());
+        int parallelism = graph.operatorOf(to).parallelism();
+        for (int instance = 0; instance < parallelism; instance++) {
+          upstream[to + instance] = from + instance;
+        }
+      }
+    }
+    return new OperatorChains(upstream);
+  }
+
+  /** Returns the number of chains, which is the number of slots that the job needs. */
+  public int count() {
+    int count = 0;
+    for (int task = 0; task < upstream.length; task++) {
+      count += isHead(task) ? 1 : 0;
+    }
+    return count;
+  }
+
+  /** Returns whether the task is the first of its chain. */
+  public boolean isHead(int task) {
+    return upstream[task] == NONE;
+  }
+
+  /** Returns the first task of the chain that this task belongs to. */
+  public int headOf(int task) {
+    int head = task;
+    while (!isHead(head)) {
+      head = upstream[head];
+    }
+    return head;
+  }
+
+  /**
+   * Returns whether the task takes a slot of its own. It does unless it is chained to a task in the
+   * same place. A chain that was placed below {@link #FORMAT_LEVEL} may be spread over several
+   * agents, and then each of its pieces takes a slot.
+   *
+   * @param places where each task of the graph runs, in task order
+   */
+  public boolean takesSlot(int task, List<?> places) {
+    return isHead(task) || !places.get(upstream[task]).equals(places.get(task));
+  }
+}
