@@ -54,7 +54,7 @@ final class AsOfJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   @Override
   public void process(K key, L record, Output<O> out) throws Exception {
     Opened<L, R> of = opened();
-    long at = plan.firstAt().applyAsLong(record);
+    long at = of.clock().ofFirst(record);
     if (of.clock().isFirstOver(at, record, out)) {
       return;
     }
@@ -91,6 +91,7 @@ final class AsOfJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
       }
     }
     if (valid != null || plan.all()) {
+      of.clock().timestamp().set(at);
       out.emit(plan.result().apply(record, Optional.ofNullable(valid)));
     } else {
       of.unmatched().increment();
@@ -100,7 +101,7 @@ final class AsOfJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   @Override
   public void processOther(K key, R record, Output<O> out) throws Exception {
     Opened<L, R> of = opened();
-    long at = plan.secondAt().applyAsLong(record);
+    long at = of.clock().ofSecond(record);
     @Nullable List<Kept<R>> known = of.versions().get();
     List<Kept<R>> versions = new ArrayList<>(known == null ? List.of() : known);
     int place = versions.size();

@@ -100,7 +100,8 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
   }
 
   private static <T, K> boolean isMine(TaskContext context, KeyBy<T, K> keyBy, T record) {
-    return context.ownsKey(keyBy.selector().apply(record), keyBy.serializer());
+    K key = keyBy.selector().apply(record);
+    return key == null ? context.instance() == 0 : context.ownsKey(key, keyBy.serializer());
   }
 
   @Override

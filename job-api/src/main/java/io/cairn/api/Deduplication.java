@@ -10,6 +10,7 @@ final class Deduplication<K, T> implements KeyedOperator<K, T, T> {
   private static final int THE_ONE = 0;
 
   private final Optional<ToLongFunction<? super T>> at;
+  private final boolean eventTime;
   private final long withinMillis;
   private @Nullable Opened opened;
 
@@ -21,7 +22,8 @@ final class Deduplication<K, T> implements KeyedOperator<K, T, T> {
    *
    * @param at empty: the clock's
    */
-  Deduplication(Optional<ToLongFunction<? super T>> at, long withinMillis) {
+  Deduplication(boolean eventTime, Optional<ToLongFunction<? super T>> at, long withinMillis) {
+    this.eventTime = eventTime;
     this.at = at;
     this.withinMillis = withinMillis;
   }
@@ -31,8 +33,8 @@ final class Deduplication<K, T> implements KeyedOperator<K, T, T> {
     opened =
         new Opened(
             context.spans("passed", Serializers.integers(), Serializers.longs()),
-            context.clock(),
-            at.isPresent() ? context.eventClock() : null);
+            eventTime ? context.recordTimestamp()::get : context.clock(),
+            eventTime ? context.eventClock() : null);
   }
 
   @Override

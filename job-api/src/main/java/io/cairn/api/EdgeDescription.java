@@ -6,4 +6,5 @@ package io.cairn.api;
  * @param from the id of the operator that emits
  * @param to the id of the operator that receives
  */
+@Internal
 public record EdgeDescription(String from, String to, Partitioning partitioning) {}

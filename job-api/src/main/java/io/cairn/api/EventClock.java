@@ -5,6 +5,7 @@ package io.cairn.api;
  * of the task's thread only. Before anything is known it is {@link Long#MIN_VALUE}, and once the
  * input has ended {@link Long#MAX_VALUE}.
  */
+@Internal
 public interface EventClock {
 
   /** A record of the current key that is older is late. */

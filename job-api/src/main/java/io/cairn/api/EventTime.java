@@ -13,6 +13,7 @@ import java.util.function.ToLongFunction;
  * @param futureRecordsTo where records go that are far ahead of the clock; empty: they are kept
  * @param rewinds whether a restored watermark that is far ahead of the clock is set back
  */
+@Internal
 public record EventTime<T>(
     ToLongFunction<? super T> millisOf,
     Watermarks watermarks,

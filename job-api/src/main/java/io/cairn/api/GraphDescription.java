@@ -11,6 +11,7 @@ import java.util.List;
  * @param edges in the order in which they were defined
  * @param keyGroups how many key groups each keyed operator has
  */
+@Internal
 public record GraphDescription(
     List<OperatorDescription> operators, List<EdgeDescription> edges, int keyGroups) {
 

@@ -62,20 +62,20 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
 
   @Override
   public void process(K key, L record, Output<O> out) throws Exception {
-    long at = plan.firstAt().applyAsLong(record);
     Opened<L, R> of = opened();
+    long at = of.clock().ofFirst(record);
     if (of.clock().isFirstOver(at, record, out)) {
       return;
     }
     forget(of);
-    List<R> others = new ArrayList<>();
+    List<Kept<R>> others = new ArrayList<>();
     for (long span = spanOf(at + from); span <= spanOf(at + to); span++) {
       of.seconds()
           .forEach(
               span,
               other -> {
                 if (other.at() >= at + from && other.at() <= at + to) {
-                  others.add(other.value());
+                  others.add(other);
                 }
               });
     }
@@ -83,18 +83,21 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     if (of.alone() != null && others.isEmpty()) {
       of.alone().set(at + to + 1);
     }
-    plan.emit(record, others, out);
+    for (Kept<R> other : plan.once() && !others.isEmpty() ? others.subList(0, 1) : others) {
+      of.clock().timestamp().set(Math.max(at, other.at()));
+      out.emit(plan.result().apply(record, Optional.of(other.value())));
+    }
   }
 
   @Override
   public void processOther(K key, R record, Output<O> out) throws Exception {
-    long at = plan.secondAt().applyAsLong(record);
     Opened<L, R> of = opened();
+    long at = of.clock().ofSecond(record);
     if (of.clock().isSecondOver(at, record, out)) {
       return;
     }
     forget(of);
-    List<L> others = new ArrayList<>();
+    List<Kept<L>> others = new ArrayList<>();
     for (long span = spanOf(at - to); span <= spanOf(at - from); span++) {
       of.firsts()
           .replaceAll(
@@ -104,13 +107,14 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
                 if (!meets || (plan.once() && other.met())) {
                   return other;
                 }
-                others.add(other.value());
+                others.add(other);
                 return other.met() || !(plan.all() || plan.once()) ? other : other.meeting();
               });
     }
     of.seconds().add(spanOf(at), new Kept<>(at, true, record));
-    for (L other : others) {
-      out.emit(plan.result().apply(other, Optional.of(record)));
+    for (Kept<L> other : others) {
+      of.clock().timestamp().set(Math.max(at, other.at()));
+      out.emit(plan.result().apply(other.value(), Optional.of(record)));
     }
   }
 
@@ -129,6 +133,7 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
               alone.add(each.value());
               return each.meeting();
             });
+    opened().clock().timestamp().set(Math.max(at, at + to));
     for (L record : alone) {
       out.emit(plan.result().apply(record, Optional.empty()));
     }

@@ -1,50 +1,62 @@
 package io.cairn.api;
 
+import static io.cairn.api.JobGraphDraft.check;
+
+import io.cairn.api.JobGraphDraft.Added;
+import io.cairn.api.JobGraphDraft.Input;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the operators and edges of a job. Every problem is told at the call that makes it, by a
- * {@link JobDefinitionException}. For one thread, and for one definition.
+ * Defines a job. A definition begins with a {@link #source}, and goes on with the methods of the
+ * {@link Stream} that it returns:
+ *
+ * <pre>{@code
+ * job.parallelism(2)
+ *     .source("trips", kafka.source("trips", Messages.json(Trip.class)))
+ *     .withWatermarks(Trip::started, ofMinutes(1))
+ *     .filter(Trip::paid)
+ *     .keyBy(Trip::station, String.class)
+ *     .window(Windows.tumbling(ofHours(1)))
+ *     .aggregate("hourly", count(), Departures::of, Departures.class)
+ *     .sink("results", database.upsert(Departures.class, "departures", "station", "hour"));
+ * }</pre>
+ *
+ * <p>Sources, sinks and operators that may have state take an <em>id</em>. Checkpoints store state
+ * under that id, so it must be unique in the job and stay the same in later versions of the job. It
+ * matches {@code [a-z0-9][a-z0-9_-]{0,63}}.
+ *
+ * <p>A mistake in the definition throws a {@link JobDefinitionException}, if possible from the call
+ * that makes it. A builder is used by one thread, for one definition.
  */
 public final class JobBuilder {
   /** The number of key groups if none is set. It bounds the parallelism of keyed operators. */
   public static final int DEFAULT_KEY_GROUPS = 128;
 
-  /** The most key groups: their number is written in two bytes before each key. */
+  /** The greatest number of key groups. Each stored key begins with its group, in two bytes. */
   public static final int MAX_KEY_GROUPS = 32_768;
 
-  /** The most tasks of one job, here as in the coordinators. */
+  /** The greatest number of tasks in one job. The coordinators have the same limit. */
   public static final int MAX_TASKS = 10_000;
 
-  private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
-
-  /** An operator as it was added: what is said of it later is not in it. */
-  private record Added(String id, OperatorKind kind, int parallelism, OperatorCode code) {}
-
-  private final Map<String, Added> nodes = new LinkedHashMap<>();
-
-  private final List<JobPlan.Edge<?>> ways = new ArrayList<>();
-
-  /** The indexes of the edges whose partitioning the job has left open. */
-  private final Set<Integer> byDefault = new HashSet<>();
-
-  private int keyGroups = DEFAULT_KEY_GROUPS;
-  private int tasks;
-  private boolean allApart;
-  private boolean recordsNeverChange;
+  private final JobGraphDraft graph = new JobGraphDraft();
   private final Set<String> fixed = new LinkedHashSet<>();
   private final SourceTimes times;
+  private int keyGroups = DEFAULT_KEY_GROUPS;
+  private int defaultParallelism = 1;
+  private boolean separateThreads;
+  private boolean recordsNeverChange;
+  private @Nullable DeadLetterSink deadLetters;
 
-  /** For {@link JobDefinition#of} and for tests of a single definition. */
+  private record DeadLetterSink(OperatorDescription operator, OperatorCode code) {}
+
+  /** Makes a builder for a test. To run a job's definition, use {@link JobDefinition#of}. */
   public JobBuilder() {
     this(JobArguments.none());
   }
@@ -55,13 +67,26 @@ public final class JobBuilder {
   }
 
   /**
-   * Sets the number of key groups of each keyed operator. Call it before the first operator; a job
-   * keeps the number for ever, as its state is divided by it.
+   * Sets the default parallelism: the number of tasks of each operator that is added from now on
+   * without a parallelism of its own. It is 1 until this method is called.
+   */
+  public JobBuilder parallelism(int parallelism) {
+    check(
+        parallelism >= 1 && parallelism <= MAX_TASKS,
+        "parallelism(" + parallelism + "): give 1 to " + MAX_TASKS);
+    defaultParallelism = parallelism;
+    return this;
+  }
+
+  /**
+   * Sets the number of key groups of each keyed operator, which Flink calls the maximum
+   * parallelism. Call it before the first operator is added. A job can never change this number,
+   * because its state is divided by key group.
    *
    * @param count 1 to {@value #MAX_KEY_GROUPS}
    */
   public JobBuilder keyGroups(int count) {
-    check(nodes.isEmpty(), "keyGroups(" + count + ") comes after the first operator");
+    check(graph.operators().isEmpty(), "keyGroups(" + count + ") comes after the first operator");
     check(
         count >= 1 && count <= MAX_KEY_GROUPS,
         "keyGroups(" + count + "): give 1 to " + MAX_KEY_GROUPS);
@@ -70,19 +95,19 @@ public final class JobBuilder {
   }
 
   /**
-   * Gives every operator a thread of its own. Otherwise one that reads a single operator, instance
-   * by instance, shares its thread when both are on the same agent; {@link Stream#separateThread}
-   * is for one operator.
+   * Switches operator chaining off, so that every task has a thread of its own. By default, an
+   * operator whose only input is a forward edge runs in the thread of the operator before it.
+   * {@link Stream#separateThread} switches chaining off for one operator.
    */
   public JobBuilder separateThreads() {
-    allApart = true;
+    separateThreads = true;
     return this;
   }
 
   /**
-   * Promises that no operator changes a record that it has read or emitted. Then operators that
-   * share a thread pass on the record itself, also where its type does not tell that it cannot
-   * change; else the next one gets a copy, made by the serializer.
+   * Declares that no operator or step changes a record that it has read or emitted. Within an
+   * operator chain, records are then passed on as they are. Without this declaration, a record
+   * whose class is mutable is copied with its serializer. Flink calls this object reuse.
    */
   public JobBuilder recordsNeverChange() {
     recordsNeverChange = true;
@@ -90,9 +115,9 @@ public final class JobBuilder {
   }
 
   /**
-   * These operators keep the parallelism with which the job is submitted, whatever {@code cairn job
-   * rescale} gives to the others: for code that is right only alone, such as a source that cannot
-   * divide what it reads, or a sink that numbers its lines.
+   * Excludes operators from {@code cairn job rescale}, so that they keep the parallelism with which
+   * the job is submitted. Use it for code that is correct only at that parallelism, such as a
+   * source that cannot divide its input, or a sink that numbers its lines.
    */
   public JobBuilder keepParallelism(String... operatorIds) {
     fixed.addAll(List.of(operatorIds));
@@ -100,98 +125,184 @@ public final class JobBuilder {
   }
 
   /**
-   * Adds a source.
+   * Adds the job's dead-letter sink, which has one task. It receives, exactly once:
    *
-   * @param id unique in the job, stable over its versions: {@code [a-z0-9][a-z0-9_-]{0,63}}
-   * @param parallelism how many instances run, at least 1
-   * @param code makes one instance for each task
-   * @param serializer of the records that it emits
+   * <ul>
+   *   <li>the records that a source cannot parse, or that have no timestamp;
+   *   <li>the records that come too late for a window or a join;
+   *   <li>the records that fail {@link Stream#validate}, that are given to {@link Output#reject},
+   *       or whose key is null.
+   * </ul>
+   *
+   * <p>A choice that the job makes for one source or window, such as {@link WindowedStream#lateTo},
+   * takes precedence. Every operator is connected to this sink, so the whole job becomes one
+   * failover region.
+   *
+   * @param code makes the sink
    */
-  public <T> Stream<T> source(
-      String id, int parallelism, Supplier<? extends Source<T>> code, Serializer<T> serializer) {
-    add(id, OperatorKind.SOURCE, parallelism, new OperatorCode.OfSource<>(code));
-    return new Stream<>(this, List.of(new Stream.Origin<>(id, serializer)), Optional.empty());
+  public JobBuilder deadLetters(String id, Supplier<? extends Sink<DeadLetter>> code) {
+    check(deadLetters == null, "deadLetters is called twice; a job has one dead-letter sink");
+    deadLetters =
+        new DeadLetterSink(
+            new OperatorDescription(id, OperatorKind.SINK, 1), new OperatorCode.OfSink<>(code));
+    return this;
   }
 
   /**
-   * The finished definition.
+   * Adds a source whose connector knows the type of its records, with the default parallelism.
    *
-   * @throws JobDefinitionException if there is no source or a source that nothing reads
+   * @param code a supplier that implements {@link TypedInput}, as those of Cairn's connectors do
+   */
+  public <T> Stream<T> source(String id, Supplier<? extends Source<T>> code) {
+    return source(id, defaultParallelism, code);
+  }
+
+  /** Adds a source whose connector knows the type of its records, with its own parallelism. */
+  @SuppressWarnings("unchecked") // a connector names the type of the records that it emits
+  public <T> Stream<T> source(String id, int parallelism, Supplier<? extends Source<T>> code) {
+    Optional<Serializer<T>> serializer =
+        code instanceof TypedInput<?> typed
+            ? ((TypedInput<T>) typed).recordSerializer()
+            : Optional.empty();
+    check(
+        serializer.isPresent(),
+        "source '"
+            + id
+            + "' does not know the type of its records; add their class as the last argument");
+    return source(id, parallelism, code, serializer.orElseThrow());
+  }
+
+  /**
+   * Adds a source.
+   *
+   * @param parallelism the number of tasks, at least 1
+   * @param code makes one instance for each task
+   * @param serializer the serializer of the records that the source emits
+   */
+  public <T> Stream<T> source(
+      String id, int parallelism, Supplier<? extends Source<T>> code, Serializer<T> serializer) {
+    graph.add(
+        new OperatorDescription(id, OperatorKind.SOURCE, parallelism),
+        new OperatorCode.OfSource<>(code),
+        List.of(),
+        TimestampUse.DROPS);
+    return emittedBy(id, serializer);
+  }
+
+  /** Does the same with a class instead of its serializer. */
+  public <T> Stream<T> source(
+      String id, int parallelism, Supplier<? extends Source<T>> code, Class<T> type) {
+    return source(id, parallelism, code, Serializers.of(type));
+  }
+
+  /** Does the same with the job's default parallelism. */
+  public <T> Stream<T> source(
+      String id, Supplier<? extends Source<T>> code, Serializer<T> serializer) {
+    return source(id, defaultParallelism, code, serializer);
+  }
+
+  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  public <T> Stream<T> source(String id, Supplier<? extends Source<T>> code, Class<T> type) {
+    return source(id, code, Serializers.of(type));
+  }
+
+  /**
+   * Returns the finished definition.
+   *
+   * @throws JobDefinitionException if there is no source, or a source that nothing reads
    */
   public JobDefinition build() {
-    Set<Integer> read = new HashSet<>();
-    ways.forEach(way -> read.add(way.from()));
-    List<Added> all = List.copyOf(nodes.values());
-    boolean anySource = false;
-    for (int i = 0; i < all.size(); i++) {
-      if (all.get(i).kind() == OperatorKind.SOURCE) {
-        anySource = true;
-        check(
-            read.contains(i),
-            "source '" + all.get(i).id() + "': nothing reads it; add a process or a sink");
-      }
-    }
-    check(anySource, "the job has no source");
+    checkSourcesAreRead();
+    JobGraphDraft whole = withDeadLetterSink();
     for (String id : fixed) {
-      check(nodes.containsKey(id), "keepParallelism(\"" + id + "\"): there is no such operator");
+      check(whole.indexOf(id) >= 0, "keepParallelism(\"" + id + "\"): there is no such operator");
     }
-    List<JobPlan.Node> operators = whole(all);
-    List<JobPlan.Edge<?>> edges = KeyOrder.keptIn(operators, wholeWays(), byDefault, keyGroups);
-    JobPlan plan = new JobPlan(operators, edges, keyGroups, recordsNeverChange);
+    List<JobPlan.Node> nodes = nodes(whole);
+    Set<Integer> needing = whole.needingTimestamps();
+    Set<Integer> byDefault = new HashSet<>();
+    List<JobPlan.Edge<?>> edges = new ArrayList<>();
+    for (EdgeDraft<?> draft : whole.edges()) {
+      if (draft.isPartitionedByDefault()) {
+        byDefault.add(edges.size());
+      }
+      boolean withTimestamps = needing.contains(draft.to()) && !draft.isBroadcast();
+      edges.add(draft.finish(withTimestamps, !separateThreads, times.greatestLatenessMillis()));
+    }
+    JobPlan plan =
+        new JobPlan(
+            nodes,
+            KeyOrder.keptIn(nodes, edges, byDefault, keyGroups),
+            keyGroups,
+            recordsNeverChange);
     SourceTimes.check(plan);
     return new JobDefinition(plan);
   }
 
-  private List<JobPlan.Node> whole(List<Added> all) {
-    Set<Integer> timed = timed(all);
-    List<JobPlan.Node> whole = new ArrayList<>();
-    for (int i = 0; i < all.size(); i++) {
-      Added node = all.get(i);
-      JobPlan.Traits traits =
-          new JobPlan.Traits(fixed.contains(node.id()), times.of(node.id()), timed.contains(i));
-      whole.add(new JobPlan.Node(node.id(), node.kind(), node.parallelism(), node.code(), traits));
+  private void checkSourcesAreRead() {
+    Set<Integer> read = new HashSet<>();
+    graph.edges().forEach(edge -> read.add(edge.from()));
+    check(!graph.operators().isEmpty(), "the job has no source");
+    for (int index = 0; index < graph.operators().size(); index++) {
+      OperatorDescription operator = graph.operators().get(index).description();
+      check(
+          operator.kind() != OperatorKind.SOURCE || read.contains(index),
+          "source '" + operator.id() + "': nothing reads it; add a process or a sink");
     }
+  }
+
+  /** Returns the graph with the dead-letter sink as its last operator, if the job has one. */
+  private JobGraphDraft withDeadLetterSink() {
+    if (deadLetters == null) {
+      return graph;
+    }
+    List<Origin<DeadLetter>> origins = new ArrayList<>();
+    SideOutput<DeadLetter> side = DeadLetter.OUTPUT;
+    for (Added added : graph.operators()) {
+      String id = added.description().id();
+      if (added.description().kind() != OperatorKind.SINK) {
+        origins.add(
+            Origin.of(id, side.id(), side.serializer(), false)
+                .then(Step.Kind.INSPECTS, Step.mapping(letter -> letter.from(id))));
+      }
+    }
+    JobGraphDraft whole = graph.copy();
+    // Forward edges would tie the parallelism of the operators to that of this sink.
+    Input<?> letters = Input.only(new Stream<>(this, origins).rebalance());
+    whole.add(deadLetters.operator(), deadLetters.code(), List.of(letters), TimestampUse.DROPS);
     return whole;
   }
 
-  private List<JobPlan.Edge<?>> wholeWays() {
-    long lateness = times.greatestLatenessMillis();
-    return ways.stream().<JobPlan.Edge<?>>map(way -> whole(way, lateness)).toList();
+  private List<JobPlan.Node> nodes(JobGraphDraft whole) {
+    Set<Integer> timed = withWatermarks();
+    List<JobPlan.Node> nodes = new ArrayList<>();
+    for (Added added : whole.operators()) {
+      OperatorDescription operator = added.description();
+      String id = operator.id();
+      JobPlan.Traits traits =
+          new JobPlan.Traits(fixed.contains(id), times.of(id), timed.contains(nodes.size()));
+      nodes.add(
+          new JobPlan.Node(id, operator.kind(), operator.parallelism(), added.code(), traits));
+    }
+    return nodes;
   }
 
-  private <T> JobPlan.Edge<T> whole(JobPlan.Edge<T> way, long latenessMillis) {
-    return way.with(way.isChained() && !allApart, way.entry().later(latenessMillis));
-  }
-
-  /** The records of a source tell when they happened. */
-  void time(Stream.Origin<?> origin, EventTime<?> time) {
-    String id = origin.operator();
-    Added from = nodes.get(id);
-    check(
-        from != null && from.kind() == OperatorKind.SOURCE && origin.side().isEmpty(),
-        "timed after '" + id + "': say it of the stream of a source, where time begins");
-    times.add(id, time);
-  }
-
-  /** The records of a source that are far ahead of the clock go to a side output. */
-  <T> void futureRecordsTo(Stream.Origin<T> origin, SideOutput<T> output) {
-    times.futureRecordsTo(origin, output);
-  }
-
-  /** The operators whose streams have a time. */
-  private Set<Integer> timed(List<Added> all) {
+  /** Returns the indexes of the operators that have a watermark. The dead-letter sink has none. */
+  private Set<Integer> withWatermarks() {
     Set<Integer> timed = new HashSet<>();
-    for (int node = 0; node < all.size() && !times.isEmpty(); node++) {
-      String id = all.get(node).id();
+    for (int node = 0; node < graph.operators().size() && !times.isEmpty(); node++) {
+      String id = graph.operators().get(node).description().id();
       int reader = node;
       Set<Integer> before = new HashSet<>();
-      ways.stream()
-          .filter(way -> way.to() == reader && !way.isBroadcast())
-          .forEach(way -> before.add(way.from()));
+      graph.edges().stream()
+          .filter(edge -> edge.to() == reader && !edge.isBroadcast())
+          .forEach(edge -> before.add(edge.from()));
       boolean every = timed.containsAll(before);
       check(
           every || before.stream().noneMatch(timed::contains),
-          "operator '" + id + "' reads streams with a time and without; say timed of each source");
+          "operator '"
+              + id
+              + "' reads streams with and without watermarks; call withWatermarks on the"
+              + " stream of each source");
       if (times.of(id).isPresent() || (every && !before.isEmpty())) {
         timed.add(node);
       }
@@ -199,74 +310,46 @@ public final class JobBuilder {
     return timed;
   }
 
-  /** A stream that an operator reads, and how. */
-  record Input<T>(Stream<T> stream, JobPlan.Entry<T> entry) {}
-
-  /** Adds an operator that reads a stream. */
-  <T> void add(Stream<T> input, OperatorDescription operator, OperatorCode code) {
-    add(List.of(new Input<>(input, JobPlan.Entry.only())), operator, code);
+  int defaultParallelism() {
+    return defaultParallelism;
   }
 
-  /** Adds an operator that reads one stream or two. */
-  void add(List<Input<?>> inputs, OperatorDescription operator, OperatorCode code) {
+  /** Gives a source its watermarks. */
+  void assignWatermarks(Origin<?> origin, EventTime<?> time) {
+    String id = origin.operator();
+    check(
+        graph.operator(id).description().kind() == OperatorKind.SOURCE && origin.side().isEmpty(),
+        "withWatermarks after '"
+            + id
+            + "': watermarks begin at a source, so call it on the source's stream");
+    times.add(id, time);
+  }
+
+  /** Sends the records of a source that are far ahead of the clock to a side output. */
+  <T> void futureRecordsTo(Origin<T> origin, SideOutput<T> output) {
+    times.futureRecordsTo(origin, output);
+  }
+
+  /** Adds an operator that reads one or two streams. */
+  void add(
+      OperatorDescription operator, OperatorCode code, List<Input<?>> inputs, TimestampUse use) {
+    check(
+        inputs.stream().allMatch(input -> input.stream().job() == this),
+        "operator '" + operator.id() + "' reads streams of two jobs");
     check(
         operator.parallelism() <= keyGroups
             || inputs.stream().allMatch(input -> input.stream().keyBy().isEmpty()),
         "operator '%s': parallelism %d exceeds the %d key groups"
             .formatted(operator.id(), operator.parallelism(), keyGroups));
-    add(operator.id(), operator.kind(), operator.parallelism(), code);
-    inputs.forEach(input -> link(input, operator));
+    graph.add(operator, code, inputs, use);
   }
 
-  private <T> void link(Input<T> input, OperatorDescription to) {
-    input.stream().origins().forEach(origin -> link(input, origin, to));
+  /** Returns the stream of the main output of an operator that has been added. */
+  <R> Stream<R> emittedBy(String id, Serializer<R> serializer) {
+    return new Stream<>(this, List.of(origin(id, "", serializer)));
   }
 
-  private <T> void link(Input<T> read, Stream.Origin<T> origin, OperatorDescription to) {
-    Stream<T> input = read.stream();
-    Added from = nodes.get(origin.operator());
-    if (from == null) {
-      throw new JobDefinitionException("'" + origin.operator() + "' is no operator of this job");
-    }
-    boolean equal = from.parallelism() == to.parallelism();
-    Partitioning partitioning =
-        input.partitioning().orElse(equal ? Partitioning.FORWARD : Partitioning.REBALANCE);
-    check(
-        partitioning != Partitioning.FORWARD || equal,
-        "forward from '%s' with parallelism %d to '%s' with %d: make them equal or use rebalance()"
-            .formatted(from.id(), from.parallelism(), to.id(), to.parallelism()));
-    if (input.partitioning().isEmpty()) {
-      byDefault.add(ways.size());
-    }
-    ways.add(
-        new JobPlan.Edge<>(
-            List.copyOf(nodes.keySet()).indexOf(from.id()),
-            nodes.size() - 1, // the newest
-            partitioning,
-            origin.serializer(),
-            input.keyBy(),
-            origin.side(),
-            !input.isApart(),
-            read.entry()));
-  }
-
-  private void add(String id, OperatorKind kind, int parallelism, OperatorCode code) {
-    check(
-        ID.matcher(id).matches(),
-        "operator id '" + id + "': use 1 to 64 of a-z 0-9 _ - and begin with a letter or a digit");
-    check(!nodes.containsKey(id), "operator id '" + id + "' is given twice");
-    check(parallelism >= 1, "operator '" + id + "': parallelism " + parallelism + " is below 1");
-    check(
-        parallelism <= MAX_TASKS - tasks,
-        "operator '%s': %d tasks more than the %d before it are more than the %d of a job"
-            .formatted(id, parallelism, tasks, MAX_TASKS));
-    tasks += parallelism;
-    nodes.put(id, new Added(id, kind, parallelism, code));
-  }
-
-  private static void check(boolean holds, String otherwise) {
-    if (!holds) {
-      throw new JobDefinitionException(otherwise);
-    }
+  <R> Origin<R> origin(String id, String side, Serializer<R> serializer) {
+    return Origin.of(id, side, serializer, graph.operator(id).emitsTimestamps());
   }
 }

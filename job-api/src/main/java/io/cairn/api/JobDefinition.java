@@ -9,6 +9,7 @@ import java.util.function.BiFunction;
  * A defined job. The runtime reads its {@link #plan}; the other methods show parts of that as the
  * first releases did. Immutable.
  */
+@Internal
 public final class JobDefinition {
   private final JobPlan plan;
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -17,6 +18,7 @@ import java.util.function.UnaryOperator;
  * @param keyGroups how many key groups each keyed operator has
  * @param recordsNeverChange whether a neighbour may get the record itself
  */
+@Internal
 public record JobPlan(
     List<Node> nodes, List<Edge<?>> edges, int keyGroups, boolean recordsNeverChange) {
 
@@ -49,7 +51,9 @@ public record JobPlan(
    * @param keyBy present if and only if they are shared out by {@link Partitioning#HASH}
    * @param side the side output at which it begins; empty: the usual one
    * @param isChained whether the receiver may share the sender's thread
-   * @param entry how the receiver takes what comes
+   * @param entry how the receiver's code takes the records
+   * @param step the last of the stateless steps that the sender applies, if there are any
+   * @param timestamp gets the timestamp from a record; present only if the receiver needs it
    */
   public record Edge<T>(
       int from,
@@ -59,7 +63,9 @@ public record JobPlan(
       Optional<KeyBy<T, ?>> keyBy,
       String side,
       boolean isChained,
-      Entry<T> entry) {
+      Entry<T> entry,
+      Optional<Step<?, T>> step,
+      Optional<ToLongFunction<? super T>> timestamp) {
 
     /** Whether every instance of the receiver gets every record. */
     public boolean isBroadcast() {
@@ -74,10 +80,6 @@ public record JobPlan(
       return isBroadcast() || partitioning == Partitioning.POINTWISE
           ? Partitioning.REBALANCE
           : partitioning;
-    }
-
-    Edge<T> with(boolean chained, Entry<T> other) {
-      return new Edge<>(from, to, partitioning, serializer, keyBy, side, chained, other);
     }
   }
 
@@ -111,6 +113,14 @@ public record JobPlan(
   public JobPlan {
     nodes = List.copyOf(nodes);
     edges = List.copyOf(edges);
+  }
+
+  /** Returns the sink that reads {@link DeadLetter#OUTPUT}, if the job has one. */
+  public Optional<Node> deadLetterSink() {
+    return edges.stream()
+        .filter(edge -> edge.side().equals(DeadLetter.OUTPUT.id()))
+        .map(edge -> nodes.get(edge.to()))
+        .findFirst();
   }
 
   /** How many tasks the job has. */

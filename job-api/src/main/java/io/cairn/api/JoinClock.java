@@ -1,36 +1,56 @@
 package io.cairn.api;
 
-/** The time by which a join goes, and what becomes of records that are too late for it. */
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/**
+ * The event time of a join: the watermark, the timestamps of the records of both streams, and the
+ * handling of late records. Only the task's thread may use this class.
+ */
 record JoinClock<L, R>(
-    EventClock time, TaskMetrics.Counter late, JoinedStreams.Plan<L, R, ?> plan) {
+    EventClock time,
+    RecordTimestamp timestamp,
+    LateRecords late,
+    JoinedStreams.Plan<L, R, ?> plan) {
 
   static <L, R> JoinClock<L, R> of(KeyedContext context, JoinedStreams.Plan<L, R, ?> plan) {
-    return new JoinClock<>(context.eventClock(), context.metrics().counter("late_records"), plan);
+    return new JoinClock<>(
+        context.eventClock(), context.recordTimestamp(), new LateRecords(context), plan);
   }
 
-  /** Whether a record of the first stream has come after this moment, at which it was over. */
+  /** Returns the timestamp of the record of the first stream that is being processed. */
+  long ofFirst(L record) {
+    return of(plan.firstAt(), record);
+  }
+
+  /** Returns the timestamp of the record of the second stream that is being processed. */
+  long ofSecond(R record) {
+    return of(plan.secondAt(), record);
+  }
+
+  private <T> long of(Optional<ToLongFunction<? super T>> at, T record) {
+    return at.isPresent() ? at.get().applyAsLong(record) : timestamp.get();
+  }
+
+  /**
+   * Returns whether a record of the first stream is late, and sets it aside if it is.
+   *
+   * @param moment the record is late if the watermark has passed this time
+   */
   boolean isFirstOver(long moment, L record, Output<?> out) throws Exception {
     if (moment >= time.lateBefore()) {
       return false;
     }
-    if (plan.late().isPresent()) {
-      out.emit(plan.late().get().first(), record);
-    } else {
-      late.increment();
-    }
+    late.add(record, ofFirst(record), plan.late().map(JoinedStreams.Late::first), out);
     return true;
   }
 
-  /** The same for the second. */
+  /** Does the same as {@link #isFirstOver} for a record of the second stream. */
   boolean isSecondOver(long moment, R record, Output<?> out) throws Exception {
     if (moment >= time.lateBefore()) {
       return false;
     }
-    if (plan.late().isPresent()) {
-      out.emit(plan.late().get().second(), record);
-    } else {
-      late.increment();
-    }
+    late.add(record, ofSecond(record), plan.late().map(JoinedStreams.Late::second), out);
     return true;
   }
 }

@@ -32,8 +32,8 @@ public final class JoinedStreams<K, L, R> {
    * @param result of a record and another, or of a record without one
    */
   record Plan<L, R, O>(
-      ToLongFunction<? super L> firstAt,
-      ToLongFunction<? super R> secondAt,
+      Optional<ToLongFunction<? super L>> firstAt,
+      Optional<ToLongFunction<? super R>> secondAt,
       Serializer<L> firsts,
       Serializer<R> seconds,
       BiFunction<? super L, Optional<R>, ? extends O> result,
@@ -112,17 +112,38 @@ public final class JoinedStreams<K, L, R> {
         serializer);
   }
 
+  /** Does the same with a class instead of its serializer. */
+  public <O> Stream<O> map(
+      String id,
+      int parallelism,
+      BiFunction<? super L, ? super R, ? extends O> result,
+      Class<O> type) {
+    return map(id, parallelism, result, Serializers.of(type));
+  }
+
+  /** Does the same with the job's default parallelism. */
+  public <O> Stream<O> map(
+      String id, BiFunction<? super L, ? super R, ? extends O> result, Serializer<O> serializer) {
+    return map(id, first.records().job().defaultParallelism(), result, serializer);
+  }
+
+  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  public <O> Stream<O> map(
+      String id, BiFunction<? super L, ? super R, ? extends O> result, Class<O> type) {
+    return map(id, result, Serializers.of(type));
+  }
+
   /**
    * Passes on each record of the first stream to which one of the second belongs: once, however
    * many there are.
    */
   public Stream<L> matched(String id, int parallelism) {
-    return add(
-        id,
-        parallelism,
-        (one, other) -> one,
-        Wanted.FIRSTS,
-        first.records().origins().get(0).serializer());
+    return add(id, parallelism, (one, other) -> one, Wanted.FIRSTS, first.records().serializer());
+  }
+
+  /** Does the same with the job's default parallelism. */
+  public Stream<L> matched(String id) {
+    return matched(id, first.records().job().defaultParallelism());
   }
 
   /**
@@ -137,6 +158,27 @@ public final class JoinedStreams<K, L, R> {
     return add(id, parallelism, result, Wanted.ALL, serializer);
   }
 
+  /** Does the same with a class instead of its serializer. */
+  public <O> Stream<O> mapAll(
+      String id,
+      int parallelism,
+      BiFunction<? super L, Optional<R>, ? extends O> result,
+      Class<O> type) {
+    return mapAll(id, parallelism, result, Serializers.of(type));
+  }
+
+  /** Does the same with the job's default parallelism. */
+  public <O> Stream<O> mapAll(
+      String id, BiFunction<? super L, Optional<R>, ? extends O> result, Serializer<O> serializer) {
+    return mapAll(id, first.records().job().defaultParallelism(), result, serializer);
+  }
+
+  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  public <O> Stream<O> mapAll(
+      String id, BiFunction<? super L, Optional<R>, ? extends O> result, Class<O> type) {
+    return mapAll(id, result, Serializers.of(type));
+  }
+
   private <O> Stream<O> add(
       String id,
       int parallelism,
@@ -147,13 +189,16 @@ public final class JoinedStreams<K, L, R> {
         new Plan<>(
             at(id, first.records()),
             at(id, second.records()),
-            first.records().origins().get(0).serializer(),
-            second.records().origins().get(0).serializer(),
+            first.records().serializer(),
+            second.records().serializer(),
             result,
             wanted,
             late);
+    // In an interval join, which record matches first is chance, and so would be the timestamp.
+    boolean byChance = wanted == Wanted.FIRSTS && rule instanceof JoinRule.Within;
+    TimestampUse use = byChance ? TimestampUse.READS_AND_DROPS : TimestampUse.READS;
     return new PairedStreams<>(first, second, spanMillis + AHEAD_MILLIS)
-        .process(id, parallelism, () -> code(plan), serializer);
+        .add(id, parallelism, () -> code(plan), use, serializer);
   }
 
   private <O> KeyedPair<K, L, R, O> code(Plan<L, R, O> plan) {
@@ -165,15 +210,14 @@ public final class JoinedStreams<K, L, R> {
         : new AsOfJoin<>(plan);
   }
 
-  private static <T> ToLongFunction<? super T> at(String id, Stream<T> stream) {
-    return stream
-        .at()
-        .orElseThrow(
-            () ->
-                new JobDefinitionException(
-                    "operator '"
-                        + id
-                        + "' joins by time: say with timed of both streams when their records"
-                        + " happened, before keyBy and after union"));
+  /** Returns the stream's timestamp function, or nothing if its records inherit timestamps. */
+  private static <T> Optional<ToLongFunction<? super T>> at(String id, Stream<T> stream) {
+    JobGraphDraft.check(
+        stream.hasTimestamps(),
+        "operator '"
+            + id
+            + "' joins by time, but one of its streams has no timestamps; call"
+            + " withWatermarks on the stream of each source, or withTimestamps before keyBy");
+    return stream.at();
   }
 }

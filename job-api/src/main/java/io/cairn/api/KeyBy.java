@@ -8,4 +8,5 @@ import java.util.function.Function;
  * @param selector a pure function of the record
  * @param serializer equal keys must give equal bytes
  */
+@Internal
 public record KeyBy<T, K>(Function<? super T, ? extends K> selector, Serializer<K> serializer) {}

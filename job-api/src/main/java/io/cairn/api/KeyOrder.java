@@ -68,6 +68,8 @@ final class KeyOrder {
         key.map(by -> (KeyBy<T, ?>) by),
         edge.side(),
         edge.isChained(),
-        edge.entry());
+        edge.entry(),
+        edge.step(),
+        edge.timestamp());
   }
 }

@@ -14,11 +14,26 @@ public interface KeyedContext extends TaskContext {
   /** One value for each key. */
   <V> ValueState<V> value(String name, Serializer<V> serializer);
 
+  /** Does the same with a class instead of its serializer. */
+  default <V> ValueState<V> value(String name, Class<V> type) {
+    return value(name, Serializers.of(type));
+  }
+
   /** A list that only grows, until it is cleared, for each key. */
   <V> ListState<V> list(String name, Serializer<V> serializer);
 
+  /** Does the same with a class instead of its serializer. */
+  default <V> ListState<V> list(String name, Class<V> type) {
+    return list(name, Serializers.of(type));
+  }
+
   /** A map for each key, whose entries are read and written one by one. */
   <M, V> MapState<M, V> map(String name, Serializer<M> keySerializer, Serializer<V> serializer);
+
+  /** Does the same with classes instead of their serializers. */
+  default <M, V> MapState<M, V> map(String name, Class<M> keyType, Class<V> type) {
+    return map(name, Serializers.of(keyType), Serializers.of(type));
+  }
 
   /**
    * One value for each key, for a time after it was written. It costs no timer, and no deletion
@@ -26,6 +41,11 @@ public interface KeyedContext extends TaskContext {
    */
   default <V> ValueState<V> value(String name, Serializer<V> serializer, Ttl ttl) {
     return new TtlValueState<>(map(name, Serializers.integers(), serializer, ttl));
+  }
+
+  /** Does the same with a class instead of its serializer. */
+  default <V> ValueState<V> value(String name, Class<V> type, Ttl ttl) {
+    return value(name, Serializers.of(type), ttl);
   }
 
   /** A map for each key, whose entries are there for a time after they were written. */
@@ -37,13 +57,26 @@ public interface KeyedContext extends TaskContext {
         ttl.millis());
   }
 
+  /** Does the same with classes instead of their serializers. */
+  default <M, V> MapState<M, V> map(String name, Class<M> keyType, Class<V> type, Ttl ttl) {
+    return map(name, Serializers.of(keyType), Serializers.of(type), ttl);
+  }
+
+  /** Returns the timestamp of the record that is being processed, for built-in operators. */
+  @Internal
+  default RecordTimestamp recordTimestamp() {
+    return new RecordTimestamp();
+  }
+
   /** A map for each key and span of time, to be forgotten span by span. */
+  @Internal
   default <M, V> SpanState<M, V> spans(
       String name, Serializer<M> keySerializer, Serializer<V> serializer) {
     throw new UnsupportedOperationException("no spans are kept here, so not " + name + " either");
   }
 
   /** The time of the stream, which {@link Stream#withWatermarks} gives it. */
+  @Internal
   default EventClock eventClock() {
     throw new UnsupportedOperationException("no time is kept here");
   }

@@ -3,6 +3,7 @@ package io.cairn.api;
 import java.util.function.Supplier;
 
 /** The user code of an operator: what a task makes its instance from. */
+@Internal
 public sealed interface OperatorCode {
 
   /** Forgetting a kind of operator does not compile. */

@@ -6,4 +6,5 @@ package io.cairn.api;
  * @param id unique in the graph and stable over versions of the job
  * @param parallelism the number of its tasks, at least 1
  */
+@Internal
 public record OperatorDescription(String id, OperatorKind kind, int parallelism) {}

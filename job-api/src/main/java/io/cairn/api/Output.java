@@ -23,6 +23,20 @@ public interface Output<T> {
   }
 
   /**
+   * Sends a record that the job refuses to process to the job's {@link JobBuilder#deadLetters
+   * dead-letter sink}. If the job has none, the task fails with the reason.
+   *
+   * @param record its {@code toString} becomes the text of the dead letter
+   * @param reason what is wrong with the record; it should not quote the record's values, because
+   *     every viewer of the cluster can see a failure
+   */
+  default void reject(Object record, String reason) throws Exception {
+    emit(
+        DeadLetter.OUTPUT,
+        DeadLetter.of(DeadLetter.Kind.REFUSED, "", String.valueOf(record), reason));
+  }
+
+  /**
    * Whether a source that emits several records in one {@link Source#poll} may emit another. If it
    * asks, tests can have a checkpoint between any two records.
    */

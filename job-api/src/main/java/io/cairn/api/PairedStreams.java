@@ -44,6 +44,33 @@ public final class PairedStreams<K, L, R> {
       int parallelism,
       Supplier<? extends KeyedPair<K, L, R, O>> code,
       Serializer<O> serializer) {
+    return add(id, parallelism, code, TimestampUse.PASSES_ON, serializer);
+  }
+
+  /** Does the same with a class instead of its serializer. */
+  public <O> Stream<O> process(
+      String id, int parallelism, Supplier<? extends KeyedPair<K, L, R, O>> code, Class<O> type) {
+    return process(id, parallelism, code, Serializers.of(type));
+  }
+
+  /** Does the same with the job's default parallelism. */
+  public <O> Stream<O> process(
+      String id, Supplier<? extends KeyedPair<K, L, R, O>> code, Serializer<O> serializer) {
+    return process(id, first.records().job().defaultParallelism(), code, serializer);
+  }
+
+  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  public <O> Stream<O> process(
+      String id, Supplier<? extends KeyedPair<K, L, R, O>> code, Class<O> type) {
+    return process(id, code, Serializers.of(type));
+  }
+
+  <O> Stream<O> add(
+      String id,
+      int parallelism,
+      Supplier<? extends KeyedPair<K, L, R, O>> code,
+      TimestampUse use,
+      Serializer<O> serializer) {
     KeyBy<L, K> one = first.keyBy();
     KeyBy<R, K> other = second.keyBy();
     if (!one.serializer().schema().equals(other.serializer().schema())) {
@@ -58,13 +85,12 @@ public final class PairedStreams<K, L, R> {
                     ? one.selector().apply(record.first())
                     : other.selector().apply(record.second()),
             one.serializer());
-    return first
-        .records()
-        .hashed(one)
-        .processWith(
-            new Stream.Second<>(second.records().hashed(other), aheadMillis),
-            Stream.transform(id, parallelism),
-            new OperatorCode.OfKeyed<>(() -> TwoInputs.of(code.get()), both),
-            serializer);
+    JobBuilder job = first.records().job();
+    job.add(
+        Stream.transform(id, parallelism),
+        new OperatorCode.OfKeyed<>(() -> TwoInputs.of(code.get()), both),
+        TwoInputs.inputs(first.records().hashed(one), second.records().hashed(other), aheadMillis),
+        use);
+    return job.emittedBy(id, serializer);
   }
 }

@@ -1,6 +1,7 @@
 package io.cairn.api;
 
 /** Which task of the next operator gets a record. */
+@Internal
 public enum Partitioning {
   /** Instance i to instance i; both parallelisms are equal. */
   FORWARD,

@@ -114,9 +114,10 @@ public final class Serializers {
    * Records by their components: primitives, strings, {@code byte[]}, {@code BigDecimal}, {@code
    * BigInteger}, {@code UUID}, days, times and durations of {@code java.time}, enums, other
    * records, protobuf messages, and {@code Optional}, {@code List}, {@code Set} and {@code Map} of
-   * these. No component may be null. State that was written under an older version of the class is
-   * still read if the newer one only has further {@code Optional} components at its end, or further
-   * constants at the end of its enums. Make it once, not for each value.
+   * these. Components may be null, but elements of collections may not. State that was written
+   * under an older version of the class is still read if the newer one only has further {@code
+   * Optional} components at its end, or further constants at the end of its enums. Make it once,
+   * not for each value.
    *
    * @throws IllegalArgumentException naming the component that cannot be written
    */

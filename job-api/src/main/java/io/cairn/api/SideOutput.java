@@ -17,4 +17,9 @@ package io.cairn.api;
  * @param id unique among those of an operator
  * @param <S> the record type
  */
-public record SideOutput<S>(String id, Serializer<S> serializer) {}
+public record SideOutput<S>(String id, Serializer<S> serializer) {
+  /** Makes a side output for records of this class. */
+  public SideOutput(String id, Class<S> type) {
+    this(id, Serializers.of(type));
+  }
+}

@@ -34,17 +34,19 @@ final class SourceTimes {
     EventTime<T> whole = new EventTime<>(time.millisOf(), watermarks, Optional.empty(), rewinds);
     if (bySource.putIfAbsent(source, whole) != null) {
       throw new JobDefinitionException(
-          "source '" + source + "': timed is said twice; keep the stream that it returns");
+          "source '"
+              + source
+              + "': withWatermarks is called twice; keep the stream that it returns");
     }
   }
 
   /** A job that sends future records elsewhere does not expect them, so its limit is firm. */
   @SuppressWarnings("unchecked") // both were said of the same source's stream
-  <T> void futureRecordsTo(Stream.Origin<T> origin, SideOutput<T> output) {
+  <T> void futureRecordsTo(Origin<T> origin, SideOutput<T> output) {
     EventTime<T> time = (EventTime<T>) bySource.get(origin.operator());
     if (time == null || !origin.side().isEmpty()) {
       throw new JobDefinitionException(
-          "futureRecordsTo after '%s': say it of the stream of a source, after timed"
+          "futureRecordsTo after '%s': call it on the stream of a source, after withWatermarks"
               .formatted(origin.operator()));
     }
     Watermarks firm = time.watermarks().withLimit(time.watermarks().maxAheadMillis());
@@ -70,7 +72,9 @@ final class SourceTimes {
    */
   static void check(JobPlan plan) {
     for (int node = 0; node < plan.nodes().size(); node++) {
-      checkIdleChoice(plan.nodes().get(node), plan.timedSourcesOf(node));
+      if (plan.nodes().get(node).traits().isTimed()) {
+        checkIdleChoice(plan.nodes().get(node), plan.timedSourcesOf(node));
+      }
       checkFutureRecordsAreRead(plan, node);
     }
   }

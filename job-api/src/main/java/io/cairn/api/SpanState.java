@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param <M> the map key
  * @param <V> the value
  */
+@Internal
 public interface SpanState<M, V> {
 
   /**

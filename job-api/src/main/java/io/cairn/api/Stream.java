@@ -1,47 +1,44 @@
 package io.cairn.api;
 
+import io.cairn.api.JobGraphDraft.Input;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records that one or several operators emit. Immutable; part of a definition, it holds none.
+ * A stream of records in the definition of a job. A stream is immutable and holds no records: each
+ * method adds something to the job, or returns a new stream.
+ *
+ * <p><b>Stateless steps.</b> {@link #map}, {@link #flatMap}, {@link #filter} and {@link #validate}
+ * run in the tasks that emit the records. They need no id and no slot, and a new version of the job
+ * may add or remove them. All tasks of an agent share their functions, which must therefore keep no
+ * state. Use {@link #process} for code that needs state or a parallelism of its own.
+ *
+ * <p><b>Timestamps.</b> After {@link #withWatermarks}, each result of a step or an operator
+ * inherits the timestamp of the record that caused it. The result of a window has the last
+ * millisecond of the window, and what a timer emits has the time of the timer.
+ *
+ * <p><b>Null.</b> A record or a key must not be null. The components of a Java record may be null
+ * on every edge and in state, but lists, sets and maps must not contain null.
  *
  * @param <T> the record type
  */
-public final class Stream<T> {
+public final class Stream<T> extends FormerStreamMethods<T> {
   private final JobBuilder job;
   private final List<Origin<T>> origins;
   private final Optional<Partitioning> partitioning;
   private final Optional<KeyBy<T, ?>> keyBy;
-  private final boolean apart;
+  private final boolean ownThread;
 
-  /**
-   * An operator that emits into the stream.
-   *
-   * @param side through which of its outputs; empty: the usual one
-   * @param at how its records tell when they happened, if somebody has said so
-   */
-  record Origin<T>(
-      String operator,
-      Serializer<T> serializer,
-      String side,
-      Optional<ToLongFunction<? super T>> at) {
-    Origin(String operator, Serializer<T> serializer) {
-      this(operator, serializer, "", Optional.empty());
-    }
-  }
-
-  Stream(JobBuilder job, List<Origin<T>> origins, Optional<Partitioning> partitioning) {
-    this(job, origins, partitioning, Optional.empty(), false);
+  Stream(JobBuilder job, List<Origin<T>> origins) {
+    this(job, origins, Optional.empty(), Optional.empty(), false);
   }
 
   private Stream(
@@ -49,56 +46,98 @@ public final class Stream<T> {
       List<Origin<T>> origins,
       Optional<Partitioning> partitioning,
       Optional<KeyBy<T, ?>> keyBy,
-      boolean apart) {
+      boolean ownThread) {
     this.job = job;
     this.origins = List.copyOf(origins);
     this.partitioning = partitioning;
     this.keyBy = keyBy;
-    this.apart = apart;
+    this.ownThread = ownThread;
+  }
+
+  /** Turns each record into one other record, which must not be null. */
+  public <R> Stream<R> map(Function<? super T, ? extends R> function, Class<R> type) {
+    return map(function, Serializers.of(type));
+  }
+
+  /** Does the same with a serializer for the results. */
+  public <R> Stream<R> map(Function<? super T, ? extends R> function, Serializer<R> serializer) {
+    return from(origin -> origin.then(Step.Kind.TRANSFORMS, Step.mapping(function), serializer));
+  }
+
+  /** Turns each record into any number of records. */
+  public <R> Stream<R> flatMap(FlatMapFunction<? super T, R> function, Class<R> type) {
+    return flatMap(function, Serializers.of(type));
+  }
+
+  /** Does the same with a serializer for the results. */
+  public <R> Stream<R> flatMap(FlatMapFunction<? super T, R> function, Serializer<R> serializer) {
+    Step.Code<T, R> code = (record, timestamp, out) -> function.apply(record, out);
+    return from(origin -> origin.then(Step.Kind.TRANSFORMS, code, serializer));
+  }
+
+  /** Keeps the records for which the predicate is true, and drops the others. */
+  public Stream<T> filter(Predicate<? super T> keep) {
+    return from(origin -> origin.then(Step.Kind.INSPECTS, Step.filtering(keep)));
   }
 
   /**
-   * Says when the records of a source happened. That gives this stream, and all that follow from
-   * it, a watermark: what is older is late. The watermark waits for the slowest split that is not
-   * idle, and is part of each checkpoint.
-   *
-   * @param at of a record; one for which it throws or returns null is a {@link BadRecordException
-   *     bad record}
-   * @param lateness how much older than the newest record of its split a record may be
+   * Keeps the records for which the predicate is true, and {@link Output#reject rejects} the
+   * others, so that they go to the job's dead-letter sink with this reason.
    */
-  public Stream<T> withWatermarks(Function<? super T, Instant> at, Duration lateness) {
-    return withWatermarks(at, Watermarks.boundedOutOfOrderness(lateness));
+  public Stream<T> validate(Predicate<? super T> isValid, String reason) {
+    return from(origin -> origin.then(Step.Kind.INSPECTS, Step.validating(isValid, reason)));
   }
 
-  /** The same with settings for idle input and for timestamps that are ahead of the clock. */
+  private <R> Stream<R> from(Function<Origin<T>, Origin<R>> change) {
+    List<Origin<R>> changed = origins.stream().map(change).toList();
+    return new Stream<>(job, changed, partitioning, Optional.empty(), ownThread);
+  }
+
+  /**
+   * Gives the records of a source their timestamps, and gives this stream and all that follow it a
+   * watermark. A record that is older than the watermark is late. The watermark waits for the
+   * slowest split that is not idle, and is stored in each checkpoint. Only stateless steps may
+   * stand between the source and this call.
+   *
+   * @param at returns the timestamp of a record; a record for which it throws or returns null is a
+   *     {@link BadRecordException bad record}
+   * @param outOfOrderness how much older than the newest record of its split a record may be
+   */
+  public Stream<T> withWatermarks(Function<? super T, Instant> at, Duration outOfOrderness) {
+    return withWatermarks(at, Watermarks.boundedOutOfOrderness(outOfOrderness));
+  }
+
+  /** Does the same with settings for idle splits and for timestamps that lie in the future. */
   public Stream<T> withWatermarks(Function<? super T, Instant> at, Watermarks watermarks) {
     return withWatermarksMillis(record -> millisOf(at.apply(record)), watermarks);
   }
 
   private static long millisOf(@Nullable Instant timestamp) {
     if (timestamp == null) {
-      throw new BadRecordException("the record has no timestamp: the function of timed gave null");
+      throw new BadRecordException("the record has no timestamp: the timestamp function gave null");
     }
     return timestamp.toEpochMilli();
   }
 
-  /** The same for records that have it in milliseconds since 1970. */
-  public Stream<T> withWatermarksMillis(ToLongFunction<? super T> at, Duration lateness) {
-    return withWatermarksMillis(at, Watermarks.boundedOutOfOrderness(lateness));
+  /** Does the same as {@link #withWatermarks} for timestamps in milliseconds since 1970. */
+  public Stream<T> withWatermarksMillis(ToLongFunction<? super T> at, Duration outOfOrderness) {
+    return withWatermarksMillis(at, Watermarks.boundedOutOfOrderness(outOfOrderness));
   }
 
-  /** The same with settings for idle input and for timestamps that are ahead of the clock. */
+  /** Does the same with settings for idle splits and for timestamps that lie in the future. */
   public Stream<T> withWatermarksMillis(ToLongFunction<? super T> at, Watermarks watermarks) {
-    for (Origin<T> origin : origins) {
-      job.time(origin, new EventTime<>(at, watermarks));
-    }
-    return dated(at);
+    origins.forEach(origin -> job.assignWatermarks(origin, new EventTime<>(at, watermarks)));
+    return from(origin ->
+            origin.step().isEmpty()
+                ? origin
+                : origin.then(Step.Kind.ASSIGNS_WATERMARKS, Step.filtering(record -> true)))
+        .withTimestampsMillis(at);
   }
 
   /**
-   * Takes the records that are {@link Watermarks#maxAheadOfClock far ahead of the clock} out of a
-   * source's stream, and emits them to a side output, which {@link #side} must read. Say it after
-   * {@code timed}.
+   * Takes the records whose timestamps are {@link Watermarks#maxAheadOfClock far in the future} out
+   * of a source's stream, and emits them to a side output, which {@link #side} must read. Call it
+   * right after {@link #withWatermarks}.
    */
   public Stream<T> futureRecordsTo(SideOutput<T> output) {
     origins.forEach(origin -> job.futureRecordsTo(origin, output));
@@ -106,82 +145,105 @@ public final class Stream<T> {
   }
 
   /**
-   * Says when the records of a later stream happened, where the time itself comes from the sources:
-   * for {@link KeyedStream#window}.
+   * Takes the timestamps from the records of this stream, in place of those that they inherit. The
+   * watermark still comes from the sources, so a record with an older timestamp may be late.
    */
   public Stream<T> withTimestamps(Function<? super T, Instant> at) {
-    return dated(record -> at.apply(record).toEpochMilli());
+    return withTimestampsMillis(record -> millisOf(at.apply(record)));
   }
 
-  /** The same for records that have it in milliseconds since 1970. */
+  /** Does the same for timestamps in milliseconds since 1970. */
   public Stream<T> withTimestampsMillis(ToLongFunction<? super T> at) {
-    return dated(at);
-  }
-
-  private Stream<T> dated(ToLongFunction<? super T> at) {
-    return new Stream<>(
-        job,
-        origins.stream()
-            .map(o -> new Origin<>(o.operator(), o.serializer(), o.side(), Optional.of(at)))
-            .toList(),
-        partitioning,
-        keyBy,
-        apart);
-  }
-
-  /** How the records tell when they happened; empty if nobody has said so of all of them. */
-  Optional<ToLongFunction<? super T>> at() {
-    Set<Optional<ToLongFunction<? super T>>> all = new HashSet<>();
-    origins.forEach(origin -> all.add(origin.at()));
-    return all.size() == 1 ? all.iterator().next() : Optional.empty();
+    return from(origin -> origin.withTimestamps(at));
   }
 
   /** Groups the records by a key, so that one task sees all records of a key. */
+  public <K> KeyedStream<K, T> keyBy(Function<? super T, ? extends K> selector, Class<K> type) {
+    return keyBy(selector, Serializers.of(type));
+  }
+
+  /** Does the same with a serializer for the keys. Equal keys must give equal bytes. */
   public <K> KeyedStream<K, T> keyBy(
       Function<? super T, ? extends K> selector, Serializer<K> serializer) {
     return new KeyedStream<>(this, new KeyBy<>(selector, serializer));
   }
 
   /**
-   * Adds an operator without keyed state. Instance i feeds instance i if the parallelisms are
-   * equal, else records go round robin; {@link #forward} and {@link #rebalance} say it outright.
+   * Adds an operator without keyed state. If it has the same parallelism as the operator before it,
+   * a forward edge connects them, so that task i feeds task i. Otherwise records are distributed
+   * round robin. {@link #forward} and {@link #rebalance} make that choice explicitly.
    *
-   * @param id unique in the job, stable over its versions: {@code [a-z0-9][a-z0-9_-]{0,63}}
-   * @param serializer of the records that it emits
+   * @param id the operator's id; see {@link JobBuilder}
+   * @param code makes one instance for each task
+   * @param serializer the serializer of the results
    */
   public <R> Stream<R> process(
       String id,
       int parallelism,
       Supplier<? extends Operator<T, R>> code,
       Serializer<R> serializer) {
-    job.add(this, transform(id, parallelism), new OperatorCode.OfOperator<>(code));
-    return emittedBy(id, serializer);
+    OperatorCode operator = new OperatorCode.OfOperator<>(code);
+    return add(transform(id, parallelism), operator, TimestampUse.PASSES_ON, serializer);
+  }
+
+  /** Does the same with a class instead of its serializer. */
+  public <R> Stream<R> process(
+      String id, int parallelism, Supplier<? extends Operator<T, R>> code, Class<R> type) {
+    return process(id, parallelism, code, Serializers.of(type));
+  }
+
+  /** Does the same with the job's default parallelism. */
+  public <R> Stream<R> process(
+      String id, Supplier<? extends Operator<T, R>> code, Serializer<R> serializer) {
+    return process(id, job.defaultParallelism(), code, serializer);
+  }
+
+  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  public <R> Stream<R> process(String id, Supplier<? extends Operator<T, R>> code, Class<R> type) {
+    return process(id, code, Serializers.of(type));
   }
 
   /**
-   * Calls a service for each record, without waiting for one answer before the next call. It goes
-   * on emitting and taking checkpoints while answers are awaited; those that a failure cuts off are
-   * asked for again, so each record's results are emitted once.
+   * Adds an operator for asynchronous I/O: it calls a service for each record, without waiting for
+   * one answer before the next call. Checkpoints go on while calls are open. A call that a failure
+   * cuts off is made again, so the results of each record are emitted once. The results inherit no
+   * timestamps; use {@link #withTimestamps} before a window or a join.
    *
-   * @param id as for {@link #process}, and so is the way to its instances
-   * @param calls made anew for each task
-   * @param serializer of the results
+   * @param calls makes one instance for each task
+   * @param serializer the serializer of the results
    */
   public <R> Stream<R> processAsync(
       String id, int parallelism, Supplier<AsyncCalls<T, R>> calls, Serializer<R> serializer) {
-    Serializer<T> records = origins.get(0).serializer();
+    Serializer<T> records = serializer();
     Optional<KeyBy<T, ?>> by = keyBy;
-    return separateThread()
-        .process(id, parallelism, () -> new AsyncOperator<>(calls.get(), records, by), serializer);
+    OperatorCode code =
+        new OperatorCode.OfOperator<T, R>(() -> new AsyncOperator<>(calls.get(), records, by));
+    return separateThread().add(transform(id, parallelism), code, TimestampUse.DROPS, serializer);
+  }
+
+  /** Does the same with a class instead of its serializer. */
+  public <R> Stream<R> processAsync(
+      String id, int parallelism, Supplier<AsyncCalls<T, R>> calls, Class<R> type) {
+    return processAsync(id, parallelism, calls, Serializers.of(type));
+  }
+
+  /** Does the same with the job's default parallelism. */
+  public <R> Stream<R> processAsync(
+      String id, Supplier<AsyncCalls<T, R>> calls, Serializer<R> serializer) {
+    return processAsync(id, job.defaultParallelism(), calls, serializer);
+  }
+
+  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  public <R> Stream<R> processAsync(String id, Supplier<AsyncCalls<T, R>> calls, Class<R> type) {
+    return processAsync(id, calls, Serializers.of(type));
   }
 
   /**
-   * Adds an operator of which each instance also gets all records of another stream, such as rules.
-   * That one needs no time, and nobody waits for its time.
+   * Adds an operator of which each task also gets all records of a broadcast stream, such as rules.
+   * The broadcast stream needs no watermark, and the operator's watermark does not wait for it.
    *
-   * @param id as for {@link #process}, and so is the way to its instances
-   * @param toAll its records go to every instance
-   * @param serializer of the records that it emits
+   * @param toAll the broadcast stream
+   * @param serializer the serializer of the results
    */
   public <B, R> Stream<R> processBroadcast(
       String id,
@@ -189,129 +251,153 @@ public final class Stream<T> {
       Stream<B> toAll,
       Supplier<? extends BroadcastOperator<T, B, R>> code,
       Serializer<R> serializer) {
-    return processWith(
-        toAll.broadcast(),
+    job.add(
         transform(id, parallelism),
         new OperatorCode.OfOperator<>(() -> TwoInputs.of(code.get())),
-        serializer);
+        TwoInputs.inputs(this, toAll.broadcast(), Long.MAX_VALUE),
+        TimestampUse.PASSES_ON);
+    return job.emittedBy(id, serializer);
+  }
+
+  /** Does the same with a class instead of its serializer. */
+  public <B, R> Stream<R> processBroadcast(
+      String id,
+      int parallelism,
+      Stream<B> toAll,
+      Supplier<? extends BroadcastOperator<T, B, R>> code,
+      Class<R> type) {
+    return processBroadcast(id, parallelism, toAll, code, Serializers.of(type));
+  }
+
+  /** Does the same with the job's default parallelism. */
+  public <B, R> Stream<R> processBroadcast(
+      String id,
+      Stream<B> toAll,
+      Supplier<? extends BroadcastOperator<T, B, R>> code,
+      Serializer<R> serializer) {
+    return processBroadcast(id, job.defaultParallelism(), toAll, code, serializer);
+  }
+
+  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  public <B, R> Stream<R> processBroadcast(
+      String id,
+      Stream<B> toAll,
+      Supplier<? extends BroadcastOperator<T, B, R>> code,
+      Class<R> type) {
+    return processBroadcast(id, toAll, code, Serializers.of(type));
   }
 
   /**
-   * Joins each record with what another stream said last when it happened, such as the weather. One
-   * instance does it all; {@link KeyedStream#asOf} finds something for each key, and does it in
-   * several.
+   * Begins a temporal join without a key: each record is joined with the record of another stream
+   * that was the newest at its timestamp, such as the weather. One task does all the work. {@link
+   * KeyedStream#asOf} joins by key, in parallel.
    */
   public <U> JoinedStreams<Integer, T, U> asOf(Stream<U> table) {
-    return keyBy(record -> 0, Serializers.integers())
-        .asOf(table.keyBy(record -> 0, Serializers.integers()));
-  }
-
-  /** The second stream of an operator, and how far the time of either may be ahead. */
-  record Second<U>(Stream<U> stream, long aheadMillis) {}
-
-  /** To be read by every instance. */
-  Second<T> broadcast() {
-    return new Second<>(
-        new Stream<>(job, origins, Optional.of(Partitioning.BROADCAST), Optional.empty(), apart),
-        Long.MAX_VALUE);
-  }
-
-  /** Adds an operator whose code gets {@link Sided} records of this stream and of another one. */
-  <U, R> Stream<R> processWith(
-      Second<U> second, OperatorDescription operator, OperatorCode code, Serializer<R> serializer) {
-    if (second.stream().job != job) {
-      throw new JobDefinitionException(
-          "operator '" + operator.id() + "' reads streams of two jobs");
-    }
-    long ahead = second.aheadMillis();
-    job.add(
-        List.of(
-            new JobBuilder.Input<>(
-                this, new JobPlan.Entry<>(0, one -> new Sided<>(one, null), ahead)),
-            new JobBuilder.Input<>(
-                second.stream(), new JobPlan.Entry<>(1, two -> new Sided<>(null, two), ahead))),
-        operator,
-        code);
-    return emittedBy(operator.id(), serializer);
-  }
-
-  /** For what has no keyed state, and yet is to see all records of a key. */
-  Stream<T> hashed(KeyBy<T, ?> by) {
-    return new Stream<>(job, origins, Optional.of(Partitioning.HASH), Optional.of(by), apart);
+    return keyBy(record -> 0, Integer.class).asOf(table.keyBy(record -> 0, Integer.class));
   }
 
   /**
-   * Adds a sink. The way to its instances is chosen as for {@link #process}, but a {@link
+   * Adds a sink. Records are distributed to its tasks as for {@link #process}, except that a {@link
    * KeyedOutput} gets the records of each key in their order.
    */
   public void sink(String id, int parallelism, Supplier<? extends Sink<T>> code) {
     job.add(
-        this,
         new OperatorDescription(id, OperatorKind.SINK, parallelism),
-        new OperatorCode.OfSink<>(code));
+        new OperatorCode.OfSink<>(code),
+        List.of(Input.only(this)),
+        TimestampUse.DROPS);
+  }
+
+  /** Does the same with the job's default parallelism. */
+  public void sink(String id, Supplier<? extends Sink<T>> code) {
+    sink(id, job.defaultParallelism(), code);
   }
 
   /**
-   * The records of both, in any order between the two. Say {@code forward} and the like after it.
+   * Returns the records of both streams, interleaved in any order. Call {@link #forward} or {@link
+   * #rebalance} after it, not before.
    */
   public Stream<T> union(Stream<T> other) {
-    if (other.job != job) {
-      throw new JobDefinitionException("union of streams of two jobs");
-    }
+    JobGraphDraft.check(other.job == job, "union of streams of two jobs");
     List<Origin<T>> both = new ArrayList<>(origins);
-    both.addAll(other.origins);
-    Set<String> seen = new HashSet<>();
-    for (Origin<T> origin : both) {
-      if (!seen.add(origin.operator())) {
-        throw new JobDefinitionException(
-            "union has the records of operator '" + origin.operator() + "' twice");
-      }
+    for (Origin<T> origin : other.origins) {
+      JobGraphDraft.check(
+          origins.stream().noneMatch(origin::hasSameRecordsAs),
+          "union has the records of operator '" + origin.operator() + "' twice");
+      both.add(origin);
     }
-    return new Stream<>(job, both, Optional.empty());
+    return new Stream<>(job, both);
   }
 
-  /** What the operators of this stream emit to a side output. */
+  /** Returns what the operators of this stream, and their steps, emit to a side output. */
   public <S> Stream<S> side(SideOutput<S> output) {
     return new Stream<>(
         job,
         origins.stream()
-            .map(
-                origin ->
-                    new Origin<>(
-                        origin.operator(), output.serializer(), output.id(), Optional.empty()))
-            .toList(),
-        Optional.empty());
+            .map(Origin::operator)
+            .distinct()
+            .map(operator -> job.origin(operator, output.id(), output.serializer()))
+            .toList());
   }
 
-  /** Instance i feeds instance i of what comes next, which must have the same parallelism. */
+  /** Connects task i to task i of the next operator, which must have the same parallelism. */
   public Stream<T> forward() {
-    return new Stream<>(job, origins, Optional.of(Partitioning.FORWARD), Optional.empty(), apart);
+    return partitioned(Partitioning.FORWARD, Optional.empty());
   }
 
-  /** Records go round robin to the instances of what comes next. */
+  /** Distributes the records round robin to the tasks of the next operator. */
   public Stream<T> rebalance() {
-    return new Stream<>(job, origins, Optional.of(Partitioning.REBALANCE));
+    return new Stream<>(job, origins).partitioned(Partitioning.REBALANCE, Optional.empty());
   }
 
-  /**
-   * What comes next has a thread of its own: for code that is slow, or waits, beside what feeds it.
-   */
+  /** Starts a new operator chain with the next operator. Use it for code that is slow or waits. */
   public Stream<T> separateThread() {
     return new Stream<>(job, origins, partitioning, keyBy, true);
   }
 
-  <K, R> Stream<R> processKeyed(
-      OperatorDescription operator, OperatorCode.OfKeyed<K, T, R> code, Serializer<R> serializer) {
-    job.add(hashed(code.keyBy()), operator, code);
-    return emittedBy(operator.id(), serializer);
+  Stream<T> broadcast() {
+    return partitioned(Partitioning.BROADCAST, Optional.empty());
+  }
+
+  Stream<T> hashed(KeyBy<T, ?> by) {
+    return partitioned(Partitioning.HASH, Optional.of(by));
+  }
+
+  private Stream<T> partitioned(Partitioning how, Optional<KeyBy<T, ?>> by) {
+    return new Stream<>(job, origins, Optional.of(how), by, ownThread);
+  }
+
+  /** Adds an operator that reads only this stream, and returns the stream of its results. */
+  <R> Stream<R> add(
+      OperatorDescription operator, OperatorCode code, TimestampUse use, Serializer<R> results) {
+    job.add(operator, code, List.of(Input.only(this)), use);
+    return job.emittedBy(operator.id(), results);
   }
 
   static OperatorDescription transform(String id, int parallelism) {
     return new OperatorDescription(id, OperatorKind.TRANSFORM, parallelism);
   }
 
-  boolean isApart() {
-    return apart;
+  /** Returns the function that gets the timestamp from a record, if all origins have the same. */
+  Optional<ToLongFunction<? super T>> at() {
+    boolean same = origins.stream().map(Origin::at).distinct().count() == 1;
+    return same ? origins.get(0).at() : Optional.empty();
+  }
+
+  boolean hasTimestamps() {
+    return origins.stream().allMatch(Origin::hasTimestamps);
+  }
+
+  boolean hasOwnThread() {
+    return ownThread;
+  }
+
+  Serializer<T> serializer() {
+    return origins.get(0).serializer();
+  }
+
+  JobBuilder job() {
+    return job;
   }
 
   List<Origin<T>> origins() {
@@ -326,67 +412,8 @@ public final class Stream<T> {
     return keyBy;
   }
 
-  private <R> Stream<R> emittedBy(String id, Serializer<R> serializer) {
-    return new Stream<>(job, List.of(new Origin<>(id, serializer)), Optional.empty());
-  }
-
-  /**
-   * The former name of {@link #withWatermarks}.
-   *
-   * @deprecated use {@link #withWatermarks}
-   */
-  @Deprecated(since = "0.4.0")
-  public Stream<T> timed(Function<? super T, Instant> at, Duration lateness) {
-    return withWatermarks(at, lateness);
-  }
-
-  /**
-   * The former name of {@link #withWatermarks}.
-   *
-   * @deprecated use {@link #withWatermarks}
-   */
-  @Deprecated(since = "0.4.0")
-  public Stream<T> timed(Function<? super T, Instant> at, Watermarks watermarks) {
-    return withWatermarks(at, watermarks);
-  }
-
-  /**
-   * The former name of {@link #withTimestamps}.
-   *
-   * @deprecated use {@link #withTimestamps}
-   */
-  @Deprecated(since = "0.4.0")
-  public Stream<T> timed(Function<? super T, Instant> at) {
-    return withTimestamps(at);
-  }
-
-  /**
-   * The former name of {@link #withWatermarksMillis}.
-   *
-   * @deprecated use {@link #withWatermarksMillis}
-   */
-  @Deprecated(since = "0.4.0")
-  public Stream<T> timedMillis(ToLongFunction<? super T> at, Duration lateness) {
-    return withWatermarksMillis(at, lateness);
-  }
-
-  /**
-   * The former name of {@link #withWatermarksMillis}.
-   *
-   * @deprecated use {@link #withWatermarksMillis}
-   */
-  @Deprecated(since = "0.4.0")
-  public Stream<T> timedMillis(ToLongFunction<? super T> at, Watermarks watermarks) {
-    return withWatermarksMillis(at, watermarks);
-  }
-
-  /**
-   * The former name of {@link #withTimestampsMillis}.
-   *
-   * @deprecated use {@link #withTimestampsMillis}
-   */
-  @Deprecated(since = "0.4.0")
-  public Stream<T> timedMillis(ToLongFunction<? super T> at) {
-    return withTimestampsMillis(at);
+  @Override
+  Stream<T> self() {
+    return this;
   }
 }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Blocks stand in series, under numbers that grow by one. When the parallelism changes, each
  * series goes to one instance, whole. Of the task's thread, but for {@link #get}.
  */
+@Internal
 public interface TaskBlocks {
 
   /** The series that hold something, with the number of their first block. */

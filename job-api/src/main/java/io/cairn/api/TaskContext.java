@@ -79,6 +79,11 @@ public interface TaskContext {
     return true;
   }
 
+  /** Does the same with a class instead of its serializer. */
+  default <K> boolean ownsKey(K key, Class<K> type) {
+    return ownsKey(key, Serializers.of(type));
+  }
+
   /**
    * What the last {@code snapshot()} of this instance returned in the checkpoint from which the job
    * was restored; empty when it starts from nothing.
@@ -118,6 +123,12 @@ public interface TaskContext {
     return taskList(name, serializer, TaskList.Sharing.of(redistribution));
   }
 
+  /** Does the same with a class instead of its serializer. */
+  default <V> OperatorState<V> operatorState(
+      String name, Class<V> type, OperatorState.Redistribution redistribution) {
+    return operatorState(name, Serializers.of(type), redistribution);
+  }
+
   /**
    * Declares blocks of bytes of the task's own, and gives what the restored checkpoint has of them.
    * Call it in {@code open}, once for each name.
@@ -125,6 +136,7 @@ public interface TaskContext {
    * @param name stable over versions of the job: {@code [a-z0-9][a-z0-9_-]{0,63}}
    * @param schema names what is in a block, as {@link Serializer#schema} does
    */
+  @Internal
   default TaskBlocks blocks(String name, String schema) {
     throw new UnsupportedOperationException("no blocks are kept here, so not " + name + " either");
   }

@@ -1,5 +1,6 @@
 package io.cairn.api;
 
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -94,5 +95,19 @@ final class TwoInputs {
     public void close() throws Exception {
       code.close();
     }
+  }
+
+  /**
+   * Returns the inputs of an operator whose code gets {@link Sided} records of two streams.
+   *
+   * @param aheadMillis how far the watermark of either stream may be ahead of the other's
+   */
+  static <L, R> List<JobGraphDraft.Input<?>> inputs(
+      Stream<L> first, Stream<R> second, long aheadMillis) {
+    return List.of(
+        new JobGraphDraft.Input<>(
+            first, new JobPlan.Entry<>(0, one -> new Sided<>(one, null), aheadMillis)),
+        new JobGraphDraft.Input<>(
+            second, new JobPlan.Entry<>(1, two -> new Sided<>(null, two), aheadMillis)));
   }
 }

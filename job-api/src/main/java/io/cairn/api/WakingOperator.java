@@ -9,6 +9,7 @@ package io.cairn.api;
  * @param <T> what comes in
  * @param <R> what goes out
  */
+@Internal
 public interface WakingOperator<T, R> extends Operator<T, R> {
 
   /**

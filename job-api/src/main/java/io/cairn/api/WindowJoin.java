@@ -45,7 +45,7 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   @Override
   public void process(K key, L record, Output<O> out) throws Exception {
     Opened<L, R> of = opened();
-    long pane = windows.paneStart(plan.firstAt().applyAsLong(record));
+    long pane = windows.paneStart(of.clock().ofFirst(record));
     if (!of.clock().isFirstOver(lastEnd(pane) - 1, record, out)) {
       if (of.firsts().add(spanOf(pane), record)) {
         of.ends().set(nextEnd(pane, of.clock().time().lateBefore()));
@@ -57,7 +57,7 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   @Override
   public void processOther(K key, R record, Output<O> out) throws Exception {
     Opened<L, R> of = opened();
-    long pane = windows.paneStart(plan.secondAt().applyAsLong(record));
+    long pane = windows.paneStart(of.clock().ofSecond(record));
     if (!of.clock().isSecondOver(lastEnd(pane) - 1, record, out)) {
       if (!plan.once()
           || of.seconds().isEmpty(spanOf(pane))) { // else it is known that there is one
@@ -112,6 +112,7 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
         of.seconds().clear(spanOf(pane));
       }
     }
+    of.clock().timestamp().set(end - 1);
     for (L one : firsts) {
       plan.emit(one, seconds, out);
       if (plan.all() && seconds.isEmpty()) {

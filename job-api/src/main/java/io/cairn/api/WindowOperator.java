@@ -30,7 +30,8 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
       ValueState<List<Pane<A>>> panes,
       Timers next,
       @Nullable Timer early,
-      TaskMetrics.Counter late) {}
+      LateRecords late,
+      RecordTimestamp timestamp) {}
 
   WindowOperator(
       WindowedStream.Rules<T> rules,
@@ -51,7 +52,8 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
             context.value(PANES, Pane.serializer(aggregate.serializer())),
             windows.isProcessingTime() ? context.timers() : context.eventTimers(),
             rules.earlyMillis() == 0 ? null : context.timer(EARLY),
-            context.metrics().counter("late_records"));
+            new LateRecords(context),
+            context.recordTimestamp());
   }
 
   private Opened<A> opened() {
@@ -70,7 +72,7 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
   public void process(K key, T record, Output<R> out) throws Exception {
     Opened<A> of = opened();
     long now = of.next().nowMillis();
-    long at = windows.isProcessingTime() ? now : rules.at().applyAsLong(record);
+    long at = windows.isProcessingTime() ? now : timestampOf(record);
     List<Pane<A>> panes = panes();
     long start = windows.paneStart(at);
     long end = start + windows.paneMillis();
@@ -85,7 +87,7 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
       behind++;
     }
     if (overAt(start, end) <= now) {
-      late(record, out);
+      of.late().add(record, at, rules.lateTo(), out);
       return;
     }
     A known = place == behind ? aggregate.begin() : panes.get(place).value();
@@ -128,12 +130,10 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
     }
   }
 
-  private void late(T record, Output<R> out) throws Exception {
-    if (rules.lateTo().isPresent()) {
-      out.emit(rules.lateTo().get(), record);
-    } else {
-      opened().late().increment();
-    }
+  private long timestampOf(T record) {
+    return rules.at().isPresent()
+        ? rules.at().get().applyAsLong(record)
+        : opened().timestamp().get();
   }
 
   @Override
@@ -207,6 +207,7 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
         all = aggregate.merge(all, part.value());
       }
     }
+    opened().timestamp().set(end - 1);
     out.emit(result.of(key, windows.window(end, parts), aggregate.result(all)));
   }
 

@@ -2,6 +2,7 @@ package io.cairn.api;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.ToLongFunction;
 
 /**
@@ -25,7 +26,7 @@ public final class WindowedStream<K, T> {
    */
   record Rules<T>(
       Windows windows,
-      ToLongFunction<? super T> at,
+      Optional<ToLongFunction<? super T>> at,
       long lateMillis,
       long earlyMillis,
       Optional<SideOutput<T>> lateTo) {}
@@ -83,8 +84,59 @@ public final class WindowedStream<K, T> {
       Aggregate<? super T, A, V> aggregate,
       WindowResult<K, V, R> result,
       Serializer<R> serializer) {
-    return records.process(
-        id, parallelism, () -> new WindowOperator<>(rules, aggregate, result), serializer);
+    TimestampUse use = rules.windows().isProcessingTime() ? TimestampUse.DROPS : TimestampUse.READS;
+    return records.add(
+        id, parallelism, () -> new WindowOperator<>(rules, aggregate, result), use, serializer);
+  }
+
+  /** Does the same with a class instead of its serializer. */
+  public <A, V, R> Stream<R> aggregate(
+      String id,
+      int parallelism,
+      Aggregate<? super T, A, V> aggregate,
+      WindowResult<K, V, R> result,
+      Class<R> type) {
+    return aggregate(id, parallelism, aggregate, result, Serializers.of(type));
+  }
+
+  /** Does the same with the job's default parallelism. */
+  public <A, V, R> Stream<R> aggregate(
+      String id,
+      Aggregate<? super T, A, V> aggregate,
+      WindowResult<K, V, R> result,
+      Serializer<R> serializer) {
+    return aggregate(
+        id, records.records().job().defaultParallelism(), aggregate, result, serializer);
+  }
+
+  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  public <A, V, R> Stream<R> aggregate(
+      String id,
+      Aggregate<? super T, A, V> aggregate,
+      WindowResult<K, V, R> result,
+      Class<R> type) {
+    return aggregate(id, aggregate, result, Serializers.of(type));
+  }
+
+  /**
+   * Combines the records of each key and window into one record, and emits that when the window has
+   * ended.
+   *
+   * @param function combines two records; it must be associative, and must change neither
+   */
+  public Stream<T> reduce(String id, int parallelism, BinaryOperator<T> function) {
+    Serializer<T> serializer = records.records().serializer();
+    return aggregate(
+        id,
+        parallelism,
+        new Reduction<>(function, serializer),
+        (key, window, value) -> value,
+        serializer);
+  }
+
+  /** Does the same with the job's default parallelism. */
+  public Stream<T> reduce(String id, BinaryOperator<T> function) {
+    return reduce(id, records.records().job().defaultParallelism(), function);
   }
 
   /**

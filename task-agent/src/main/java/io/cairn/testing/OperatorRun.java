@@ -11,6 +11,7 @@ import io.cairn.api.KeyBy;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Operator;
 import io.cairn.api.Serializer;
+import io.cairn.api.Serializers;
 import io.cairn.api.SideOutput;
 import io.cairn.storage.state.KeyedStateStore;
 import java.io.IOException;
@@ -93,6 +94,15 @@ public final class OperatorRun<T, R> implements AutoCloseable {
         context -> new KeyedTaskCode<>(operator, address.get(), context, emitted),
         emitted,
         Optional.of(address.get()));
+  }
+
+  /** Does the same with the class of the key instead of its serializer. */
+  public static <K, T, R> OperatorRun<T, R> ofKeyed(
+      Supplier<? extends KeyedOperator<K, T, R>> operator,
+      Function<? super T, ? extends K> key,
+      Class<K> keyType)
+      throws Exception {
+    return ofKeyed(operator, key, Serializers.of(keyType));
   }
 
   /** An operator without keyed state; one instance. */
@@ -193,6 +203,11 @@ public final class OperatorRun<T, R> implements AutoCloseable {
     KeyedStateStore store = instances.store(ownerOf(record));
     address.select(record, store);
     return Optional.ofNullable(store.value(state, serializer).get());
+  }
+
+  /** Does the same with a class instead of its serializer. */
+  public <V> Optional<V> value(String state, T record, Class<V> type) throws Exception {
+    return value(state, record, Serializers.of(type));
   }
 
   /** Takes a checkpoint, to which a {@link #fail failure} leads back. */

@@ -1,5 +1,6 @@
 package io.cairn.testing;
 
+import io.cairn.api.DeadLetter;
 import io.cairn.api.InputProgress;
 import io.cairn.api.InputSplit;
 import io.cairn.api.JobArguments;
@@ -8,6 +9,7 @@ import io.cairn.api.OperatorDescription;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.Serializer;
+import io.cairn.api.Serializers;
 import io.cairn.api.SideOutput;
 import io.cairn.api.Source;
 import io.cairn.api.Stream;
@@ -75,12 +77,19 @@ public final class StreamRun<T, R> implements AutoCloseable {
    *
    * @param serializer of what it reads
    * @param part from its input, of which it may say {@link Stream#withWatermarks}, to its output
-   * @param sides of the last operator, to be looked at by {@link #emitted(SideOutput)}
+   * @param sides of the last operator, to be looked at by {@link #emitted(SideOutput)}; {@link
+   *     DeadLetter#OUTPUT} collects the dead letters of all operators
    */
   public static <T, R> StreamRun<T, R> of(
       Serializer<T> serializer, Function<Stream<T>, Stream<R>> part, SideOutput<?>... sides)
       throws Exception {
     return new StreamRun<>(serializer, part, List.of(sides));
+  }
+
+  /** Does the same with a class instead of its serializer. */
+  public static <T, R> StreamRun<T, R> of(
+      Class<T> type, Function<Stream<T>, Stream<R>> part, SideOutput<?>... sides) throws Exception {
+    return of(Serializers.of(type), part, sides);
   }
 
   private JobDefinition definition(Function<Stream<T>, Stream<R>> part) {
@@ -93,7 +102,11 @@ public final class StreamRun<T, R> implements AutoCloseable {
           for (SideOutput<?> side : read) {
             List<Object> there = sides.computeIfAbsent(side.id(), id -> new ArrayList<>());
             String id = OUTPUT + "-" + side.id();
-            result.side(side).rebalance().sink(id, 1, () -> new ListSink<>(there));
+            if (side.equals(DeadLetter.OUTPUT)) {
+              builder.deadLetters(id, () -> new ListSink<>(there));
+            } else {
+              result.side(side).rebalance().sink(id, 1, () -> new ListSink<>(there));
+            }
             builder.keepParallelism(id);
           }
         },

@@ -27,7 +27,11 @@ import org.junit.jupiter.api.Test;
 
 /** What the output of a source does with records that cannot enter the job. */
 class BadSourceRecordsTest {
-  record Trip(String station, Instant at) {}
+  record Trip(String station, Instant at, List<String> tags) {
+    Trip(String station, Instant at) {
+      this(station, at, List.of());
+    }
+  }
 
   private static final Trip GOOD = new Trip("park", Instant.ofEpochSecond(10));
 
@@ -89,17 +93,17 @@ class BadSourceRecordsTest {
         new Trip("park", null),
         new Trip("park", Instant.MAX),
         new Trip("park", Instant.ofEpochMilli(Long.MAX_VALUE)),
-        new Trip(null, Instant.ofEpochSecond(1_000_000)),
+        new Trip("park", Instant.ofEpochSecond(1_000_000), Arrays.asList("a", null)),
         GOOD);
     assertEquals(List.of(2L), counts);
     assertEquals(
         List.of(
             "the record is null",
-            "the record has no timestamp: the function of timed gave null",
-            "the record has no usable timestamp: the function of timed threw ArithmeticException",
+            "the record has no timestamp: the timestamp function gave null",
+            "the record has no usable timestamp: the timestamp function threw ArithmeticException",
             "the record's timestamp is more than 2^62 ms away from 1970",
-            "the record cannot be serialized: component station is null in a record of type Trip;"
-                + " make it an Optional"),
+            "the record cannot be serialized: a list, set or map in the record contains null;"
+                + " leave that element out"),
         refused);
   }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The forms of containers: a count or a presence byte, and the parts. */
 final class ContainerForms {
@@ -89,8 +90,8 @@ final class ContainerForms {
         Map<?, ?> map = (Map<?, ?>) values;
         Lengths.write(map.size(), out);
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-          key.write(entry.getKey(), out);
-          value.write(entry.getValue(), out);
+          key.write(notNull(entry.getKey()), out);
+          value.write(notNull(entry.getValue()), out);
         }
       }
 
@@ -110,7 +111,14 @@ final class ContainerForms {
       throws IOException {
     Lengths.write(values.size(), out);
     for (Object value : values) {
-      part.write(value, out);
+      part.write(notNull(value), out);
     }
+  }
+
+  private static Object notNull(@Nullable Object element) {
+    if (element == null) {
+      throw new NullElementException();
+    }
+    return element;
   }
 }

@@ -1,21 +1,10 @@
 package io.cairn.encoding.typed;
 
-import java.io.DataOutput;
-import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 
 /**
- * A component of a record: how it is got out of the record and written. Immutable.
+ * One component of a record class: its name, its format, and how to get it from a record.
  *
- * @param accessor as (record)component
+ * @param accessor a handle that takes the record and returns the component
  */
-record RecordComponentForm(String name, ValueForm form, MethodHandle accessor) {
-
-  /** Writes the component's value, which is no number. */
-  void write(Object value, Object record, DataOutput out) throws IOException {
-    if (value == null) {
-      throw new NullComponentException(name, record.getClass());
-    }
-    form.write(value, out);
-  }
-}
+record RecordComponentForm(String name, ValueForm form, MethodHandle accessor) {}

@@ -6,20 +6,28 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A record: the number of its components (1 byte), and the components in their order. A row with
- * fewer of them was written before the last ones were added.
+ * The format of a Java record: the number of its components in one byte, then the components in
+ * their order. A value with fewer components was written before the last ones were added.
+ *
+ * <p>A record with a null component begins with the byte 255 instead. Then come the number of its
+ * components, one bit for each that is set if it is null, and the components that are not null.
  */
 final class RecordForm extends ValueForm {
+  /** No record has so many components, as a constructor has at most 254 parameters. */
+  private static final int WITH_NULLS = 255;
 
-  /** The class file format allows at most 255 parameters of a constructor, so a byte suffices. */
   private final List<RecordComponentForm> components;
 
   private final MethodHandle constructor;
   private final MethodHandle reader;
   private final MethodHandle writer;
+  private final MethodHandle hasNull;
   private final String name;
 
   /**
@@ -42,6 +50,7 @@ final class RecordForm extends ValueForm {
             .asType(MethodType.methodType(Object.class, Object[].class));
     this.reader = RecordHandles.reader(constructor, components);
     this.writer = RecordHandles.writer(components);
+    this.hasNull = RecordHandles.nullFinder(components);
     this.name = type.getSimpleName();
   }
 
@@ -51,38 +60,77 @@ final class RecordForm extends ValueForm {
 
   @Override
   void write(Object value, DataOutput out) throws IOException {
-    out.writeByte(components.size());
     try {
-      writer.invokeExact(value, out);
+      if ((boolean) hasNull.invokeExact(value)) {
+        writeWithNulls(value, out);
+      } else {
+        out.writeByte(components.size());
+        writer.invokeExact(value, out);
+      }
     } catch (Throwable e) {
       throw RecordHandles.thrown("an accessor of record " + name, e);
     }
   }
 
+  private void writeWithNulls(Object record, DataOutput out) throws Throwable {
+    Object[] values = new Object[components.size()];
+    BitSet nulls = new BitSet();
+    for (int i = 0; i < values.length; i++) {
+      values[i] = components.get(i).accessor().invoke(record);
+      nulls.set(i, values[i] == null);
+    }
+    out.writeByte(WITH_NULLS);
+    out.writeByte(values.length);
+    out.write(Arrays.copyOf(nulls.toByteArray(), bytesForBits(values.length)));
+    for (int i = 0; i < values.length; i++) {
+      if (!nulls.get(i)) {
+        components.get(i).form().write(values[i], out);
+      }
+    }
+  }
+
+  private static int bytesForBits(int bits) {
+    return (bits + Byte.SIZE - 1) / Byte.SIZE;
+  }
+
   @Override
   Object read(DataInput in) throws IOException {
-    int stored = in.readUnsignedByte();
-    int size = components.size();
-    if (stored > size) {
-      throw new IOException(
-          "record " + name + " has " + stored + " components here, the class only " + size);
-    }
+    int first = in.readUnsignedByte();
     try {
-      return stored == size
+      return first == components.size()
           ? (Object) reader.invokeExact(in)
-          : (Object) constructor.invokeExact(older(in, stored));
+          : (Object) constructor.invokeExact(readOneByOne(in, first));
     } catch (Throwable e) {
       throw RecordHandles.thrown("the constructor of record " + name, e);
     }
   }
 
-  /** The components of a record that was written when its class had fewer. */
-  private Object[] older(DataInput in, int stored) throws IOException {
-    Object[] values = new Object[components.size()];
-    for (int i = 0; i < values.length; i++) {
+  /** Reads a record that has null components, or that was written when its class had fewer. */
+  private @Nullable Object[] readOneByOne(DataInput in, int first) throws IOException {
+    int stored = first == WITH_NULLS ? in.readUnsignedByte() : first;
+    int size = components.size();
+    if (stored > size) {
+      throw new IOException(
+          "record " + name + " has " + stored + " components here, the class only " + size);
+    }
+    byte[] bits = new byte[first == WITH_NULLS ? bytesForBits(stored) : 0];
+    in.readFully(bits);
+    BitSet nulls = BitSet.valueOf(bits);
+    @Nullable Object[] values = new Object[size];
+    for (int i = 0; i < size; i++) {
       RecordComponentForm component = components.get(i);
-      values[i] =
-          i < stored ? component.form().read(in) : component.form().whenAbsent(component.name());
+      if (i >= stored) {
+        values[i] = component.form().whenAbsent(component.name());
+      } else if (!nulls.get(i)) {
+        values[i] = component.form().read(in);
+      } else if (component.accessor().type().returnType().isPrimitive()) {
+        throw new IOException(
+            "component "
+                + component.name()
+                + " of record "
+                + name
+                + " was stored as null, which its primitive type cannot hold");
+      }
     }
     return values;
   }

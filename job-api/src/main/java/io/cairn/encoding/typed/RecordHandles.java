@@ -10,6 +10,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Reads and writes the components of a record as if it had been written by hand: one method handle
@@ -74,6 +75,28 @@ final class RecordHandles {
     return all;
   }
 
+  /** Returns a handle of type (Object)boolean that tells whether any component is null. */
+  static MethodHandle nullFinder(List<RecordComponentForm> components)
+      throws IllegalAccessException, NoSuchMethodException {
+    MethodHandle isNull =
+        LOOKUP.findStatic(Objects.class, "isNull", methodType(boolean.class, Object.class));
+    MethodHandle any = constant(false);
+    for (RecordComponentForm component : components) {
+      if (!component.accessor().type().returnType().isPrimitive()) {
+        MethodHandle value = component.accessor().asType(methodType(Object.class, Object.class));
+        any =
+            MethodHandles.guardWithTest(
+                MethodHandles.filterReturnValue(value, isNull), constant(true), any);
+      }
+    }
+    return any;
+  }
+
+  private static MethodHandle constant(boolean value) {
+    return MethodHandles.dropArguments(
+        MethodHandles.constant(boolean.class, value), 0, Object.class);
+  }
+
   /** As (Object, DataOutput)void. */
   private static MethodHandle writer(RecordComponentForm component)
       throws IllegalAccessException, NoSuchMethodException {
@@ -87,13 +110,9 @@ final class RecordHandles {
           LOOKUP.findVirtual(DataOutput.class, "write" + number, methodType(void.class, type));
       write = MethodHandles.permuteArguments(target, whole.insertParameterTypes(0, type), 2, 0);
     } else {
+      write = LOOKUP.findVirtual(ValueForm.class, "write", whole).bindTo(component.form());
       write =
-          LOOKUP
-              .findVirtual(
-                  RecordComponentForm.class,
-                  "write",
-                  methodType(void.class, Object.class, Object.class, DataOutput.class))
-              .bindTo(component)
+          MethodHandles.dropArguments(write, 1, Object.class)
               .asType(whole.insertParameterTypes(0, type));
     }
     return MethodHandles.foldArguments(write, accessor.asType(methodType(type, Object.class)));

@@ -10,9 +10,9 @@ import java.util.Map;
  * Writes Java records by their components, with a schema made from the class. Immutable, any
  * thread.
  *
- * <p>No component may be null: what can be missing is an {@code Optional}. Lists, sets and maps are
- * read back unmodifiable, in the order in which they were written. A later version of the class may
- * have further {@code Optional} components at its end; see {@link
+ * <p>Components may be null, but elements of collections may not. Lists, sets and maps are read
+ * back unmodifiable, in the order in which they were written. A later version of the class may have
+ * further {@code Optional} components at its end; see {@link
  * io.cairn.encoding.schema.SchemaEvolution}.
  */
 public final class RecordSerializer<R extends Record> {

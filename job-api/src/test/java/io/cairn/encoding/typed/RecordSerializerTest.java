@@ -28,6 +28,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -158,13 +159,55 @@ class RecordSerializerTest {
   private record Nullable(String name, Optional<String> perhaps) {}
 
   @Test
-  void nullIsRefusedNamingTheComponent() {
+  void nullComponentsAreWrittenInAFormatThatNeverChanges() throws IOException {
     Serializer<Nullable> serializer = Serializers.records(Nullable.class);
-    NullPointerException refusal =
-        assertThrows(
-            NullPointerException.class,
-            () -> write(serializer, new Nullable(null, Optional.empty())));
-    assertTrue(refusal.getMessage().contains("component name is null"), refusal.getMessage());
+    Nullable value = new Nullable(null, Optional.empty());
+
+    assertEquals("ff020100", HexFormat.of().formatHex(write(serializer, value)));
+    assertEquals(value, read(serializer, HexFormat.of().parseHex("ff020100")));
+  }
+
+  private record Wide(
+      String a,
+      long b,
+      String c,
+      Nullable d,
+      Integer e,
+      String f,
+      String g,
+      String h,
+      String i,
+      Optional<String> j) {}
+
+  @Test
+  void everyCombinationOfNullComponentsIsReadBack() throws IOException {
+    Serializer<Wide> serializer = Serializers.records(Wide.class);
+    for (int combination = 0; combination < 1 << 9; combination++) {
+      BitSet nulls = BitSet.valueOf(new long[] {combination});
+      Wide value =
+          new Wide(
+              nulls.get(0) ? null : "a",
+              combination,
+              nulls.get(1) ? null : "c",
+              nulls.get(2) ? null : new Nullable(null, Optional.of("d")),
+              nulls.get(3) ? null : 5,
+              nulls.get(4) ? null : "f",
+              nulls.get(5) ? null : "g",
+              nulls.get(6) ? null : "h",
+              nulls.get(7) ? null : "i",
+              nulls.get(8) ? null : Optional.of("j"));
+      assertEquals(value, read(serializer, write(serializer, value)));
+    }
+  }
+
+  private record Shorter(String name) {}
+
+  @Test
+  void aRecordWithANullIsReadByAClassWithMoreComponents() throws IOException {
+    byte[] stored = write(Serializers.records(Shorter.class), new Shorter(null));
+
+    assertEquals(
+        new Nullable(null, Optional.empty()), read(Serializers.records(Nullable.class), stored));
   }
 
   private record Checked(int positive) {

@@ -7,7 +7,6 @@ import io.cairn.agent.task.Backlog;
 import io.cairn.agent.task.Chain;
 import io.cairn.agent.task.ChainMachine;
 import io.cairn.agent.task.ChainOutputs;
-import io.cairn.agent.task.EdgeWriter;
 import io.cairn.agent.task.InFlightRecords;
 import io.cairn.agent.task.KeyAddress;
 import io.cairn.agent.task.KeyedTaskCode;
@@ -19,10 +18,12 @@ import io.cairn.agent.task.OutputPort;
 import io.cairn.agent.task.Receiver;
 import io.cairn.agent.task.RecordCode;
 import io.cairn.agent.task.RecordCopier;
+import io.cairn.agent.task.SideOutputs;
 import io.cairn.agent.task.SinkTaskCode;
 import io.cairn.agent.task.SourceCode;
 import io.cairn.agent.task.SourceReport;
 import io.cairn.agent.task.SourceTime;
+import io.cairn.agent.task.StepEdge;
 import io.cairn.agent.task.StoreContext;
 import io.cairn.agent.task.Task;
 import io.cairn.agent.task.TaskCode;
@@ -32,8 +33,7 @@ import io.cairn.agent.task.TaskOutput;
 import io.cairn.api.JobPlan;
 import io.cairn.api.OperatorCode;
 import io.cairn.api.OperatorKind;
-import io.cairn.api.Partitioning;
-import io.cairn.api.Serializer;
+import io.cairn.api.RecordTimestamp;
 import io.cairn.storage.state.IncompatibleStateException;
 import io.cairn.storage.state.KeyedStateStore;
 import java.io.IOException;
@@ -45,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,8 @@ final class MachineFactory {
   /** Of the operators that are made already, by their place in the chain. */
   private final TaskCode[] codes;
 
+  private final RecordTimestamp[] timestamps;
+
   private final List<StoreContext> contexts = new ArrayList<>();
   private final List<Snapshotter> snapshotters = new ArrayList<>();
   private final List<TaskMeters> meters = new ArrayList<>();
@@ -84,6 +87,7 @@ final class MachineFactory {
     this.outputs = outputs;
     this.plan = tasks.first().plan();
     this.codes = new TaskCode[tasks.tasks().size()];
+    this.timestamps = new RecordTimestamp[codes.length];
     for (int i = 0; i < channels.size(); i++) {
       int port = i;
       channels.get(i).onCredit(() -> tasks.inbox().credited(port));
@@ -139,6 +143,7 @@ final class MachineFactory {
       snapshotters.add(snapshotter);
       Made made = identity.node().code().match(new FromCode(identity, context));
       codes[i] = made.code();
+      timestamps[i] = context.recordTimestamp();
       emitting.add(0, made.output());
       stages.add(
           0,
@@ -208,8 +213,21 @@ final class MachineFactory {
   /**
    * Who takes the records of a way: the code, which may want to be told of which stream they are.
    */
-  @SuppressWarnings("unchecked")
   private <T> Receiver<T> receiver(int stage, JobPlan.Edge<T> way) {
+    Receiver<T> code = code(stage, way);
+    if (way.timestamp().isEmpty()) {
+      return code;
+    }
+    ToLongFunction<? super T> timestampOf = way.timestamp().get();
+    RecordTimestamp timestamp = timestamps[stage];
+    return record -> {
+      timestamp.set(timestampOf.applyAsLong(record));
+      code.record(record);
+    };
+  }
+
+  @SuppressWarnings("unchecked")
+  private <T> Receiver<T> code(int stage, JobPlan.Edge<T> way) {
     JobPlan.Entry<T> entry = way.entry();
     if (entry.isPlain()) {
       return (Receiver<T>) codes[stage];
@@ -257,42 +275,24 @@ final class MachineFactory {
   /** An operator's code, and where it emits. */
   private record Made(TaskCode code, TaskOutput<?> output) {}
 
-  private <T> TaskOutput<T> output(TaskIdentity task) {
-    Map<String, TaskOutput<?>> sides = new TreeMap<>();
-    for (JobPlan.Edge<?> way : plan.edges()) {
-      if (way.from() == task.operator() && !way.side().isEmpty()) {
-        sides.computeIfAbsent(way.side(), side -> output(task, side, Map.of()));
-      }
-    }
-    return output(task, "", sides);
-  }
+  private OutputFactory outputs(TaskIdentity task, StoreContext context) {
+    Map<Integer, List<OutputPort>> byEdge = ports.getOrDefault(task.task(), Map.of());
+    OutputFactory.Receivers receivers =
+        new OutputFactory.Receivers() {
+          @Override
+          public Optional<List<OutputPort>> ports(int edge) {
+            return Optional.ofNullable(byEdge.get(edge));
+          }
 
-  private <T> TaskOutput<T> output(
-      TaskIdentity task, String side, Map<String, TaskOutput<?>> sides) {
-    Map<Integer, List<OutputPort>> here = ports.getOrDefault(task.task(), Map.of());
-    Optional<Serializer<T>> serializer = Optional.empty();
-    List<EdgeWriter<T>> edges = new ArrayList<>();
-    List<NeighbourEdge<T>> neighbours = new ArrayList<>();
-    for (int edge = 0; edge < plan.edges().size(); edge++) {
-      JobPlan.Edge<T> way = way(edge);
-      if (way.from() != task.operator() || !way.side().equals(side)) {
-        continue;
-      }
-      serializer = Optional.of(way.serializer());
-      List<OutputPort> to = here.get(edge);
-      if (to != null && way.isBroadcast()) {
-        edges.add(EdgeWriter.toAll(to));
-      } else if (to != null && way.partitioning() == Partitioning.POINTWISE) {
-        edges.add(EdgeWriter.toOne(to, task.instance()));
-      } else if (to != null) {
-        edges.add(
-            way.keyBy()
-                .map(keyBy -> EdgeWriter.byKey(to, new KeyAddress<>(keyBy, plan.keyGroups())))
-                .orElseGet(() -> EdgeWriter.inTurn(to, task.instance())));
-      }
-      neighbours.addAll(neighbours(way));
-    }
-    return new TaskOutput<>(serializer, edges, neighbours, sides, caller(task));
+          @Override
+          public <T> List<NeighbourEdge<T>> neighbours(JobPlan.Edge<T> edge) {
+            return MachineFactory.this.neighbours(edge);
+          }
+        };
+    StepEdge.Owner owner =
+        new StepEdge.Owner(
+            task.task(), chain, context.recordTimestamp(), plan.recordsNeverChange());
+    return new OutputFactory(task, receivers, owner, new SideOutputs(context), caller(task));
   }
 
   /** Of a task's code: the thread that makes the machine. */
@@ -338,15 +338,17 @@ final class MachineFactory {
   private final class FromCode implements OperatorCode.Cases<Made> {
     private final TaskIdentity task;
     private final StoreContext context;
+    private final OutputFactory factory;
 
     FromCode(TaskIdentity task, StoreContext context) {
       this.task = task;
       this.context = context;
+      this.factory = outputs(task, context);
     }
 
     @Override
     public <T> Made source(OperatorCode.OfSource<T> source) {
-      TaskOutput<T> output = output(task);
+      TaskOutput<T> output = factory.create();
       SourceReport report =
           new SourceReport() {
             @Override
@@ -362,7 +364,7 @@ final class MachineFactory {
       SourceCode<T> code =
           new SourceCode<>(source.code(), context, context.store().operatorState(), output, report);
       try {
-        SourceTime.begin(context, code, output);
+        SourceTime.begin(context, code, factory.stepWithWatermarks().orElse(output));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -371,7 +373,7 @@ final class MachineFactory {
 
     @Override
     public <T, R> Made operator(OperatorCode.OfOperator<T, R> operator) {
-      TaskOutput<R> output = output(task);
+      TaskOutput<R> output = factory.create();
       return new Made(
           new OperatorTaskCode<>(
               operator.code(),
@@ -384,7 +386,7 @@ final class MachineFactory {
 
     @Override
     public <K, T, R> Made keyed(OperatorCode.OfKeyed<K, T, R> keyed) {
-      TaskOutput<R> output = output(task);
+      TaskOutput<R> output = factory.create();
       KeyAddress<T, K> keys = new KeyAddress<>(keyed.keyBy(), plan.keyGroups());
       return new Made(new KeyedTaskCode<>(keyed.code(), keys, context, output), output);
     }
@@ -409,7 +411,7 @@ final class MachineFactory {
               Optional.of(
                   new SinkTaskCode.Beside(
                       services.directories().spool(task.task()), errands(task)))),
-          output(task));
+          factory.create());
     }
 
     private RetryingSinkCalls errands(TaskIdentity task) {

@@ -1,9 +1,11 @@
 package io.cairn.agent.task;
 
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -44,6 +46,15 @@ final class Immutability {
     return FOUND.get(type);
   }
 
+  /** Returns the class of a component, or that of its value if it is an {@code Optional}. */
+  private static Class<?> heldBy(RecordComponent component) {
+    return component.getType() == Optional.class
+            && component.getGenericType() instanceof ParameterizedType optional
+            && optional.getActualTypeArguments()[0] instanceof Class<?> value
+        ? value
+        : component.getType();
+  }
+
   private static boolean find(Class<?> type, int depth) {
     if (type.isPrimitive() || type.isEnum() || KNOWN.contains(type)) {
       return true;
@@ -55,7 +66,7 @@ final class Immutability {
       return false;
     }
     for (RecordComponent component : type.getRecordComponents()) {
-      if (!find(component.getType(), depth + 1)) {
+      if (!find(heldBy(component), depth + 1)) {
         return false;
       }
     }

@@ -6,6 +6,8 @@ import io.cairn.storage.state.KeyGroups;
 import io.cairn.storage.state.KeyedStateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Computes a record's key, its bytes and its key group. */
 public final class KeyAddress<T, K> {
@@ -25,12 +27,9 @@ public final class KeyAddress<T, K> {
     return keyBy.serializer();
   }
 
-  K key(T record) {
-    K key = keyBy.selector().apply(record);
-    if (key == null) {
-      throw new NullPointerException("the key of a record is null: " + record);
-    }
-    return key;
+  /** Returns the record's key. A keyed operator rejects a record whose key is null. */
+  @Nullable K key(T record) {
+    return keyBy.selector().apply(record);
   }
 
   /** Makes {@link #bytes}, {@link #length} and {@link #keyGroup} those of a key. */
@@ -54,7 +53,7 @@ public final class KeyAddress<T, K> {
 
   /** Makes the key of a record the current one of a store. */
   public void select(T record, KeyedStateStore store) throws IOException {
-    take(key(record));
+    take(Objects.requireNonNull(key(record), "the key is null"));
     store.setCurrentKey(bytes(), length(), keyGroup);
   }
 
@@ -69,7 +68,11 @@ public final class KeyAddress<T, K> {
 
   /** The instance, of so many, that owns the key of a record. */
   int owner(T record, int parallelism) throws IOException {
-    take(key(record));
+    K key = key(record);
+    if (key == null) {
+      return 0; // any instance can reject it
+    }
+    take(key);
     return KeyGroups.ownerOf(keyGroup, keyGroups, parallelism);
   }
 }

@@ -1,5 +1,6 @@
 package io.cairn.agent.task;
 
+import io.cairn.api.EventClock;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Keys;
 import io.cairn.api.Serializer;
@@ -24,6 +25,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   private final OperatorOutput<R> output;
   private final long maxAheadMillis;
   private long wallMillis;
+  private long watermark = WatermarkValues.UNKNOWN;
   private boolean rewinds;
   private @Nullable KeyTimers timers;
 
@@ -64,6 +66,12 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   @Override
   public void record(T record) throws Exception {
     K key = keys.key(record);
+    if (key == null) {
+      output.begin();
+      output.reject(record, "the key is null");
+      output.end();
+      return;
+    }
     keys.take(key);
     context.store().setCurrentKey(keys.bytes(), keys.length(), keys.keyGroup());
     if (times != null) {
@@ -127,6 +135,9 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
 
   @Override
   public long time(long millis) {
+    if (EventClock.isKnown(millis)) {
+      watermark = millis;
+    }
     if (times != null && WatermarkValues.isKnown(millis)) {
       times.reached(millis);
     }
@@ -153,7 +164,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   public void fireDue() throws Exception {
     if (eventTimers != null && times != null) {
       tell(times.time(), times);
-      fire(eventTimers, times.time());
+      fire(eventTimers, times.time(), this::ringInEventTime);
     }
   }
 
@@ -168,15 +179,21 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
       tell(times.time(), times);
     }
     if (timers != null) {
-      fire(timers, nowMillis);
+      context.recordTimestamp().set(watermark); // so that what the timers emit is not late
+      fire(timers, nowMillis, this::ring);
     }
   }
 
-  private void fire(KeyTimers of, long byMillis) throws Exception {
+  private void fire(KeyTimers of, long byMillis, KeyTimers.Alarm ring) throws Exception {
     int fired = 0;
-    while (fired < TIMERS_AT_ONCE && of.next(byMillis, this::ring)) {
+    while (fired < TIMERS_AT_ONCE && of.next(byMillis, ring)) {
       fired++;
     }
+  }
+
+  private void ringInEventTime(byte[] bytes, String name, long atMillis) throws Exception {
+    context.recordTimestamp().set(atMillis);
+    ring(bytes, name, atMillis);
   }
 
   private void ring(byte[] bytes, String name, long atMillis) throws Exception {

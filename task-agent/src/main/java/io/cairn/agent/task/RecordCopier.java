@@ -1,6 +1,7 @@
 package io.cairn.agent.task;
 
 import io.cairn.api.Serializer;
+import io.cairn.api.Timestamped;
 import io.cairn.encoding.bytes.ByteReader;
 import java.io.IOException;
 
@@ -27,6 +28,11 @@ public final class RecordCopier<T> {
 
   T copy(T record) throws IOException {
     if (unchanged || record == null || record.getClass().equals(known)) {
+      return record;
+    }
+    if (record instanceof Timestamped<?> wrapped
+        && wrapped.record() != null
+        && Immutability.of(wrapped.record().getClass())) {
       return record;
     }
     if (Immutability.of(record.getClass())) {

@@ -16,7 +16,12 @@ final class RecordEncoder<T> {
   /** Makes {@link #bytes} and {@link #length} hold the value, until the next call. */
   void encode(T value) throws IOException {
     out.clear();
-    serializer.write(value, out);
+    try {
+      serializer.write(value, out);
+    } catch (NullPointerException e) {
+      // Not checked beforehand, because a job's own serializer may be able to write null.
+      throw value == null ? new NullPointerException("a record must not be null") : e;
+    }
   }
 
   byte[] bytes() {

@@ -54,7 +54,7 @@ public final class SourceTime<T> {
 
   /** Has a source give its stream a time, if the job says so. To be called before it opens. */
   @SuppressWarnings("unchecked") // what the job says of a source is said of its own stream
-  public static <T> void begin(StoreContext context, SourceCode<T> code, TaskOutput<T> output)
+  public static <T> void begin(StoreContext context, SourceCode<?> code, TaskOutput<T> output)
       throws IOException {
     Optional<EventTime<?>> rule = context.eventTime();
     if (rule.isEmpty()) {
@@ -186,7 +186,7 @@ public final class SourceTime<T> {
       throw e;
     } catch (RuntimeException e) {
       throw new BadRecordException(
-          "the record has no usable timestamp: the function of timed threw "
+          "the record has no usable timestamp: the timestamp function threw "
               + e.getClass().getSimpleName(),
           e);
     }

@@ -11,6 +11,7 @@ import io.cairn.api.KeyedContext;
 import io.cairn.api.ListState;
 import io.cairn.api.MapState;
 import io.cairn.api.OperatorState;
+import io.cairn.api.RecordTimestamp;
 import io.cairn.api.Serializer;
 import io.cairn.api.SpanState;
 import io.cairn.api.TaskBlocks;
@@ -49,6 +50,7 @@ public final class StoreContext implements KeyedContext {
   private final TaskMetrics metrics;
   private final Set<String> declared = new HashSet<>();
   private final Map<String, HeldList<?>> lists = new TreeMap<>();
+  private final RecordTimestamp recordTimestamp = new RecordTimestamp();
   private @Nullable KeyTimers timers;
   private @Nullable KeyTimers eventTimers;
   private @Nullable SourceTime<?> sourceTime;
@@ -67,6 +69,16 @@ public final class StoreContext implements KeyedContext {
     this.store = store;
     this.hadoopSettings = hadoopSettings;
     this.metrics = metrics;
+  }
+
+  @Override
+  public RecordTimestamp recordTimestamp() {
+    return recordTimestamp;
+  }
+
+  @Override
+  public boolean hasDeadLetterSink() {
+    return identity.plan().deadLetterSink().isPresent();
   }
 
   /** Where the state is kept. */

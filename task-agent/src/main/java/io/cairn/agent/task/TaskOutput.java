@@ -3,7 +3,7 @@ package io.cairn.agent.task;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.Serializer;
 import io.cairn.api.SideOutput;
-import io.cairn.encoding.typed.NullComponentException;
+import io.cairn.encoding.typed.NullElementException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,50 +12,55 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One output of an operator: each record goes over every edge, to neighbours in the same chain by a
- * call, to the others through channels. The usual one also leads to the side outputs.
+ * An output of an operator or of a stateless step. Each record goes to all that read the output: by
+ * a call to the steps and to the operators of the same chain, and through channels to the others.
  */
 public final class TaskOutput<T> extends OperatorOutput<T> {
   private final Optional<RecordEncoder<T>> encoder;
   private final List<EdgeWriter<T>> edges;
   private final List<NeighbourEdge<T>> neighbours;
-  private final Map<String, TaskOutput<?>> sides;
+  private final List<StepEdge<T, ?>> steps;
+  private final SideOutputs sides;
   private long emitted;
   private boolean ofSource;
   private @Nullable SourceTime<T> time;
 
-  /** As below, where there is only one thread. */
+  /** Makes an output without steps, for a test that has only one thread. */
   public TaskOutput(
       Optional<Serializer<T>> serializer,
       List<EdgeWriter<T>> edges,
       List<NeighbourEdge<T>> neighbours,
       Map<String, TaskOutput<?>> sides) {
-    this(serializer, edges, neighbours, sides, Caller.ONLY);
+    this(serializer, edges, neighbours, List.of(), new SideOutputs(), Caller.ONLY);
+    sides.forEach(this.sides::add);
   }
 
   /**
-   * Goes nowhere if both lists are empty.
+   * Makes an output. It drops the records if all three lists are empty.
    *
-   * @param serializer of the records; empty if there is no edge at all
-   * @param sides those that are read, by id
-   * @param caller of the operator's code
+   * @param serializer the serializer of the records, or empty if no edge begins here
+   * @param sides the side outputs of the task
+   * @param caller tells whether the operator emits from the chain's thread
    */
   public TaskOutput(
       Optional<Serializer<T>> serializer,
       List<EdgeWriter<T>> edges,
       List<NeighbourEdge<T>> neighbours,
-      Map<String, TaskOutput<?>> sides,
+      List<StepEdge<T, ?>> steps,
+      SideOutputs sides,
       Caller caller) {
     super(caller);
     this.encoder = serializer.map(RecordEncoder::new);
     this.edges = List.copyOf(edges);
     this.neighbours = List.copyOf(neighbours);
-    this.sides = Map.copyOf(sides);
+    this.steps = List.copyOf(steps);
+    this.sides = sides;
   }
 
-  /** What is emitted tells the time. To be said before there is something. */
+  /** Makes the source's watermark follow the records of this output. Call it before the first. */
   void tells(SourceTime<T> sourceTime) {
     time = sourceTime;
+    ofSource = true;
   }
 
   @Override
@@ -76,6 +81,13 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
     if (!edges.isEmpty()) {
       encoder.orElseThrow().encode(record);
       write(record);
+    }
+    passToSteps(record);
+  }
+
+  private void passToSteps(T record) throws TaskException {
+    for (int i = 0; i < steps.size(); i++) {
+      steps.get(i).accept(record);
     }
   }
 
@@ -101,6 +113,7 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
         neighbour.deliver(i == 0 ? forFirstNeighbour : neighbour.copy(record));
       }
       write(record);
+      passToSteps(record);
     } catch (BadRecordException e) { // of a key selector, say: others may have the record by now
       throw new IllegalStateException("a record cannot be sent on: " + e.getMessage(), e);
     }
@@ -113,7 +126,7 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
         encoder.orElseThrow().encode(record);
       }
       return neighbours.isEmpty() ? record : neighbours.get(0).copy(record);
-    } catch (NullComponentException e) {
+    } catch (NullElementException e) {
       throw new BadRecordException("the record cannot be serialized: " + e.getMessage());
     } catch (IOException | RuntimeException e) {
       throw new BadRecordException(
@@ -132,19 +145,15 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
   }
 
   @Override
-  @SuppressWarnings("unchecked") // an edge has the serializer of the side output where it begins
   protected <S> void pass(SideOutput<S> side, S record) throws Exception {
-    TaskOutput<S> output = (TaskOutput<S>) sides.get(side.id());
-    if (output != null) {
-      output.pass(record);
-    }
+    sides.emit(side, record);
   }
 
   /** How many records were emitted, by side outputs that are read too. Any thread, a moment old. */
   public long emitted() {
     long all = emitted;
-    for (TaskOutput<?> side : sides.values()) {
-      all += side.emitted();
+    for (TaskOutput<?> side : sides.all()) {
+      all += side.emitted;
     }
     return all;
   }
@@ -152,8 +161,13 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
   /** Those of all channels. */
   List<OutputPort> ports() {
     List<OutputPort> ports = new ArrayList<>();
-    edges.forEach(edge -> ports.addAll(edge.ports()));
-    sides.values().forEach(side -> ports.addAll(side.ports()));
+    addPorts(ports);
+    sides.all().forEach(side -> side.addPorts(ports));
     return List.copyOf(ports);
+  }
+
+  private void addPorts(List<OutputPort> ports) {
+    edges.forEach(edge -> ports.addAll(edge.ports()));
+    steps.forEach(step -> step.results().addPorts(ports));
   }
 }

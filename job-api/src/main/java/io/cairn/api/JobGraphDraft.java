@@ -1,0 +1,152 @@
+package io.cairn.api;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The operators and edges that a {@link JobBuilder} has collected so far. It checks each addition,
+ * and finally turns them into the nodes and edges of a {@link JobPlan}. Operators stand behind
+ * those that feed them, and edges are in the order of their receivers.
+ */
+final class JobGraphDraft {
+  private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
+
+  private final List<Added> operators = new ArrayList<>();
+  private final List<EdgeDraft<?>> edges = new ArrayList<>();
+  private int tasks;
+
+  /**
+   * An operator as it was added.
+   *
+   * @param readsTimestamps whether its code needs timestamps that the records do not hold
+   * @param emitsTimestamps whether its results inherit timestamps
+   */
+  record Added(
+      OperatorDescription description,
+      OperatorCode code,
+      boolean readsTimestamps,
+      boolean emitsTimestamps) {}
+
+  /** A stream that an operator reads, and how the operator's code receives its records. */
+  record Input<T>(Stream<T> stream, JobPlan.Entry<T> entry) {
+    static <T> Input<T> only(Stream<T> stream) {
+      return new Input<>(stream, JobPlan.Entry.only());
+    }
+
+    private boolean isBroadcast() {
+      return stream.partitioning().filter(Partitioning.BROADCAST::equals).isPresent();
+    }
+  }
+
+  JobGraphDraft copy() {
+    JobGraphDraft copy = new JobGraphDraft();
+    copy.operators.addAll(operators);
+    copy.edges.addAll(edges);
+    copy.tasks = tasks;
+    return copy;
+  }
+
+  List<Added> operators() {
+    return operators;
+  }
+
+  List<EdgeDraft<?>> edges() {
+    return edges;
+  }
+
+  /** Returns the index of the operator with this id, or -1 if there is none. */
+  int indexOf(String id) {
+    for (int index = 0; index < operators.size(); index++) {
+      if (operators.get(index).description().id().equals(id)) {
+        return index;
+      }
+    }
+    return -1;
+  }
+
+  Added operator(String id) {
+    int index = indexOf(id);
+    check(index >= 0, "'" + id + "' is no operator of this job");
+    return operators.get(index);
+  }
+
+  /** Adds an operator with an edge from each origin of its inputs. A source has no inputs. */
+  void add(
+      OperatorDescription operator, OperatorCode code, List<Input<?>> inputs, TimestampUse use) {
+    String id = operator.id();
+    int parallelism = operator.parallelism();
+    check(
+        ID.matcher(id).matches(),
+        "operator id '" + id + "': use 1 to 64 of a-z 0-9 _ - and begin with a letter or a digit");
+    check(indexOf(id) < 0, "operator id '" + id + "' is given twice");
+    check(parallelism >= 1, "operator '" + id + "': parallelism " + parallelism + " is below 1");
+    check(
+        parallelism <= JobBuilder.MAX_TASKS - tasks,
+        "operator '%s': %d tasks more than the %d before it are more than the %d of a job"
+            .formatted(id, parallelism, tasks, JobBuilder.MAX_TASKS));
+    tasks += parallelism;
+    List<Input<?>> timed = inputs.stream().filter(input -> !input.isBroadcast()).toList();
+    boolean reads = use.reads() && timed.stream().anyMatch(input -> input.stream().at().isEmpty());
+    boolean emits =
+        use.passesOn()
+            && (use.reads() || timed.stream().allMatch(input -> input.stream().hasTimestamps()));
+    operators.add(new Added(operator, code, reads, emits));
+    inputs.forEach(input -> link(input, operator));
+  }
+
+  private <T> void link(Input<T> input, OperatorDescription to) {
+    for (Origin<T> origin : input.stream().origins()) {
+      OperatorDescription from = operator(origin.operator()).description();
+      boolean equal = from.parallelism() == to.parallelism();
+      Partitioning partitioning =
+          input.stream()
+              .partitioning()
+              .orElse(equal ? Partitioning.FORWARD : Partitioning.REBALANCE);
+      check(
+          partitioning != Partitioning.FORWARD || equal,
+          ("forward from '%s' with parallelism %d to '%s' with %d: make them equal or use"
+                  + " rebalance()")
+              .formatted(from.id(), from.parallelism(), to.id(), to.parallelism()));
+      edges.add(
+          new EdgeDraft<>(
+              indexOf(from.id()),
+              operators.size() - 1,
+              partitioning,
+              input.stream(),
+              origin,
+              input.entry()));
+    }
+  }
+
+  /**
+   * Returns the indexes of the operators that need the timestamp of each record, for themselves or
+   * for a later operator. No other operator pays for timestamps.
+   */
+  Set<Integer> needingTimestamps() {
+    Set<Integer> needing = new HashSet<>();
+    for (int index = 0; index < operators.size(); index++) {
+      if (operators.get(index).readsTimestamps()) {
+        needing.add(index);
+      }
+    }
+    for (int index = edges.size() - 1; index >= 0; index--) {
+      EdgeDraft<?> edge = edges.get(index);
+      if (needing.contains(edge.to())
+          && !edge.isBroadcast()
+          && edge.origin().needsOperatorsTimestamp()
+          && operators.get(edge.from()).emitsTimestamps()) {
+        needing.add(edge.from());
+      }
+    }
+    return needing;
+  }
+
+  static void check(boolean holds, String otherwise) {
+    if (!holds) {
+      throw new JobDefinitionException(otherwise);
+    }
+  }
+}

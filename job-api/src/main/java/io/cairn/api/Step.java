@@ -1,0 +1,107 @@
+package io.cairn.api;
+
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/**
+ * A stateless step of a stream, such as a {@code map} or a {@code filter}.
+ *
+ * <p>A step is not an operator. It runs in the task that emits the record, before the record is
+ * partitioned. So it has no id, no slot and no place in a checkpoint, and a new version of a job
+ * may add or remove steps freely. The steps behind one output of an operator form a tree: each step
+ * names its predecessor, and each edge names its last step. A step that several edges share runs
+ * once for each record, which is why steps are compared by identity.
+ *
+ * @param <T> the records that it reads
+ * @param <R> the records that it emits
+ */
+@Internal
+public final class Step<T, R> {
+  private final Origin<T> input;
+  private final Kind kind;
+  private final Code<T, R> code;
+
+  /** What the runtime must do around the code of a step. */
+  public enum Kind {
+    /** The step passes records on without changing them, so it needs no copy of them. */
+    INSPECTS,
+
+    /** The step makes other records. It gets a copy of a mutable record. */
+    TRANSFORMS,
+
+    /** The source's watermark is made from the records that this step emits. */
+    ASSIGNS_WATERMARKS
+  }
+
+  /** The code of a step. All tasks of an agent share one instance. */
+  public interface Code<T, R> {
+    /**
+     * Processes one record.
+     *
+     * @param timestamp the record's timestamp, if a later operator needs it
+     */
+    void apply(T record, RecordTimestamp timestamp, Output<R> out) throws Exception;
+  }
+
+  Step(Origin<T> input, Kind kind, Code<T, R> code) {
+    this.input = input;
+    this.kind = kind;
+    this.code = code;
+  }
+
+  static <T, R> Code<T, R> mapping(Function<? super T, ? extends R> function) {
+    return (record, timestamp, out) -> out.emit(resultOf("map", function.apply(record)));
+  }
+
+  static <T> Code<T, T> filtering(Predicate<? super T> keep) {
+    return (record, timestamp, out) -> {
+      if (keep.test(record)) {
+        out.emit(record);
+      }
+    };
+  }
+
+  static <T> Code<T, T> validating(Predicate<? super T> isValid, String reason) {
+    return (record, timestamp, out) -> {
+      if (isValid.test(record)) {
+        out.emit(record);
+      } else {
+        out.reject(record, reason);
+      }
+    };
+  }
+
+  /** Returns the result of a job's function, which must not be null. */
+  static <R> R resultOf(String method, R result) {
+    if (result == null) {
+      throw new NullPointerException(
+          "the function of " + method + " returned null; to drop records, use filter or flatMap");
+    }
+    return result;
+  }
+
+  /** Returns the step before this one, or nothing if this step reads the operator's output. */
+  public Optional<Step<?, T>> previous() {
+    return input.step();
+  }
+
+  /** Returns the serializer of the records that this step reads. */
+  public Serializer<T> inputSerializer() {
+    return input.serializer();
+  }
+
+  /** Returns how to get the timestamp from a record that this step reads, if it holds one. */
+  public Optional<ToLongFunction<? super T>> inputTimestamp() {
+    return input.at();
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  public Code<T, R> code() {
+    return code;
+  }
+}

@@ -1,0 +1,18 @@
+package io.cairn.api;
+
+/**
+ * A record with its inherited timestamp, as it travels over an edge. Only edges whose receiver
+ * needs timestamps that it cannot get from the records themselves use this type.
+ */
+@Internal
+public record Timestamped<T>(long millis, T record) {
+  static <T> Serializer<Timestamped<T>> serializer(Serializer<T> records) {
+    return Serializers.of(
+        "timestamped(" + records.schema() + ")",
+        (value, out) -> {
+          out.writeLong(value.millis());
+          records.write(value.record(), out);
+        },
+        in -> new Timestamped<>(in.readLong(), records.read(in)));
+  }
+}

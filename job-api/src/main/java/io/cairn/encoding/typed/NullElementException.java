@@ -1,0 +1,10 @@
+package io.cairn.encoding.typed;
+
+/** A record cannot be serialized because one of its lists, sets or maps contains null. */
+public final class NullElementException extends NullPointerException {
+  private static final long serialVersionUID = 1L;
+
+  NullElementException() {
+    super("a list, set or map in the record contains null; leave that element out");
+  }
+}

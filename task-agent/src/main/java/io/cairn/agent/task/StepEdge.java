@@ -1,0 +1,96 @@
+package io.cairn.agent.task;
+
+import io.cairn.api.BadRecordException;
+import io.cairn.api.DeadLetter;
+import io.cairn.api.Output;
+import io.cairn.api.RecordTimestamp;
+import io.cairn.api.SideOutput;
+import io.cairn.api.Step;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one stateless {@link Step}, such as a {@code map}, on the records of a {@link TaskOutput},
+ * and passes the results to the step's own {@code TaskOutput}. Only the chain's thread may use it.
+ *
+ * @param <T> the records that the step reads
+ * @param <R> the records that it emits
+ */
+public final class StepEdge<T, R> implements Output<R> {
+  private final Step.Code<T, R> code;
+  private final @Nullable RecordCopier<T> copier;
+  private final @Nullable ToLongFunction<? super T> timestampOf;
+  private final TaskOutput<R> results;
+  private final Owner owner;
+
+  /**
+   * The task that runs the step.
+   *
+   * @param task its number in the job
+   */
+  public record Owner(
+      int task, Chain chain, RecordTimestamp timestamp, boolean recordsNeverChange) {}
+
+  /**
+   * Connects a step to the output for its results.
+   *
+   * @param keepsTimestamps whether an operator behind the step needs the records' timestamps
+   */
+  public StepEdge(Step<T, R> step, boolean keepsTimestamps, TaskOutput<R> results, Owner owner) {
+    boolean transforms = step.kind() == Step.Kind.TRANSFORMS;
+    this.code = step.code();
+    this.copier =
+        transforms ? new RecordCopier<>(step.inputSerializer(), owner.recordsNeverChange()) : null;
+    this.timestampOf = transforms && keepsTimestamps ? step.inputTimestamp().orElse(null) : null;
+    this.results = results;
+    this.owner = owner;
+  }
+
+  /**
+   * Runs the step. A {@link BadRecordException} makes the record a dead letter. Anything else that
+   * the step throws fails the task, even if the emitting code catches it.
+   */
+  void accept(T record) throws TaskException {
+    try {
+      try {
+        apply(copier == null ? record : copier.copy(record));
+      } catch (BadRecordException e) {
+        String reason = String.valueOf(e.getMessage());
+        emit(
+            DeadLetter.OUTPUT,
+            DeadLetter.of(DeadLetter.Kind.BROKEN, "", String.valueOf(record), reason));
+      }
+    } catch (Throwable e) { // user code may throw anything at all
+      throw owner.chain().blame().of(owner.task(), e);
+    }
+  }
+
+  private void apply(T record) throws Exception {
+    RecordTimestamp timestamp = owner.timestamp();
+    if (timestampOf == null) {
+      code.apply(record, timestamp, this);
+      return;
+    }
+    long ofOperator = timestamp.get();
+    timestamp.set(timestampOf.applyAsLong(record));
+    try {
+      code.apply(record, timestamp, this);
+    } finally {
+      timestamp.set(ofOperator); // the operator's other edges may need it
+    }
+  }
+
+  @Override
+  public void emit(R record) throws Exception {
+    results.pass(record);
+  }
+
+  @Override
+  public <S> void emit(SideOutput<S> side, S record) throws Exception {
+    results.pass(side, record);
+  }
+
+  TaskOutput<R> results() {
+    return results;
+  }
+}
