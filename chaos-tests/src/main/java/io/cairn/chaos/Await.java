@@ -4,16 +4,19 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Waits on conditions of other processes, which can only be asked again and again. */
+/** Waits for a condition in another process by polling it. */
 public final class Await {
 
   private static final long SHORTEST_PAUSE_NANOS = Duration.ofMillis(10).toNanos();
   private static final long LONGEST_PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 
-  /** Each question takes processor time from those that are waited for: it may be so much late. */
+  /**
+   * The pause between two polls is the time waited so far, divided by this number. Polling takes
+   * processor time from the processes under test, so a long wait polls less often.
+   */
   private static final int PART_OF_THE_WAIT = 20;
 
-  /** A condition that may fail while a process restarts: then it does not hold yet. */
+  /** A condition to poll. An exception means "not yet", because the process may be restarting. */
   public interface Condition {
     boolean holds() throws Exception;
   }
@@ -21,9 +24,10 @@ public final class Await {
   private Await() {}
 
   /**
-   * Returns when the condition holds.
+   * Returns as soon as the condition holds.
    *
-   * @param otherwise asked for what to say when it does not hold in time
+   * @param otherwise supplies the error message if the condition does not hold in time
+   * @throws AssertionError if the condition does not hold within {@code bound}
    */
   public static void until(Duration bound, Condition condition, Supplier<String> otherwise) {
     long begun = System.nanoTime();

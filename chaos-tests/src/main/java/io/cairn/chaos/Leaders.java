@@ -4,11 +4,11 @@ import io.cairn.cli.admin.AdminClient;
 import java.time.Duration;
 import java.util.Collection;
 
-/** Who leads, as coordinators say it. */
+/** Finds the leader by asking the coordinators' admin API. */
 public final class Leaders {
   private Leaders() {}
 
-  /** The id of the leader, one of these; waits for one. */
+  /** Waits until one of the coordinators in {@code among} is the leader, and returns its id. */
   public static String await(Duration bound, AdminClient admin, Collection<String> among) {
     String[] leader = {""};
     Await.until(

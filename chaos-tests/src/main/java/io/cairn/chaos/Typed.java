@@ -15,20 +15,21 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /**
- * A command and what it came to, as a person types it and reads it; run in this process.
+ * The result of a {@code cairn} command that was run in this process. Any thread may run commands.
  *
- * @param exit its code
- * @param out what it printed
- * @param err what it said on standard error
+ * @param command the arguments, joined by spaces
+ * @param exit the exit code
+ * @param out the standard output
+ * @param err the standard error output
  */
 public record Typed(String command, int exit, String out, String err) {
 
-  /** Runs {@code cairn WORDS} against all coordinators of a cluster. Any thread. */
+  /** Runs {@code cairn} with these arguments against all coordinators of a cluster. */
   static Typed at(LocalCluster cluster, List<String> words) {
     return at(cluster.adminAddresses(), words);
   }
 
-  /** The same by a person with this role, at a cluster that speaks TLS and asks who comes. */
+  /** Runs a command as a user with this role, against a cluster that requires TLS and a token. */
   static Typed as(Role role, LocalCluster cluster, List<String> words) throws IOException {
     Path token = cluster.directory().resolve(role.word() + ".token");
     Files.writeString(token, cluster.access().orElseThrow().token(role));
@@ -38,7 +39,7 @@ public record Typed(String command, int exit, String out, String err) {
     return at(cluster, all);
   }
 
-  /** The same at coordinators that listen there. */
+  /** Runs a command against the coordinators at these admin addresses. */
   public static Typed at(List<HostPort> coordinators, List<String> words) {
     List<String> all = new ArrayList<>(words);
     all.add("--coordinators");
@@ -52,7 +53,7 @@ public record Typed(String command, int exit, String out, String err) {
     return new Typed(String.join(" ", words), exit, out.toString(), err.toString());
   }
 
-  /** All that was to be read. */
+  /** Returns the standard output followed by the standard error output. */
   public String said() {
     return out + err;
   }

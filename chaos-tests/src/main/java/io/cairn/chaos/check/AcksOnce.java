@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads what every agent wrote: an ack that was confirmed to a process is never sent again by it,
- * and each task of an attempt snapshots each checkpoint once. Of one thread.
+ * Checks two invariants in the agents' histories. First, a process never sends an ack again after
+ * the leader has confirmed it. Second, each task of an attempt takes at most one snapshot for each
+ * checkpoint. This class is not thread-safe.
  */
 public final class AcksOnce {
   private record Part(long job, long attempt, long checkpoint, long task) {
@@ -24,13 +25,13 @@ public final class AcksOnce {
   private final List<String> violations = new ArrayList<>();
   private long confirmations;
 
-  /** Judges the events of one agent, in the order in which it wrote them. */
+  /** Checks the events of one agent, which must be in the order in which the agent wrote them. */
   public void read(String agent, List<HistoryEvent> events) {
     Set<Part> confirmed = new HashSet<>();
     Set<Part> snapshots = new HashSet<>();
     for (HistoryEvent event : events) {
       if (event.seq() == 1) {
-        confirmed.clear(); // a new process
+        confirmed.clear(); // The agent has restarted, and has forgotten the confirmations.
       }
       Part part = Part.of(event);
       switch (event.kind()) {
@@ -53,7 +54,7 @@ public final class AcksOnce {
     }
   }
 
-  /** What was found in all that was read. */
+  /** Returns the verdict on all histories read so far. */
   public Verdict verdict() {
     return Verdict.of("no confirmed ack is asked for again", confirmations, violations);
   }

@@ -8,14 +8,21 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reads what every coordinator wrote of checkpoints: only the transitions of the state machine, one
- * decision per id, the same on all, and ids that grow in the order of the log. Gaps are allowed: a
- * killed process may not have written its last lines, a new one begins with a snapshot.
+ * Checks the checkpoint events in the coordinators' histories.
+ *
+ * <ul>
+ *   <li>A checkpoint makes only the transitions that its state machine allows.
+ *   <li>A checkpoint is either completed or aborted, and all coordinators agree on which.
+ *   <li>Checkpoint ids grow in the order of the log.
+ * </ul>
+ *
+ * <p>A history may have gaps. A killed process may not have written its last lines, and a new
+ * process starts from a snapshot.
  */
 public final class CheckpointDecisions {
   private static final String INVARIANT = "one decision per checkpoint, the same everywhere";
 
-  /** Which states may come after which, directly or later. */
+  /** For each state, the states that may follow it, directly or later. */
   private static final Map<String, Set<String>> LATER =
       Map.of(
           "REQUESTING",
@@ -35,7 +42,11 @@ public final class CheckpointDecisions {
 
   private CheckpointDecisions() {}
 
-  /** Judges the events of each coordinator by its name, in the order in which it wrote them. */
+  /**
+   * Checks the histories of all coordinators.
+   *
+   * @param coordinators each coordinator's events by its name, in the order in which it wrote them
+   */
   public static Verdict judge(Map<String, List<HistoryEvent>> coordinators) {
     CheckpointDecisions all = new CheckpointDecisions();
     coordinators.forEach(all::read);

@@ -24,20 +24,22 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reads every completed checkpoint back from the blob store, without a cluster, while faults
- * strike: each block's checksum, and for those jobs for which an audit is known each task's files,
- * restored as an agent would. One that has been subsumed before it was read is counted as missed.
+ * Reads every completed checkpoint back from the blob store while faults are being injected.
  *
- * <p>{@link #watch} may be called by any thread; the rest is of one.
+ * <p>The reader verifies the checksum of each block. If a job has an {@link Audit}, the reader also
+ * restores each task's files as an agent would, and passes them to the audit. A checkpoint that is
+ * subsumed before it can be read counts as missed.
+ *
+ * <p>Any thread may call {@link #watch}. Only one thread at a time may call the other methods.
  */
 public final class CheckpointReader {
-  /** Looks into a restored checkpoint. */
+  /** Checks the contents of a restored checkpoint. */
   @FunctionalInterface
   public interface Audit {
     /**
-     * What is wrong with it, if anything.
+     * Returns what is wrong with the checkpoint, or empty if it is correct.
      *
-     * @param restored the directory of each task by its name, such as {@code give/1}
+     * @param restored each task's directory by the task's name, such as {@code give/1}
      */
     Optional<String> problem(Map<String, Path> restored) throws IOException;
   }
@@ -55,24 +57,26 @@ public final class CheckpointReader {
   private long restored;
 
   /**
-   * Has read nothing yet.
+   * Creates a reader that restores checkpoints below {@code scratch}.
    *
-   * @param struckFiles names of files that a fault deletes or damages; grows meanwhile
+   * @param struckFiles the names of the files that faults have deleted or damaged; the set grows
+   *     during the run
    */
   public CheckpointReader(Path scratch, Set<String> struckFiles) {
     this.scratch = scratch;
     this.struckFiles = struckFiles;
   }
 
-  /** Also restores the checkpoints of this job and lets the audit look into them. */
+  /** Makes the reader restore this job's checkpoints and pass them to the audit. */
   public synchronized void watch(ChaosJob job, Audit audit) {
     audits.put(job.id(), audit);
   }
 
   /**
-   * Reads what is completed and was not read yet. What cannot be reached now is left for later.
+   * Reads the completed checkpoints that have not been read yet. If the store or the cluster is
+   * unreachable, the rest is left for the next call.
    *
-   * @param now the jobs there are now; those of earlier calls are remembered
+   * @param now the current jobs; the reader also remembers the jobs from earlier calls
    */
   public void look(List<ChaosJob> now, String root, Map<String, String> hadoop) {
     now.forEach(job -> jobs.put(job.id(), job));
@@ -83,7 +87,7 @@ public final class CheckpointReader {
         }
       }
     } catch (IOException | RuntimeException | InterruptedException unreachable) {
-      // The store or the cluster is under a fault; the next look goes on.
+      // A fault has hit the store or the cluster. The next call continues from here.
       if (unreachable instanceof InterruptedException) {
         Thread.currentThread().interrupt();
       }
@@ -114,7 +118,7 @@ public final class CheckpointReader {
     Optional<String> problem;
     try {
       if (!store.exists(directory + "/_metadata") && retained(job, checkpoint)) {
-        return; // COMPLETED is in the log, and the next leader publishes it
+        return; // The log says COMPLETED, but the next leader has yet to publish the metadata.
       }
       StoredCheckpoint stored = StoredCheckpoint.read(store, jobRoot, directory);
       verify(store, stored);
@@ -124,10 +128,12 @@ public final class CheckpointReader {
     }
     if (problem.isPresent()) {
       if (!retained(job, checkpoint)) {
-        return; // subsumed and deleted while it was read
+        return; // The checkpoint was subsumed and deleted while it was being read.
       }
       if (struckFiles.stream().anyMatch(problem.get()::contains)) {
-        return; // not read: a later one must stand without these files before the run ends
+        // A fault damaged this file. The checkpoint stays unread, so a later checkpoint that does
+        // not need the file must replace it before the run ends.
+        return;
       }
       violations.add("checkpoint %d of %s: %s".formatted(checkpoint, job.name(), problem.get()));
     }
@@ -177,9 +183,9 @@ public final class CheckpointReader {
   }
 
   /**
-   * What was found. A checkpoint that is retained now and was never readable is a violation.
+   * Returns the verdict. A checkpoint that is still retained but was never readable is a violation.
    *
-   * @param unread names of checkpoints that are retained and that no look could read
+   * @param unread the names of the retained checkpoints that could never be read
    */
   public Verdict verdict(List<String> unread) {
     List<String> all = new ArrayList<>(violations);
@@ -190,12 +196,12 @@ public final class CheckpointReader {
                 .formatted(verified, restored, Math.max(0, seen.size() - verified)));
   }
 
-  /** Every job that a look was told of. */
+  /** Returns every job that has been passed to {@link #look}. */
   public List<ChaosJob> jobs() {
     return List.copyOf(jobs.values());
   }
 
-  /** The checkpoints that are retained now and were not read. */
+  /** Returns the names of the retained checkpoints that have not been read. */
   public List<String> unread() throws InterruptedException {
     List<String> names = new ArrayList<>();
     for (ChaosJob job : jobs.values()) {

@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Each fault that was asked for was really there at least once. */
+/** Checks that every requested fault took effect at least once. */
 public final class FaultsHit {
   private FaultsHit() {}
 
-  /** How often each was hit, in a mix too; 0 for those that never were. */
+  /**
+   * Returns how often each fault took effect, alone or in a combination. A requested fault that
+   * never took effect has the count 0.
+   */
   public static Map<String, Integer> count(List<String> asked, List<Round> rounds) {
     Map<String, Integer> hits = new TreeMap<>();
     asked.forEach(name -> hits.put(name, 0));
@@ -22,7 +25,9 @@ public final class FaultsHit {
     return hits;
   }
 
-  /** The faults of a mix, each of which was there; none of a single one. */
+  /**
+   * Returns the faults in a combination such as {@code A+B}, or an empty list for a single fault.
+   */
   private static List<String> parts(String nemesis) {
     return nemesis.contains("+") ? List.of(nemesis.split("\\+", -1)) : List.of();
   }

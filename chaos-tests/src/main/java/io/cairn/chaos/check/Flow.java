@@ -3,12 +3,15 @@ package io.cairn.chaos.check;
 import java.time.Duration;
 
 /**
- * Output of a job, or of one of its parts, while its input does not end.
+ * A measurement of the output of a job, or of one failover region of a job, whose input does not
+ * end.
  *
- * @param job its name
- * @param name of the job, or of the part
- * @param amount how much has come; it only grows
- * @param committed whether it comes by checkpoints; else as soon as records are processed
- * @param silence so long its input pauses, or an operator keeps a record
+ * @param job the job's name
+ * @param name the name of this output, which is unique in the run
+ * @param amount how much output there has been so far; it never decreases
+ * @param committed true if the output appears when a checkpoint completes, false if it appears as
+ *     soon as records are processed
+ * @param silence how long a gap in the output may be without any fault, because the input pauses or
+ *     an operator holds a record
  */
 public record Flow(String job, String name, long amount, boolean committed, Duration silence) {}

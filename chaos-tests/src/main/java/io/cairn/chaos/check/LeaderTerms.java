@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** No two coordinators ever led in the same term. */
+/** Checks that no two coordinators were leader in the same term. */
 public final class LeaderTerms {
   private LeaderTerms() {}
 
-  /** Judges the events of each coordinator by its name. */
+  /** Checks the coordinators' histories, which are keyed by coordinator name. */
   public static Verdict judge(Map<String, List<HistoryEvent>> coordinators) {
     Map<Long, String> leaders = new TreeMap<>();
     List<String> violations = new ArrayList<>();

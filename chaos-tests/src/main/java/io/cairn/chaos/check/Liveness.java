@@ -3,11 +3,13 @@ package io.cairn.chaos.check;
 import java.util.ArrayList;
 import java.util.List;
 
-/** After a fault is healed every job completes another checkpoint within a bound. */
+/**
+ * Checks that every job completes another checkpoint within a time limit after a fault is healed.
+ */
 public final class Liveness {
   private Liveness() {}
 
-  /** Judges rounds; those in which nothing was hit count too. */
+  /** Checks all rounds, including those whose fault did not take effect. */
   public static Verdict judge(List<Round> rounds, long boundMillis) {
     List<String> violations = new ArrayList<>();
     long longest = 0;

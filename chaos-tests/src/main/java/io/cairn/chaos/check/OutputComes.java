@@ -11,12 +11,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * As long as there is input and operators return, output comes: whether or not checkpoints
- * complete. Counts by its own clock how much has come, and knows nothing of the product. Any
- * thread.
+ * Checks that a job keeps producing output as long as it has input and its operators return,
+ * whether or not checkpoints complete. The checker measures the output by its own clock and does
+ * not rely on what Cairn reports. This class is thread-safe.
  */
 public final class OutputComes {
-  /** For processes that share few processors with much else. */
+  /** How long a gap in the output may be. It is generous because the machine may be overloaded. */
   static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final Map<String, Standing> flows = new HashMap<>();
@@ -26,47 +26,51 @@ public final class OutputComes {
   private long looks;
   private long longest;
 
-  /** What a fault explains. */
+  /** Which missing output the current fault explains. */
   public enum Excuse {
-    /** Nothing. */
+    /** There is no fault, so all output must appear. */
     NONE,
-    /** That no checkpoint completes, so that nothing is committed. */
+    /** No checkpoint can complete, so committed output may be missing. */
     COMMITS,
-    /** That tasks do not run. */
+    /** Tasks may not be running, so any output may be missing. */
     ALL
   }
 
   /**
-   * How much there is of a flow.
+   * What the checker knows about one output.
    *
-   * @param last what was seen of it
-   * @param sinceMillis when it came, or was last excused
-   * @param grownMillis when it came; -1: only the first look found it
+   * @param last the latest measurement
+   * @param sinceMillis when the output last grew, or when a fault last excused it
+   * @param grownMillis when the output last grew, or -1 if it has not grown since the first
+   *     measurement
+   * @param found whether the current gap has already been reported as a violation
    */
   private record Standing(Flow last, long sinceMillis, long grownMillis, boolean found) {}
 
   /**
-   * A job, by that of its parts which has had no output for longest.
+   * The longest current gap among the outputs of one job.
    *
-   * @param allowedMillis so long it may have none
-   * @param excused whether a fault explains it
+   * @param millis how long the gap has lasted
+   * @param allowedMillis how long the gap may last
+   * @param excused whether a fault explains the gap
    */
   public record Still(String job, long millis, long allowedMillis, boolean excused) {}
 
-  /** From now on, until it is called again. */
+  /** Sets which missing output is excused, until the next call. */
   public synchronized void excuse(Excuse now) {
     excuse = now;
   }
 
-  /** The input ends now: nothing is judged any more. */
+  /** Stops checking, because the input is about to end. */
   public synchronized void over() {
     over = true;
   }
 
   /**
-   * Looks once.
+   * Checks one measurement of all outputs.
    *
-   * @param status what the product says of itself now; asked for only if something stands still
+   * @param status supplies Cairn's own status for the violation message; it is called only if an
+   *     output has stalled
    */
   public void look(long nowMillis, List<Flow> all, Supplier<String> status) {
     for (Flow flow : all) {
@@ -79,7 +83,7 @@ public final class OutputComes {
     }
   }
 
-  /** Takes its time. */
+  /** Fetches the status. This can be slow, so the caller must not hold the lock. */
   private static String said(Supplier<String> status) {
     try {
       return status.get().stripTrailing();
@@ -92,7 +96,10 @@ public final class OutputComes {
     violations.add(violation);
   }
 
-  /** Since when a flow stands for too long; only the first time that this is so. */
+  /**
+   * Records a measurement. If the output has stalled for too long, returns when the gap began. Each
+   * gap is returned only once.
+   */
   private synchronized Optional<Long> standsSince(long now, Flow flow) {
     if (over) {
       return Optional.empty();
@@ -125,7 +132,7 @@ public final class OutputComes {
     return PATIENCE.plus(flow.silence()).toMillis();
   }
 
-  /** How long each job has had no output. */
+  /** Returns how long each job has been without output. */
   synchronized Collection<Still> still(long nowMillis) {
     Map<String, Still> jobs = new TreeMap<>();
     for (Standing each : over ? List.<Standing>of() : flows.values()) {
@@ -137,7 +144,10 @@ public final class OutputComes {
     return jobs.values();
   }
 
-  /** A flow of which nothing has come since then, unless it was found to stand still; or "". */
+  /**
+   * Returns the name of an output that has not grown since {@code sinceMillis}, or an empty string
+   * if there is none. Outputs that have already been reported as stalled are ignored.
+   */
   public synchronized String awaited(long sinceMillis) {
     return flows.entrySet().stream()
         .filter(flow -> !flow.getValue().found() && flow.getValue().grownMillis() <= sinceMillis)
@@ -146,7 +156,7 @@ public final class OutputComes {
         .orElse("");
   }
 
-  /** What was found. */
+  /** Returns the verdict on all measurements so far. */
   public synchronized Verdict verdict() {
     return Verdict.of("output comes as long as there is input", looks, violations)
         .with("the longest time without was " + longest + " ms");

@@ -10,37 +10,42 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Every pause in delivery longer than 30 s is an alarm that names the server. Pauses are measured
- * at the stores, and compared with what {@code GET /health} says. Thread-safe.
+ * Checks that every pause in delivery of more than 30 s raises an alarm that names the faulty
+ * server. The checker measures the pauses at the servers and compares them with the answers of
+ * {@code GET /health}. This class is thread-safe.
  *
- * <p>The server to name is one that had a fault during the pause: without Kafka, PostgreSQL gets
- * nothing either. The alarm must stay while that fault lasts, and must go when delivery is steady
- * again. If no server had a fault, as when agents are killed, any alarm about the job will do.
+ * <p>The alarm must name a server that had a fault during the pause. That need not be the server
+ * whose delivery paused: when Kafka is down, PostgreSQL receives nothing either. The alarm must
+ * stay while the fault lasts, and must clear when delivery is steady again. If no server had a
+ * fault, for example when agents were killed, any alarm about the job is accepted.
  */
 public final class PausesTold {
   private static final long PAUSE_MILLIS = 30_000;
 
-  /** Stores and alarms are looked at one after the other, each about once a second. */
+  /**
+   * How long an alarm may be late. The servers and the alarms are polled separately, each about
+   * once a second.
+   */
   private static final long PATIENCE_MILLIS = 3_000;
 
-  /** Delivery is steady while no pause is longer. */
+  /** Delivery counts as steady while no pause is longer than this. */
   private static final long GAP_MILLIS = 5_000;
 
-  /** After steady delivery for this long, no alarm may say that a server is in trouble. */
+  /** After steady delivery for this long, no alarm may blame a server. */
   private static final long STEADY_MILLIS = 30_000;
 
   private static final Set<String> OF_SERVERS = Set.of("output-waits", "input-unreachable");
 
   /**
-   * What is seen of a store.
+   * One observation of a server that stores results.
    *
-   * @param address by which an alarm names it
-   * @param delivered how many records it has; this only grows
-   * @param faulty whether it has a fault now
+   * @param address the address by which an alarm names the server
+   * @param delivered how many records the server has; the number never decreases
+   * @param faulty whether the server has a fault now
    */
   public record Store(String name, String address, long delivered, boolean faulty) {}
 
-  /** The time since a store last got something. */
+  /** The period since a server last received a record. */
   private static final class Pause {
     private final long sinceMillis;
     private final long delivered;
@@ -67,12 +72,12 @@ public final class PausesTold {
   private long ofServers;
   private long longestMillis;
 
-  /** Judges the alarms whose subject is the job of this name. */
+  /** Creates a checker for the alarms about the job with this name. */
   public PausesTold(String job) {
     this.job = job;
   }
 
-  /** Takes one look at all stores. */
+  /** Records one observation of all servers. */
   public synchronized void delivered(long nowMillis, List<Store> stores) {
     lookedMillis = nowMillis;
     faultLasts = stores.stream().anyMatch(Store::faulty);
@@ -96,7 +101,7 @@ public final class PausesTold {
     }
   }
 
-  /** Takes an answer of {@code GET /health}. */
+  /** Checks an answer of {@code GET /health}. */
   public synchronized void health(long nowMillis, JsonNode health) {
     List<JsonNode> alarms = new ArrayList<>();
     for (JsonNode alarm : health.path("alarms")) {
@@ -143,12 +148,15 @@ public final class PausesTold {
             .anyMatch(each -> Pattern.compile(Pattern.quote(each) + "\\b").matcher(text).find());
   }
 
-  /** No majority of the coordinators answers, which whoever asks is told. */
+  /**
+   * Records that no majority of the coordinators answered. That error also informs the operator, so
+   * it counts like an alarm.
+   */
   public synchronized void unanswered() {
     pauses.values().forEach(pause -> pause.untoldSinceMillis = -1);
   }
 
-  /** Returns what was found. */
+  /** Returns the verdict on all observations so far. */
   public synchronized Verdict verdict() {
     return Verdict.of(
             "a pause in delivery over 30 s is an alarm that names the server",

@@ -4,15 +4,17 @@ import io.cairn.chaos.nemesis.Blast;
 import java.util.List;
 
 /**
- * One blow and what followed. Times are milliseconds since the run began.
+ * The record of one round: a fault and the recovery from it. Times are milliseconds since the start
+ * of the run.
  *
- * @param evidence whom it hit and how that was seen; empty when it was not hit
- * @param moment in words: {@code a2 at before-ack}
- * @param struck when the fault was there
- * @param healed when it was over
- * @param recovered when every job had completed another checkpoint; -1: never
- * @param flights the checkpoints that were under way when it struck
- * @param attempts by job, before and after
+ * @param nemesis the name of the fault
+ * @param moment a description of when the fault was injected, such as {@code a2 at before-ack}
+ * @param evidence what the fault hit and how that was observed, or empty if it did not take effect
+ * @param struck when the fault was injected
+ * @param healed when the fault was healed
+ * @param recovered when every job had completed another checkpoint, or -1 if that never happened
+ * @param flights the checkpoints that were in progress when the fault was injected
+ * @param attempts each job's attempt number before and after the round
  */
 public record Round(
     int number,
@@ -27,10 +29,10 @@ public record Round(
     List<Attempts> attempts) {
 
   /**
-   * A checkpoint that was under way.
+   * A checkpoint that was in progress when the fault was injected.
    *
-   * @param acks so many of {@code tasks} were in when the fault struck
-   * @param outcome COMPLETED, or ABORTED with the reason
+   * @param acks how many of the {@code tasks} had acknowledged by then
+   * @param outcome COMPLETED, or ABORTED followed by the reason
    */
   public record Flight(
       String job, long jobId, long checkpoint, int acks, int tasks, String outcome) {
@@ -38,16 +40,16 @@ public record Round(
       return outcome.equals("COMPLETED");
     }
 
-    /** Whether some acks were in and others not. */
+    /** Returns whether some tasks had acknowledged, but not all. */
     public boolean midway() {
       return acks > 0 && acks < tasks;
     }
   }
 
   /**
-   * The attempt of a job when the fault struck, and when the round was over.
+   * A job's attempt number when the fault was injected and when the round ended.
    *
-   * @param aborted so many of its checkpoints were aborted in between
+   * @param aborted how many of the job's checkpoints were aborted in between
    */
   public record Attempts(String job, long before, long after, long aborted) {}
 

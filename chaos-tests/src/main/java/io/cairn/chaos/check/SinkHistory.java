@@ -10,13 +10,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What a reader of committed files sees over time: files come, and stay as they are. */
+/** Checks that a sink's committed files never disappear or change their length. */
 public final class SinkHistory {
   private final Map<String, Long> seen = new TreeMap<>();
   private final List<String> violations = new ArrayList<>();
   private long looks;
 
-  /** Looks once at a directory; a missing one is empty. */
+  /**
+   * Lists the directory and compares it with earlier listings. A missing directory counts as empty.
+   */
   public void look(Path directory) throws IOException {
     Map<String, Long> now = new TreeMap<>();
     if (Files.isDirectory(directory)) {
@@ -36,11 +38,11 @@ public final class SinkHistory {
     try {
       return Files.size(file);
     } catch (NoSuchFileException vanished) {
-      return -1; // it is noticed as a changed length
+      return -1; // The comparison reports this as a changed length.
     }
   }
 
-  /** Compares with what was seen before. */
+  /** Compares the current file lengths, by file name, with the earlier ones. */
   void compare(Map<String, Long> now) {
     looks++;
     seen.forEach(

@@ -10,26 +10,32 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A job that has input and no output is the subject of a critical alarm, and none is said to stand
- * still while its output comes. Compares what {@link OutputComes} has seen with what the API says.
- * Of one thread.
+ * Checks the alarms about missing output against what {@link OutputComes} has measured. A job that
+ * has input but no output must have a critical alarm. A job whose output is steady must not have
+ * the alarm {@code job-stands-still}. This class is not thread-safe.
  */
 public final class StallAlarms {
   private static final String KIND = "job-stands-still";
 
-  /** The answers of one look are not of one moment, and agents tell the leader now and then. */
+  /**
+   * How long an alarm may be late. The output and the alarms are read at different times, and
+   * agents report to the leader only periodically.
+   */
   private static final long PATIENCE_MILLIS = 5_000;
 
-  /** Output comes without a gap if none is longer. */
+  /** Output counts as steady while no gap is longer than this. */
   private static final long GAP_MILLIS = 5_000;
 
-  /** Longer than what the alarm judges by: for so long output has come without a gap. */
+  /**
+   * After steady output for this long, the alarm must have cleared. This is longer than the period
+   * that the alarm considers.
+   */
   private static final long STEADY_MILLIS = 30_000;
 
   private final OutputComes output;
   private final Map<String, Long> steadySince = new HashMap<>();
 
-  /** Since when each answer lacks the alarm about a job. */
+  /** For each stalled job, the time since when all answers have lacked its alarm. */
   private final Map<String, Long> untoldSince = new HashMap<>();
 
   private final Set<String> found = new HashSet<>();
@@ -37,12 +43,12 @@ public final class StallAlarms {
   private long looks;
   private long told;
 
-  /** Judges what this one sees. */
+  /** Creates a checker that takes its measurements from {@code output}. */
   public StallAlarms(OutputComes output) {
     this.output = output;
   }
 
-  /** Takes an answer of {@code GET /health}. */
+  /** Checks an answer of {@code GET /health}. */
   public void look(long nowMillis, JsonNode health) {
     looks++;
     for (OutputComes.Still job : output.still(nowMillis)) {
@@ -65,7 +71,10 @@ public final class StallAlarms {
     }
   }
 
-  /** No majority answers: whoever asks is told that. */
+  /**
+   * Records that no majority of the coordinators answered. That error also informs the operator, so
+   * it counts like an alarm.
+   */
   public void unanswered() {
     untoldSince.clear();
   }
@@ -76,7 +85,7 @@ public final class StallAlarms {
     }
   }
 
-  /** The critical one about a job; each has one at most. */
+  /** Returns the job's critical alarm, or a missing node. A job has at most one critical alarm. */
   private static JsonNode alarm(String job, JsonNode health) {
     for (JsonNode alarm : health.path("alarms")) {
       for (JsonNode subject : alarm.path("subjects")) {
@@ -88,7 +97,7 @@ public final class StallAlarms {
     return MissingNode.getInstance();
   }
 
-  /** What was found. */
+  /** Returns the verdict on all answers so far. */
   public Verdict verdict() {
     return Verdict.of("a job without output is told, and no other", looks, violations)
         .with("in " + told + " looks an alarm said that a job stands still");

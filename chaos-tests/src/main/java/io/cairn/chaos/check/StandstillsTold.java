@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A job that stands still is told: one that should run and has completed no checkpoint for longer
- * than docs/cli.md allows is the subject of a critical alarm. It counts by its own clock what the
- * API says, and knows nothing of the rules by which coordinators judge. Of one thread.
+ * Checks that a running job has a critical alarm when it has completed no checkpoint for longer
+ * than the manual allows.
+ *
+ * <p>The checker times the API's answers with its own clock. It shares no code with the rules by
+ * which coordinators raise alarms. This class is not thread-safe.
  */
 public final class StandstillsTold {
   private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "CANCELLED");
@@ -20,8 +22,8 @@ public final class StandstillsTold {
   private static final int INTERVALS = 3;
 
   /**
-   * For so long it may go untold, look after look: the answers of one look are not of one moment,
-   * and the checkpoint that ends a long outage completes between two of them.
+   * How long an alarm may be missing. The jobs and the alarms are fetched by separate requests, and
+   * the checkpoint that ends a long outage may complete between the two.
    */
   private static final long PATIENCE_MILLIS = 5_000;
 
@@ -34,10 +36,12 @@ public final class StandstillsTold {
   private boolean unanswered;
 
   /**
-   * The newest completed checkpoint of a job, and when it was first seen.
+   * What the checker knows about one job.
    *
-   * @param untoldMillis since when each look found that it should be told and is not; -1: it is not
-   *     so
+   * @param completed the id of the job's newest completed checkpoint
+   * @param sinceMillis when the checker first saw that checkpoint
+   * @param untoldMillis since when the required alarm has been missing, or -1 if none is missing
+   * @param found whether the missing alarm has already been reported as a violation
    */
   private record Standing(long completed, long sinceMillis, long untoldMillis, boolean found) {
     Standing untold(long millis) {
@@ -49,17 +53,18 @@ public final class StandstillsTold {
     }
   }
 
-  /** For jobs with one interval. */
+  /** Creates a checker for jobs that all have this checkpoint interval. */
   public StandstillsTold(long intervalMillis) {
     this.intervalMillis = intervalMillis;
   }
 
   /**
-   * Takes what was answered at a moment.
+   * Checks one set of answers from the API.
    *
-   * @param jobs answer of {@code GET jobs}
-   * @param health that of {@code GET health}, asked after it
-   * @param checkpoints of each job by its number, newest first; one that is not there is not judged
+   * @param jobs the answer of {@code GET jobs}
+   * @param health the answer of {@code GET health}, requested after {@code jobs}
+   * @param checkpoints each job's checkpoints by job id, newest first; a job without an entry is
+   *     not checked
    */
   public void look(
       long nowMillis, JsonNode jobs, JsonNode health, Map<Long, JsonNode> checkpoints) {
@@ -101,8 +106,9 @@ public final class StandstillsTold {
   }
 
   /**
-   * No majority answers: whoever asks is told that. It does not count, for coordinators that were
-   * all gone do not know for how long.
+   * Records that no majority of the coordinators answered. That error informs the operator. The
+   * outage is not counted as time without a checkpoint, because coordinators that were all down
+   * cannot know how long it lasted.
    */
   public void unanswered() {
     unanswered = true;
@@ -133,7 +139,7 @@ public final class StandstillsTold {
     return false;
   }
 
-  /** What was found. */
+  /** Returns the verdict on all answers so far. */
   public Verdict verdict() {
     return Verdict.of("a job that stands still is told", looks, violations)
         .with("in " + told + " looks a job stood still, and an alarm said so");

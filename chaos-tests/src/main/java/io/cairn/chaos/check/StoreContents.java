@@ -13,23 +13,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The files in the blob store against what the replicated state retains: nothing is missing and
- * nothing is left over. For a time at which no job runs. Asks nothing of the product's own search
- * for orphans.
+ * Checks that the blob store holds exactly the files of the retained checkpoints: none is missing
+ * and none is left over. The check is valid only while no job runs. It does not use Cairn's own
+ * search for orphaned files.
  */
 public final class StoreContents {
   private static final int SHOWN = 5;
   private static final String PENDING = ".pending";
 
-  /** What should be there, and is. */
+  /** The paths of the files that the store should hold, and of those that it does hold. */
   public record Found(Set<String> needed, Set<String> present) {}
 
   private StoreContents() {}
 
   /**
-   * Reads both sides.
+   * Lists the files that the retained checkpoints need and the files in the store.
    *
-   * @param jobs all that ever were
+   * @param jobs all jobs of the run, including those that have ended
    */
   public static Found read(BlobStore store, List<ChaosJob> jobs)
       throws IOException, InterruptedException {
@@ -60,7 +60,7 @@ public final class StoreContents {
               task ->
                   task.snapshot().segments().forEach(segment -> files.add(root + "/" + segment)));
     } catch (CorruptSnapshotException missing) {
-      // Its metadata is among what is needed, and will be missed.
+      // The metadata file is already in the set, so the check reports it if it is missing.
     }
     return files;
   }
@@ -83,7 +83,8 @@ public final class StoreContents {
       }
     }
     for (String file : found.present) {
-      // What a leader left that died while it published goes with the checkpoint's directory.
+      // A leader that dies while publishing can leave a pending file behind. That is no leak,
+      // because the file is deleted with the checkpoint's directory.
       boolean published =
           file.endsWith(PENDING) && found.needed.contains(file.replace(PENDING, ""));
       if (!found.needed.contains(file) && !published) {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What faults may not do: those of coordinators abort no checkpoint and restart no task, those of
- * the store restart no task.
+ * Checks that each fault stays within its {@link Blast}. A fault of the coordinators must not abort
+ * a checkpoint or restart a task. A fault of the store must not restart a task.
  */
 public final class Undisturbed {
   private Undisturbed() {}

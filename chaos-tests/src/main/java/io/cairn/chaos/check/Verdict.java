@@ -3,12 +3,12 @@ package io.cairn.chaos.check;
 import java.util.List;
 
 /**
- * What a checker found of one invariant.
+ * The result of checking one invariant.
  *
- * @param invariant in a few words, such as {@code one decision per checkpoint}
- * @param examined how many things were looked at; with 0 nothing is shown
- * @param violations each says what is wrong and where; empty: none
- * @param note what else a reader wants to know
+ * @param invariant a short description, such as {@code one decision per checkpoint}
+ * @param examined how many items were checked; if it is 0, the verdict proves nothing
+ * @param violations what is wrong and where; empty if the invariant holds
+ * @param note further details for the report
  */
 public record Verdict(String invariant, long examined, List<String> violations, String note) {
   public Verdict {

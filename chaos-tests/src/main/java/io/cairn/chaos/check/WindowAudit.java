@@ -11,12 +11,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Computes the results of tumbling windows directly from the events, and compares what a job has
- * delivered. Each event must be in its window or in the late output, once. Only an event that
- * reached the broker later than the allowed delay may be late. Immutable.
+ * Computes the results of tumbling windows directly from the events, and compares them with what a
+ * job has delivered. Each event must appear exactly once, either in its window or in the late
+ * output. An event may be late only if it reached the broker after the allowed delay. This class is
+ * immutable.
  */
 public final class WindowAudit {
-  /** One lost checkpoint makes hundreds of differences; the first ones say enough. */
+  /** One lost checkpoint causes hundreds of differences, so only the first few are reported. */
   private static final int MAX_REPORTED = 20;
 
   private record Slot(String key, long startMillis) {}
@@ -28,7 +29,7 @@ public final class WindowAudit {
   private final long delayed;
 
   /**
-   * Computes what is expected.
+   * Computes the expected results.
    *
    * @param lateNumbers the numbers of the events in the job's late output
    */
@@ -61,21 +62,24 @@ public final class WindowAudit {
     return event.storedMillis() - event.atMillis() <= allowedDelay.toMillis();
   }
 
-  /** Returns how many results each store must have, dead letters included. */
+  /** Returns how many results each server must have, including dead letters. */
   public int windows() {
     return expected.size();
   }
 
-  /** Judges the late output. */
+  /**
+   * Checks that the late output has no duplicate, no unknown event and no event that was on time.
+   */
   public Verdict punctual() {
     return Verdict.of("no punctual record is late", events, first(wronglyLate))
         .with(delayed + " reached the broker after their allowed delay, " + late + " were late");
   }
 
   /**
-   * Judges one store.
+   * Checks the results and the dead letters of one server.
    *
-   * @param refusedPrefix results whose key begins so must be dead letters, and no others
+   * @param refusedPrefix the key prefix of the results that the server refuses; exactly these
+   *     results must be dead letters
    */
   public Verdict exact(
       String store, String refusedPrefix, List<Result> results, List<Result> deadLetters) {

@@ -1,6 +1,6 @@
 /**
- * What is judged after a run, from histories, answers and files. It strikes nothing. Each class
- * gives a {@link io.cairn.chaos.check.Verdict}.
+ * The checkers, which test invariants against histories, API answers and files. They inject no
+ * faults. Each checker returns a {@link io.cairn.chaos.check.Verdict}.
  */
 @NullMarked
 package io.cairn.chaos.check;

@@ -4,22 +4,22 @@ import io.cairn.process.launch.Launch;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Runs commands of the system, within bounds. */
+/** Runs system commands with a timeout. */
 public final class Shell {
   private static final Duration BOUND = Duration.ofSeconds(60);
 
   private Shell() {}
 
   /**
-   * What the command says, on both streams.
+   * Runs a command and returns its standard output and standard error together.
    *
-   * @throws IOException when it cannot be run, fails or does not end
+   * @throws IOException if the command cannot be started, fails or times out
    */
   public static String run(String... command) throws IOException, InterruptedException {
     return Launch.of(command).run(BOUND).requireSuccess();
   }
 
-  /** Whether there is such a command on the path of root. */
+  /** Returns whether the command exists on the path, in {@code /usr/sbin} or in {@code /sbin}. */
   public static boolean has(String command) throws InterruptedException {
     try {
       run("sh", "-c", "PATH=$PATH:/usr/sbin:/sbin command -v \"$0\"", command);

@@ -1,6 +1,6 @@
 /**
- * What makes a machine fail, in a package each for its network, its clock and its disks. When and
- * whom it strikes is not decided here.
+ * The mechanisms that make things fail. There is one subpackage each for the network, clocks, disks
+ * and external servers. The package {@code nemesis} decides which process gets a fault.
  */
 @NullMarked
 package io.cairn.chaos.faults;

@@ -7,14 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** {@code bin/chaos}. */
+/**
+ * The main class of {@code bin/chaos}. It runs one chaos test, prints the verdicts and writes the
+ * reports.
+ */
 public final class ChaosMain {
   private static final int BROKEN = 1;
   private static final int USAGE = 2;
 
   private ChaosMain() {}
 
-  /** Ends with exit code 0, 1 when an invariant broke, or 2. */
+  /** Exits with code 0 if all invariants held, 1 if one was violated, and 2 for a usage error. */
   public static void main(String[] args) throws Exception {
     if (List.of(args).contains("--help") || List.of(args).contains("-h")) {
       System.out.print(ChaosOptions.USAGE);

@@ -15,18 +15,18 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * What a run shall be. Immutable.
+ * The options of a chaos run, as parsed from the command line. This record is immutable.
  *
- * @param nemeses names, each with {@code @MOMENT} or without
- * @param minutes after its start no further round begins; 0: no bound
- * @param rounds after so many no further one begins; 0: no bound
- * @param inContainers whether its processes are in containers
- * @param intervalMillis between the checkpoints of each job
- * @param onHdfs whether the store is HDFS, else a directory
- * @param json file for the summary; empty: none
- * @param report file for the page; empty: none
- * @param keep directory for logs, histories and what clients saw
- * @param leftOut faults of the full suite that this machine cannot have, and why
+ * @param nemeses the names of the faults, each optionally followed by {@code @MOMENT}
+ * @param minutes the time after which no further round starts, or 0 for no limit
+ * @param rounds the number of rounds, or 0 for no limit
+ * @param inContainers whether the cluster's processes run in containers
+ * @param intervalMillis the checkpoint interval of each job
+ * @param onHdfs true if the blob store is HDFS, false if it is a local directory
+ * @param json the file for the JSON summary, or empty for none
+ * @param report the file for the HTML report, or empty for none
+ * @param keep the directory for logs and histories
+ * @param leftOut the faults that the full suite skips here, with the reasons
  */
 public record ChaosOptions(
     List<String> nemeses,
@@ -91,7 +91,7 @@ public record ChaosOptions(
           "kafka-unreachable+kill-leader");
   private static final int SEEDS = 1_000_000;
 
-  /** Copies its lists. */
+  /** Makes immutable copies of the lists. */
   public ChaosOptions {
     nemeses = List.copyOf(nemeses);
     leftOut = List.copyOf(leftOut);
@@ -99,9 +99,9 @@ public record ChaosOptions(
   }
 
   /**
-   * Reads a command line.
+   * Parses a command line.
    *
-   * @throws IllegalArgumentException with one line that names what is wrong
+   * @throws IllegalArgumentException if it is invalid; the message is one line for the user
    */
   public static ChaosOptions parse(List<String> words) {
     Words given = new Words(words);
@@ -149,7 +149,10 @@ public record ChaosOptions(
     return options;
   }
 
-  /** Those of the full suite depend on the machine, and are left empty here. */
+  /**
+   * Returns a suite's faults. For the full suite it returns an empty list, because those faults
+   * depend on the machine.
+   */
   private static List<String> nemesesOf(String suite) {
     if (!suite.equals("servers")) {
       return suite.equals("full") ? List.of() : SHORT_NEMESES;
@@ -187,7 +190,10 @@ public record ChaosOptions(
     return needs;
   }
 
-  /** Every fault of the cluster that there can be here, and some at the same time. */
+  /**
+   * Returns every cluster fault that this machine supports, plus some combinations. Adds the
+   * skipped faults to {@code leftOut}.
+   */
   private static List<String> everything(Lacks lacks, List<String> leftOut) {
     List<String> all = new ArrayList<>(Nemeses.all().names());
     for (Need need : Need.values()) {
@@ -211,7 +217,7 @@ public record ChaosOptions(
     }
   }
 
-  /** The cluster that it begins with. */
+  /** Returns the plan of the cluster with which the run starts. */
   ScenePlan scene() {
     Set<Need> needs = needsOf(nemeses);
     if (workloads.contains(Workloads.KAFKA_WINDOWS)) {
@@ -220,7 +226,7 @@ public record ChaosOptions(
     return new ScenePlan(coordinators, agents, inContainers, onHdfs, needs, seed);
   }
 
-  /** The command that repeats it. */
+  /** Returns the command line that repeats this run. */
   public String command() {
     StringBuilder line = new StringBuilder("bin/chaos");
     line.append(" --nemesis ").append(String.join(",", nemeses));
@@ -238,7 +244,7 @@ public record ChaosOptions(
     return line.append(" --seed ").append(seed).toString();
   }
 
-  /** Options and their values, each of which must be read. */
+  /** The arguments that have not been consumed yet. Reading an option removes it and its value. */
   private static final class Words {
     private final List<String> left;
 
@@ -258,7 +264,10 @@ public record ChaosOptions(
       return left.remove(at);
     }
 
-    /** Whether it is the second of two words; the first when it is not given. */
+    /**
+     * Reads an option with two possible values, and returns whether it has the second. The default
+     * is the first.
+     */
     boolean isSecond(String option, String first, String second) {
       return isSecond(option, first, second, first);
     }

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a run found. Immutable but for the chronicle, which nobody writes any more.
+ * The result of a chaos run. It does not change any more, because nothing writes to the run's
+ * history after the run.
  *
- * @param faultsHit how often each fault was hit, 0 for those that never were
- * @param histories of every coordinator by name
- * @param millis how long it took
+ * @param faultsHit how often each fault took effect; 0 for a requested fault that never did
+ * @param histories each coordinator's history by the coordinator's name
+ * @param millis the duration of the run
  */
 public record ChaosResult(
     ChaosOptions options,
@@ -27,12 +28,12 @@ public record ChaosResult(
     verdicts = List.copyOf(verdicts);
   }
 
-  /** How many violations there are, of all invariants together. */
+  /** Returns the total number of violations of all invariants. */
   public int violations() {
     return verdicts.stream().mapToInt(verdict -> verdict.violations().size()).sum();
   }
 
-  /** The first invariant that is broken, and where; empty when none is. */
+  /** Describes the first violation, or returns an empty string if there is none. */
   public String first() {
     return verdicts.stream()
         .filter(verdict -> !verdict.holds())

@@ -37,9 +37,15 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A whole run: a cluster, work, faults, and then the truth about it. Of one thread. */
+/**
+ * One chaos run. It starts a cluster and the workloads, injects faults round by round, and then
+ * checks all invariants. This class is not thread-safe.
+ */
 public final class ChaosRun {
-  /** With which the run ends: only a majority is healthy, and progress is required. */
+  /**
+   * The fault of the last round. It leaves a bare majority of the coordinators, which must still
+   * make progress.
+   */
   private static final String LAST = "kill-minority";
 
   private static final String LAST_NAME = "majority-only";
@@ -51,10 +57,10 @@ public final class ChaosRun {
   private final long begun = System.nanoTime();
 
   /**
-   * Makes a run that does nothing yet.
+   * Creates a run without starting it.
    *
-   * @param root of the checkout
-   * @param progress is told in a line what is being done
+   * @param root the root directory of the source checkout
+   * @param progress receives a line of text for each step of the run
    */
   public ChaosRun(ChaosOptions options, Path root, Consumer<String> progress) {
     this.options = options;
@@ -62,7 +68,10 @@ public final class ChaosRun {
     this.progress = progress;
   }
 
-  /** Runs it to its end, whatever it finds; throws only when it could not begin. */
+  /**
+   * Executes the run to its end. Violations are part of the result; an exception means that the run
+   * itself could not be carried out.
+   */
   public ChaosResult execute() throws Exception {
     Path keep = Files.createDirectories(options.keep().toAbsolutePath());
     Path work = Files.createTempDirectory("cairn-chaos-work-");
@@ -72,7 +81,7 @@ public final class ChaosRun {
       try {
         return execute(scene, work, chronicle);
       } finally {
-        KeptFiles.copy(scene, keep); // also when judging fails
+        KeptFiles.copy(scene, keep); // The logs are kept even if a checker throws.
       }
     } finally {
       KeptFiles.delete(work);
@@ -127,7 +136,7 @@ public final class ChaosRun {
       workloads.add(workload);
     }
     for (ChaosJob job : jobs()) {
-      job.awaitCompletedAbove(1); // so that state and incremental uploads are there
+      job.awaitCompletedAbove(1); // By then the job has state, and uploads are incremental.
     }
   }
 
@@ -138,11 +147,12 @@ public final class ChaosRun {
   }
 
   /**
-   * Rounds until the time is up; the last one leaves a majority. What was not hit gets another
-   * round: a moment may not come, as when a job ends before its checkpoint has the acks that are
-   * awaited.
+   * Runs rounds until the time or the number of rounds is used up, and then runs the last round.
    *
-   * @return false if it did not recover
+   * <p>A fault that did not take effect gets one more round. This can happen because its moment
+   * never came, for example when a job ended before its checkpoint had the awaited acks.
+   *
+   * @return false if the cluster did not recover from a fault
    */
   private boolean strike(Rounds rounds) throws Exception {
     Random random = new Random(options.seed());
@@ -223,7 +233,10 @@ public final class ChaosRun {
         LeaderTerms.judge(coordinators));
   }
 
-  /** Reads one agent after another: after half an hour all of them together fill the memory. */
+  /**
+   * Checks the agents' histories one at a time. After a run of half an hour, they would not all fit
+   * into memory together.
+   */
   private static Verdict acks(LocalScene scene) throws IOException {
     AcksOnce acks = new AcksOnce();
     for (String agent : scene.agents()) {

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** What must hold when every job has ended and every process serves. Of one thread. */
+/**
+ * Checks the invariants that must hold at the end of a run, when all jobs have ended and all
+ * processes are up. This class is not thread-safe.
+ */
 final class EndState {
   private static final Duration BOUND = Duration.ofSeconds(60);
 
@@ -30,9 +33,11 @@ final class EndState {
   }
 
   /**
-   * Asks health, reads what is retained once more and compares the store.
+   * Checks the cluster's health, reads the remaining retained checkpoints, and checks the contents
+   * of the blob store.
    *
-   * @param whole whether the cluster recovered; else only what was read until now is judged
+   * @param whole whether the cluster has recovered; if not, only the checkpoints that were already
+   *     read are judged
    */
   List<Verdict> verdicts(boolean whole) throws Exception {
     if (!whole) {
@@ -83,7 +88,10 @@ final class EndState {
     return reader.verdict(List.of());
   }
 
-  /** Deletion of what was condemned may be under way; what is left when it ends is judged. */
+  /**
+   * Checks the blob store. Deletions may still be in progress, so the check is repeated until it
+   * passes or times out.
+   */
   private Verdict store() throws Exception {
     JsonNode swept = sweep();
     Optional<Verdict>[] last = last();
@@ -106,7 +114,7 @@ final class EndState {
         .with(swept.path("count").asLong() + " orphans were swept at the end");
   }
 
-  @SuppressWarnings({"unchecked", "rawtypes"}) // an array of one generic type
+  @SuppressWarnings({"unchecked", "rawtypes"}) // Java cannot create an array of a generic type.
   private static Optional<Verdict>[] last() {
     Optional[] last = {Optional.empty()};
     return last;

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Takes logs and histories out of a cluster's directory before it goes. */
+/** Copies the logs and histories out of a cluster's directory before that directory is deleted. */
 final class KeptFiles {
   private KeptFiles() {}
 

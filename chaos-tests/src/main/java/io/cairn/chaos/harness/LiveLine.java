@@ -1,10 +1,11 @@
 package io.cairn.chaos.harness;
 
 /**
- * Says what is going on: on a terminal in one line that changes, elsewhere in lines. Of one thread.
+ * Prints the progress of a run. On a terminal it overwrites a single line, and elsewhere it prints
+ * one line per step. This class is not thread-safe.
  */
 final class LiveLine {
-  /** Set by {@code bin/chaos} when its output is a terminal. */
+  /** The system property that {@code bin/chaos} sets when its output is a terminal. */
   private static final String TERMINAL = "cairn.chaos.terminal";
 
   private static final int WIDTH = 118;

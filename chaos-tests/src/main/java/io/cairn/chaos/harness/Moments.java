@@ -17,10 +17,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Brings the cluster to the moment at which a fault strikes. By time: {@code time}. By state:
- * {@code acks}, when a checkpoint has some of its acks and an agent is about to send the rest. By
- * failpoint: its name, of an agent or of the leader. What is held there goes on when the gates are
- * opened. Of one thread.
+ * Brings the cluster to the moment at which a fault is to be injected. There are three kinds of
+ * moment:
+ *
+ * <ul>
+ *   <li>{@code time} is the end of a random delay.
+ *   <li>{@code acks} is when a checkpoint has some of its acks, and an agent is about to send the
+ *       rest.
+ *   <li>The name of a failpoint is when an agent or the leader reaches that failpoint.
+ * </ul>
+ *
+ * <p>A process that has reached the moment waits there until the {@link Gates} are opened. This
+ * class is not thread-safe.
  */
 final class Moments {
   static final String TIME = "time";
@@ -35,7 +43,7 @@ final class Moments {
     this.scene = scene;
   }
 
-  /** All names. */
+  /** Returns the names of all moments. */
   static List<String> names() {
     List<String> names = new ArrayList<>(List.of(TIME, ACKS));
     Gates.OF_AGENTS.forEach(gate -> names.add(gate.kebab()));
@@ -43,7 +51,10 @@ final class Moments {
     return names;
   }
 
-  /** One of those that fit a fault; half of them in the middle of a checkpoint. */
+  /**
+   * Picks a random moment that suits a fault with this blast radius. Half of the picks are {@code
+   * acks}.
+   */
   static String drawn(Blast blast, Random random) {
     if (random.nextInt(2) == 0) {
       return ACKS;
@@ -57,15 +68,16 @@ final class Moments {
   }
 
   /**
-   * Returns when it has come; in words.
+   * Waits for the moment and returns a description of it.
    *
-   * @throws NotHit when it does not come within a minute
+   * @throws NotHit if the moment does not come within a minute
    */
   String reach(String moment, List<ChaosJob> jobs, Random random) throws Exception {
     try {
       if (moment.equals(TIME) || jobs.isEmpty()) {
         int millis = random.nextInt(LONGEST_WAIT_MILLIS);
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis)); // scheduled by time
+        // The delay defines the moment.
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
         return "after " + millis + " ms";
       }
       ChaosJob job = jobs.get(random.nextInt(jobs.size()));
@@ -107,7 +119,10 @@ final class Moments {
     return agent + " at " + gate.kebab();
   }
 
-  /** An agent with some of the job's tasks is held before it acknowledges; the others are not. */
+  /**
+   * Holds one of the job's agents just before it sends an ack. Then waits until a random number of
+   * the other agents' tasks have acknowledged.
+   */
   private String someAcks(ChaosJob job, Random random) throws Exception {
     List<String> agents = agentsOf(job);
     String agent = agents.get(random.nextInt(agents.size()));

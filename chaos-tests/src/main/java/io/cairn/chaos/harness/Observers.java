@@ -23,9 +23,15 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Watches while faults strike: a linearizable read four times a second, the progress of each
- * workload and the alarms once a second, each completed checkpoint read back. Each in a thread of
- * its own.
+ * Observes the cluster while faults are being injected. Each of the following runs on its own
+ * thread:
+ *
+ * <ul>
+ *   <li>a linearizable read, four times a second;
+ *   <li>a sample of each workload's progress, once a second;
+ *   <li>a check of the alarms, once a second;
+ *   <li>the {@link CheckpointReader}, which reads back each completed checkpoint.
+ * </ul>
  */
 final class Observers implements AutoCloseable {
   private static final long PROBE_MILLIS = 250;
@@ -44,7 +50,7 @@ final class Observers implements AutoCloseable {
   private final OutputComes output;
   private final StallAlarms movement;
 
-  /** What they are told, to judge it. */
+  /** The checkers to which the observers pass their observations. */
   record Checks(StandstillsTold standstills, OutputComes output, StallAlarms movement) {}
 
   Observers(
@@ -69,7 +75,10 @@ final class Observers implements AutoCloseable {
     every(alarms, this::alarms, SAMPLE_MILLIS);
   }
 
-  /** An observer that fails is noted, and goes on. */
+  /**
+   * Runs a task periodically. An exception is recorded in the run's history, and does not stop
+   * later runs of the task.
+   */
   private void every(ScheduledExecutorService thread, Runnable task, long millis) {
     Runnable noting =
         () -> {
@@ -141,7 +150,7 @@ final class Observers implements AutoCloseable {
     reader.look(jobs, scene.store(), scene.hadoopSettings());
   }
 
-  /** Ends the threads; returns when none of them does anything any more. */
+  /** Stops the threads and waits for their current tasks to finish. */
   @Override
   public void close() {
     List<ScheduledExecutorService> threads = List.of(probes, samples, reads, alarms);

@@ -21,7 +21,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/** One fault after another, each from a whole cluster back to a whole cluster. Of one thread. */
+/**
+ * Runs the rounds of a chaos run. A round starts with a healthy cluster, injects one fault, heals
+ * it, and waits until the cluster is healthy again. This class is not thread-safe.
+ */
 final class Rounds {
   private static final Set<String> RUNNING = Set.of("REQUESTING", "EXECUTING", "COMMITTING");
   private static final int LONGEST_WOUND_MILLIS = 2_000;
@@ -45,10 +48,10 @@ final class Rounds {
   }
 
   /**
-   * Plays one round.
+   * Runs one round.
    *
-   * @param jobs those that must outlive it
-   * @return false when the cluster did not recover; nothing can follow then
+   * @param jobs the jobs that must survive the round
+   * @return false if the cluster did not recover; no further round can run then
    */
   boolean play(Nemesis nemesis, String moment, List<ChaosJob> jobs, Random random)
       throws Exception {
@@ -79,7 +82,10 @@ final class Rounds {
     return recovered;
   }
 
-  /** Tasks go on whatever happens to coordinators and the store, unless one is held at a gate. */
+  /**
+   * Returns which output may be missing during a fault. Tasks must keep processing when
+   * coordinators or the store fail, unless an agent is held at a gate.
+   */
   private static OutputComes.Excuse excuse(Blast blast, String moment) {
     boolean held = Gates.OF_AGENTS.stream().anyMatch(gate -> gate.kebab().equals(moment));
     return blast == Blast.AGENTS || held ? OutputComes.Excuse.ALL : OutputComes.Excuse.COMMITS;
@@ -99,9 +105,10 @@ final class Rounds {
         }
       }
       if (!wound.lasting().isZero()) {
-        LockSupport.parkNanos(wound.lasting().toNanos()); // scheduled by time
+        // Keep the fault for its minimum duration.
+        LockSupport.parkNanos(wound.lasting().toNanos());
       } else if (!wound.spares() && random.nextInt(ONE_WOUND_IN) == 0) {
-        LockSupport.parkNanos( // scheduled by time
+        LockSupport.parkNanos( // Sometimes keep the fault for a random time.
             TimeUnit.MILLISECONDS.toNanos(random.nextInt(LONGEST_WOUND_MILLIS)));
       }
     } finally {
@@ -110,7 +117,10 @@ final class Rounds {
     }
   }
 
-  /** Every process serves, every job runs and completes another checkpoint. */
+  /**
+   * Waits until every process serves and every job has completed another checkpoint. Returns false
+   * on a timeout.
+   */
   private boolean recovered(Play play, List<ChaosJob> jobs) throws Exception {
     try {
       for (String name :
@@ -139,7 +149,10 @@ final class Rounds {
     }
   }
 
-  /** A fault that comes next may wake up what stands still: it has to be seen before. */
+  /**
+   * Waits until every output has grown. Otherwise the next fault could wake up a stalled job, and
+   * hide the stall from the checker.
+   */
   private void awaitOutput() {
     output.excuse(OutputComes.Excuse.NONE);
     long since = chronicle.now();
@@ -204,7 +217,7 @@ final class Rounds {
         outcome[0]);
   }
 
-  /** Of a job: its attempt, and how many of its checkpoints were aborted so far. */
+  /** A job's attempt number, and how many of its checkpoints have been aborted so far. */
   private record Standing(long attempt, long aborted) {}
 
   private static List<Standing> standing(List<ChaosJob> jobs) {
@@ -226,7 +239,7 @@ final class Rounds {
     return all;
   }
 
-  /** What is known of the present round. */
+  /** Collects the observations of the current round. */
   private static final class Play {
     private final Nemesis nemesis;
     private final int number;

@@ -5,7 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What clients called and were answered, for each object. Thread-safe. */
+/**
+ * Collects the operations that clients have performed, grouped by the name of the object. This
+ * class is thread-safe.
+ */
 public final class History<I, O> {
   private final Map<String, List<Operation<I, O>>> objects = new LinkedHashMap<>();
 

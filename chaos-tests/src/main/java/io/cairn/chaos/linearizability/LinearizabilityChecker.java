@@ -14,35 +14,43 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether there is an order of the operations, each between its call and its answer, in
- * which the object gives these answers. The search of Wing and Gong ("Testing and Verifying
- * Concurrent Objects", 1993) with the memory of Lowe ("Testing for Linearizability", 2017): a set
- * of operations done, together with the state that they led to, is never tried twice. Exponential
- * in the number of operations that are open at the same time; hence the bound.
+ * Decides whether a history is linearizable. It searches for a sequential order of the operations
+ * in which the model gives the recorded answers. In that order, each operation must take effect
+ * between its call and its answer.
  *
- * <p>For one thread and one history.
+ * <p>The algorithm is the search of Wing and Gong ("Testing and Verifying Concurrent Objects",
+ * 1993) with the memoization of Lowe ("Testing for Linearizability", 2017). The search never tries
+ * the same set of linearized operations with the same resulting state twice. Its cost is
+ * exponential in the number of concurrent operations, so it has a time limit.
+ *
+ * <p>An instance checks one history on one thread.
  */
 public final class LinearizabilityChecker<S, I, O> {
   private static final int STEPS_BETWEEN_LOOKS_AT_THE_CLOCK = 4_096;
 
-  /** What was found. */
+  /** The result of the search. */
   public enum Result {
     LINEARIZABLE,
     VIOLATED,
-    /** Neither proved nor refuted. */
+    /** The search reached its time limit without a decision. */
     OUT_OF_TIME
   }
 
   /**
-   * The answer.
+   * The result of the search, with the evidence for it.
    *
-   * @param longest the longest order that was found, of all operations if LINEARIZABLE
-   * @param stuck if VIOLATED, the operation whose answer fits nowhere after {@code longest}
+   * @param longest the longest valid order that was found; it has all operations if the result is
+   *     LINEARIZABLE
+   * @param stuck if the result is VIOLATED, the operation whose answer is impossible after {@code
+   *     longest}
    */
   public record Outcome<I, O>(
       Result result, List<Operation<I, O>> longest, Optional<Operation<I, O>> stuck) {}
 
-  /** A call or an answer, in a list from which both are taken while they count as done. */
+  /**
+   * A call or an answer in a doubly linked list. The search removes both events of an operation
+   * when it linearizes the operation, and puts them back when it backtracks.
+   */
   private final class Event {
     final int number;
     final Operation<I, O> operation;
@@ -78,8 +86,11 @@ public final class LinearizabilityChecker<S, I, O> {
   private record Done<T, E>(E call, T stateBefore) {}
 
   /**
-   * Operations that are done, and where they led to. Numbers follow the calls, so nearly all up to
-   * the last one are done: kept are the others, lest a long history need the square of its length.
+   * A set of linearized operations and the state that they lead to.
+   *
+   * <p>Operations are numbered in the order of their calls, so the set contains nearly all numbers
+   * up to {@code last}. The record stores only the {@code missing} numbers. Storing the whole set
+   * would need memory that is quadratic in the length of the history.
    */
   private record Tried<T>(int last, IntBuffer missing, T state) {}
 
@@ -95,9 +106,9 @@ public final class LinearizabilityChecker<S, I, O> {
   }
 
   /**
-   * Checks one history of one object.
+   * Checks the history of one object.
    *
-   * @param bound how long to search
+   * @param bound the time limit of the search
    */
   public static <S, I, O> Outcome<I, O> check(
       Model<S, I, O> model, List<Operation<I, O>> history, Duration bound) {
@@ -151,7 +162,7 @@ public final class LinearizabilityChecker<S, I, O> {
     return new Outcome<>(Result.LINEARIZABLE, order(done), Optional.empty());
   }
 
-  /** In the opposite order of its being taken out. */
+  /** Puts a call and its answer back into the list, in the reverse order of their removal. */
   private void putBack(Event call) {
     call.putBack();
     if (call.answer != null) {
@@ -176,7 +187,10 @@ public final class LinearizabilityChecker<S, I, O> {
     return List.copyOf(order);
   }
 
-  /** All calls and answers by time; at the same time calls first, which allows more orders. */
+  /**
+   * Links all calls and answers in time order, and returns the head of the list. At equal times
+   * calls come first, which allows more orders.
+   */
   private Event events() {
     List<Event> events = new ArrayList<>();
     for (int i = 0; i < history.size(); i++) {
@@ -189,7 +203,7 @@ public final class LinearizabilityChecker<S, I, O> {
                 event ->
                     event.answer == null ? event.operation.returned() : event.operation.invoked())
             .thenComparing(event -> event.answer == null));
-    @SuppressWarnings("NullAway") // the head stands for no operation
+    @SuppressWarnings("NullAway") // The head is a sentinel without an operation.
     Event head = new Event(-1, null, null);
     Event last = head;
     for (Event event : events) {

@@ -4,17 +4,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object as it would be if only one operation happened at a time.
+ * The sequential specification of an object: how it behaves when operations run one at a time.
  *
- * @param <S> its states, compared with {@code equals}
+ * @param <S> the type of the object's states, which are compared with {@code equals}
  */
 public interface Model<S, I, O> {
   S initial();
 
   /**
-   * The state after the operation; empty if it cannot give this answer in this state.
+   * Returns the state after an operation, or empty if the object cannot give this output in this
+   * state.
    *
-   * @param output null: any answer is possible, and the result is never empty
+   * @param output the answer, or null if it is unknown; with null, the result is never empty
    */
   Optional<S> step(S state, I input, @Nullable O output);
 }

@@ -9,22 +9,24 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Writes without an answer, told from what was read. Each of them is open until the end of its
- * history, and the search is exponential in how many are open at once; yet the reads decide nearly
- * all of them, and leave the verdict what it was:
+ * Simplifies a register's history by resolving the writes that got no answer.
+ *
+ * <p>Such a write stays open until the end of the history, and the checker's search is exponential
+ * in the number of open operations. The reads resolve nearly all of these writes without changing
+ * the verdict:
  *
  * <ul>
- *   <li>If nobody read the value, no read lies between this write and the next in any order that
- *       fits, so that the order fits without it as well.
- *   <li>If somebody read it, and nobody else wrote it, the write was done when the first such read
- *       returned.
+ *   <li>If no read returned the value, the write is removed. In any valid order, no read lies
+ *       between this write and the next one, so the order is also valid without it.
+ *   <li>If a read returned the value and no other write wrote it, the write must have taken effect
+ *       by the time the first such read returned.
  * </ul>
  */
 public final class OpenWrites {
   private OpenWrites() {}
 
   /**
-   * The same history with as few open writes as the reads allow.
+   * Returns an equivalent history with as few open writes as the reads allow.
    *
    * @param initial the register's value before the first write
    */

@@ -3,12 +3,13 @@ package io.cairn.chaos.linearizability;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a client, as it saw it. Immutable.
+ * One call and its answer, as the client observed them. This record is immutable.
  *
- * @param input what was asked
- * @param output the answer; null if none came, or one that leaves open whether it was done
- * @param invoked when it was sent; all operations of a history by one clock
- * @param returned when the answer came; {@link #NEVER} if it may still take effect at any time
+ * @param input the request
+ * @param output the answer, or null if there was none or if it leaves the outcome unknown
+ * @param invoked when the request was sent; all operations of a history must use the same clock
+ * @param returned when the answer arrived, or {@link #NEVER} if the operation may still take effect
+ *     at any time
  */
 public record Operation<I, O>(I input, @Nullable O output, long invoked, long returned) {
   public static final long NEVER = Long.MAX_VALUE;

@@ -4,19 +4,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number that is written and read.
+ * The model of a register that holds one number and supports reads and writes.
  *
- * @param initial its value before the first write
+ * @param initial the register's value before the first write
  */
 public record RegisterModel(Long initial) implements Model<Long, RegisterModel.Call, Long> {
 
-  /** A write of a value, or a read. */
+  /** An operation on the register: a {@link Write} or a {@link Read}. */
   public sealed interface Call {}
 
-  /** Answers with the value written. */
+  /** Sets the register. The answer is the value that was written. */
   public record Write(long value) implements Call {}
 
-  /** Answers with the value that it found. */
+  /** Reads the register. The answer is its current value. */
   public record Read() implements Call {}
 
   @Override

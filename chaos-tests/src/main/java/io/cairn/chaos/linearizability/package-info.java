@@ -1,6 +1,6 @@
 /**
- * Whether calls that overlapped can be put into one order. It knows nothing of Cairn. Begin reading
- * at {@link io.cairn.chaos.linearizability.LinearizabilityChecker}.
+ * Checks whether a history of concurrent operations is linearizable. The package knows nothing
+ * about Cairn. Begin reading at {@link io.cairn.chaos.linearizability.LinearizabilityChecker}.
  */
 @NullMarked
 package io.cairn.chaos.linearizability;

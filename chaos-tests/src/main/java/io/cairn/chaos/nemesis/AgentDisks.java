@@ -8,9 +8,12 @@ import java.util.HashSet;
 import java.util.Random;
 import java.util.Set;
 
-/** The disk of an agent is full or fails, and the reason is told. */
+/**
+ * Faults that fill an agent's disk or make it fail. A fault counts as hit when the admin API
+ * reports the disk error as the reason for an aborted checkpoint or a restart.
+ */
 enum AgentDisks implements Nemesis {
-  /** It takes nothing more, until there is room again. */
+  /** Fills the disk. Healing frees the space again. */
   AGENT_DISK_FULL("No space left on device") {
     @Override
     void begin(SmallDisk disk) throws Exception {
@@ -23,7 +26,7 @@ enum AgentDisks implements Nemesis {
     }
   },
 
-  /** Each write is an error, until the agent is started again on what was synced. */
+  /** Makes every write fail. Healing restarts the agent with the data that was synced. */
   AGENT_DISK_ERROR("nput/output error") {
     @Override
     void begin(SmallDisk disk) throws Exception {
@@ -66,7 +69,7 @@ enum AgentDisks implements Nemesis {
     SmallDisk disk = CoordinatorDisks.disk(scene, victim);
     Set<String> before = reasons(scene);
     begin(disk);
-    scene.letGo(); // who is held writes nothing
+    scene.letGo(); // An agent that is held at a gate would write nothing.
     String[] told = {""};
     try {
       Await.until(
@@ -86,7 +89,9 @@ enum AgentDisks implements Nemesis {
         "the disk of " + victim + ": " + told[0], false, () -> end(scene, victim, disk));
   }
 
-  /** Why checkpoints were aborted and jobs restarted, where it is this fault. */
+  /**
+   * Returns the reasons for aborted checkpoints and job restarts that mention this fault's error.
+   */
   private Set<String> reasons(Scene scene) throws InterruptedException {
     Set<String> reasons = new HashSet<>();
     for (JsonNode job : scene.admin().get("jobs").path("jobs")) {

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/** Every link between processes is bad for a while, in both directions. */
+/** Faults that degrade all links between the processes, in both directions, for a few seconds. */
 enum BadLinks implements NetworkNemesis {
   /**
-   * Packets are lost. One of twenty at most: a heartbeat that is lost four times in a row comes
-   * after three seconds, when the lease of its agent has ended.
+   * Loses up to 5 % of the packets. More loss could end an agent's lease, because a heartbeat that
+   * is lost four times in a row arrives three seconds late.
    */
   LOSS {
     @Override
@@ -24,8 +24,8 @@ enum BadLinks implements NetworkNemesis {
   },
 
   /**
-   * Everything is late. Two round trips elect a leader, and must take less than the 300 ms after
-   * which the next one stands: at 80 ms each way nobody is elected.
+   * Delays all data by 20 to 50 ms. An election needs two round trips, which must finish within the
+   * election timeout of 300 ms. With 80 ms in each direction, no leader could be elected.
    */
   DELAY {
     @Override
@@ -34,7 +34,7 @@ enum BadLinks implements NetworkNemesis {
     }
   },
 
-  /** Each connection carries less than a megabyte in a second. */
+  /** Limits each connection to between 200 and 800 kB per second. */
   BANDWIDTH {
     @Override
     LinkState drawn(Random random) {

@@ -1,17 +1,29 @@
 package io.cairn.chaos.nemesis;
 
-/** What a fault may harm, from the least on. */
+/**
+ * The parts of the cluster that a fault may affect. The constants go from the smallest radius to
+ * the largest.
+ */
 public enum Blast {
-  /** Only coordinators: no checkpoint is aborted, no task restarted, no ack asked for again. */
+  /**
+   * The fault affects only coordinators. No checkpoint may be aborted, no task may restart, and no
+   * confirmed ack may be requested again.
+   */
   COORDINATORS,
 
-  /** The blob store too: checkpoints may be late or aborted; no task is restarted. */
+  /**
+   * The fault also affects the blob store or an external server. Checkpoints may be late or
+   * aborted, but no task may restart.
+   */
   STORE,
 
-  /** Agents too: attempts end and checkpoints are aborted; what is committed is exact. */
+  /**
+   * The fault also affects agents. Tasks may restart and checkpoints may be aborted, but the
+   * committed output must still be exact.
+   */
   AGENTS;
 
-  /** That of both together. */
+  /** Returns the blast radius of two faults together, which is the larger of the two. */
   public Blast and(Blast other) {
     return compareTo(other) >= 0 ? this : other;
   }

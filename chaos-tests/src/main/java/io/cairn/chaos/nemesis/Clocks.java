@@ -12,11 +12,11 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * The leader's wall clock is wrong; its monotonic one is true. A process looks at its clock's
- * setting once a second, also when it is set right.
+ * Faults that make the leader's wall clock wrong. Its monotonic clock stays correct. A process
+ * reads its clock's offset once a second, so injecting and healing each take up to a second.
  */
 enum Clocks implements Nemesis {
-  /** It is set by hours, forth or back, and later set right. */
+  /** Sets the clock several hours ahead or behind. Healing corrects it. */
   CLOCK_JUMP {
     @Override
     Wound strike(FakeClock clock, Victim victim, Random random) throws Exception {
@@ -37,7 +37,10 @@ enum Clocks implements Nemesis {
     }
   },
 
-  /** It is set forth and back, each time as soon as the leader goes by it. */
+  /**
+   * Makes the clock jump back and forth. Each jump follows as soon as the leader has used the
+   * previous time.
+   */
   CLOCK_STROBE {
     @Override
     Wound strike(FakeClock clock, Victim victim, Random random) throws Exception {
@@ -92,9 +95,11 @@ enum Clocks implements Nemesis {
     return fast.abs().toHours() + (fast.isNegative() ? " h slow" : " h fast");
   }
 
-  /** Whose clock it is, and by which it goes, as its history shows. Of one thread at a time. */
+  /**
+   * The coordinator whose clock is changed. The timestamps in its history show which time it uses.
+   */
   private static final class Victim {
-    /** How old its newest event may be; less than any jump. */
+    /** How old the newest event in the history may be. This is much less than any jump. */
     private static final Duration TOLERANCE = Duration.ofSeconds(30);
 
     private final String name;

@@ -13,9 +13,9 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 
-/** Disks of coordinators that are full or fail. */
+/** Faults that fill the coordinators' disks or make them fail. */
 enum CoordinatorDisks implements Nemesis {
-  /** That of one, half of the time of the leader, takes nothing more: it halts. */
+  /** Fills the disk of one coordinator, which must then halt. Half of the time it is the leader. */
   DISK_FULL {
     @Override
     public Wound strike(Scene scene, Random random) throws Exception {
@@ -23,7 +23,8 @@ enum CoordinatorDisks implements Nemesis {
       SmallDisk disk = disk(scene, victim);
       String how = "%d kB filled the disk".formatted(disk.fill() / 1_000);
       scene.letGo();
-      // The file of its log has room ahead, but a new term must be written down.
+      // The log file is preallocated, so appends may still succeed. A transfer of leadership forces
+      // the coordinator to write a new term.
       List<String> others = new ArrayList<>(scene.coordinators());
       others.removeAll(List.of(victim, scene.leader()));
       boolean unused = Moves.transferred(scene, others.get(0));
@@ -36,7 +37,7 @@ enum CoordinatorDisks implements Nemesis {
     }
   },
 
-  /** Each write to that of one is an error, and what was not synced is lost. */
+  /** Makes every write to one coordinator's disk fail. Unsynced data is lost. */
   DISK_ERROR {
     @Override
     public Wound strike(Scene scene, Random random) throws Exception {
@@ -52,7 +53,7 @@ enum CoordinatorDisks implements Nemesis {
     }
   },
 
-  /** All end at once, and what they had not synced is lost. */
+  /** Kills all coordinators at once, and discards their unsynced data. */
   POWER_CUT {
     @Override
     public Wound strike(Scene scene, Random random) throws Exception {
@@ -76,7 +77,7 @@ enum CoordinatorDisks implements Nemesis {
     }
   };
 
-  /** More than between two snapshots, which are written too. */
+  /** This is longer than the interval between two Raft snapshots, which also write to the disk. */
   private static final Duration HALTS_WITHIN = Duration.ofSeconds(90);
 
   @Override
@@ -93,10 +94,12 @@ enum CoordinatorDisks implements Nemesis {
     return scene.disk(name).orElseThrow(() -> new NotHit(name + " has no disk of its own"));
   }
 
-  /** Waits until it has ended for its disk, and has said so. */
+  /**
+   * Waits until the coordinator exits, and checks that its exit code and its log blame the disk.
+   */
   private static Wound halted(Scene scene, String victim, String how, SeenWound.Healing again)
       throws Exception {
-    scene.letGo(); // who is held writes nothing
+    scene.letGo(); // A process that is held at a gate would write nothing.
     OptionalInt[] code = {OptionalInt.empty()};
     try {
       Await.until(

@@ -12,17 +12,18 @@ import java.util.OptionalInt;
 import java.util.Random;
 
 /**
- * A coordinator, half of the time the leader, finds a file of its replica damaged when it starts
- * again: it must refuse, and is rebuilt from the others.
+ * Kills a coordinator, damages one of its Raft files, and restarts it. The coordinator must refuse
+ * to start. Healing rebuilds it from the other coordinators. Half of the time the target is the
+ * leader.
  */
 record Corruption(String name, Damage damage, Damage.Target target) implements Nemesis {
-  /** Snapshots are taken once a minute. */
+  /** How long to wait for a file to damage. Coordinators take a snapshot once a minute. */
   private static final Duration WRITTEN_WITHIN = Duration.ofSeconds(90);
 
   private static final Duration DECIDED_WITHIN = Duration.ofSeconds(60);
   private static final int TRIES = 20;
 
-  /** What each replica has. */
+  /** The kinds of file that every coordinator has. */
   static final List<Damage.Target> TARGETS =
       List.of(Damage.Target.RAFT_LOG, Damage.Target.VOTE, Damage.Target.SNAPSHOT);
 
@@ -63,7 +64,10 @@ record Corruption(String name, Damage damage, Damage.Target target) implements N
     throw new NotHit("none of " + TRIES + " damages to " + target + " of " + victim + " counted");
   }
 
-  /** False when it serves: damage to what does not count, as padding, need not be seen. */
+  /**
+   * Returns whether the coordinator refuses to start. It may start normally if the damage hit
+   * unused bytes, such as padding.
+   */
   private static boolean refuses(Scene scene, String victim) throws IOException {
     OptionalInt[] code = {OptionalInt.empty()};
     Await.until(
@@ -82,7 +86,7 @@ record Corruption(String name, Damage damage, Damage.Target target) implements N
     return code[0].isPresent();
   }
 
-  /** Whoever serves with damage that was not seen has all that it should have. */
+  /** Checks that a coordinator that started despite the damage has the same state as the others. */
   private static void awaitEqual(Scene scene, String what) {
     String[] health = {""};
     Await.until(
@@ -94,7 +98,10 @@ record Corruption(String name, Damage damage, Damage.Target target) implements N
         () -> what + ", and has the state of the others; health says " + health[0]);
   }
 
-  /** As operations.md says: its whole directory out of the way, and a start with none. */
+  /**
+   * Rebuilds the coordinator as the manual describes: moves its Raft directory away and restarts
+   * it.
+   */
   private static void rebuild(Scene scene, String victim, Path data) throws Exception {
     int number = 1;
     while (Files.exists(data.resolve(RAFT + ".damaged-" + number))) {
@@ -108,6 +115,7 @@ record Corruption(String name, Damage damage, Damage.Target target) implements N
     List<String> words = scene.log(victim);
     return words.isEmpty()
         ? "it says nothing"
-        : words.get(words.size() - 1).replaceFirst(";.*", ""); // what to do is in the log
+        // Drop the advice after the semicolon, which can be read in the log.
+        : words.get(words.size() - 1).replaceFirst(";.*", "");
   }
 }

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Directions of a network that carry nothing, and what must come of it. Immutable.
+ * A network partition and the effects that it must have. This record is immutable.
  *
- * @param words whom it cuts off from whom
- * @param pairs the directions
- * @param busy those of them that carry something all the time, so that each must have held some
- * @param serving coordinators that must find a leader among them and answer reads; empty: none does
- * @param cutOff coordinators that must answer no read any more
- * @param lost agents that must come to count as lost
+ * @param words a description of which processes are separated
+ * @param pairs the links to cut
+ * @param busy the cut links that always have traffic, so each of them must hold back some data
+ * @param serving the coordinators that must elect a leader and answer reads; empty if none can
+ * @param cutOff the coordinators that must stop answering reads
+ * @param lost the agents that the leader must declare lost
  */
 record Cut(
     String words,

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/** SIGKILL, and later a start with the same data. */
+/** Kills processes with SIGKILL. Healing restarts them with their existing data. */
 record Kill(String name, Victims victims) implements Nemesis {
   @Override
   public Blast blast() {

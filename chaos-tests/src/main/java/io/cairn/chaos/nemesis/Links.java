@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
-/** What faults of the network have in common. Of one thread. */
+/**
+ * The links that a network fault has changed. This class counts how much traffic they have affected
+ * since the change. It is not thread-safe.
+ */
 final class Links {
   private static final Duration HIT_WITHIN = Duration.ofSeconds(60);
 
@@ -26,26 +29,29 @@ final class Links {
     pairs.forEach(pair -> before.put(pair, network.harmed(Set.of(pair))));
   }
 
-  /** Coordinators and agents. */
+  /** Returns the names of all coordinators and agents. */
   static List<String> everybody(Scene scene) {
     List<String> all = new ArrayList<>(scene.coordinators());
     all.addAll(scene.agents());
     return all;
   }
 
-  /** From so many milliseconds up to twice as many. */
+  /** Returns a random duration between {@code millis} and twice that. */
   static Duration drawn(int millis, Random random) {
     return Duration.ofMillis(millis + random.nextInt(millis));
   }
 
-  /** From now on this holds for these directions. */
+  /** Sets the state of these links and starts counting. */
   static Links set(FaultNetwork network, Set<Pair> pairs, LinkState state) {
     Links links = new Links(network, pairs);
     network.set(pairs, state);
     return links;
   }
 
-  /** How many pieces of data, and connections, were held, delayed, lost or slowed since. */
+  /**
+   * Returns how many chunks and connection attempts the links have held back, delayed, lost or
+   * throttled since the change.
+   */
   long harmed() {
     return pairs.stream().mapToLong(this::harmed).sum();
   }
@@ -55,9 +61,10 @@ final class Links {
   }
 
   /**
-   * Returns when each of these directions has harmed something, and all together so much.
+   * Waits until each link in {@code busy} has affected some traffic, and the total count is {@code
+   * atLeast} or more.
    *
-   * @throws NotHit when they do not within a minute
+   * @throws NotHit if that does not happen within a minute
    */
   void awaitHarmed(Set<Pair> busy, long atLeast) throws NotHit {
     try {

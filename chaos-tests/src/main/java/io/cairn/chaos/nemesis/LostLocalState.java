@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * An agent is killed, and finds every file of its local snapshots damaged when it starts again: it
- * drops them, and what they held comes from the blob store.
+ * Kills an agent, damages every file of its local snapshots, and restarts it. The agent must drop
+ * those snapshots and restore its state from the blob store.
  */
 record LostLocalState(String name, Damage damage) implements Nemesis {
   private static final String DROPPED = "a local snapshot is dropped";
@@ -49,7 +49,8 @@ record LostLocalState(String name, Damage damage) implements Nemesis {
   }
 
   /**
-   * Half of the time the one that is held, if it has any state; after a restart one may have all.
+   * Picks an agent that has local snapshots. After a restart, a single agent may hold all of them.
+   * Half of the time, the agent that is held at a gate is tried first.
    */
   private static String withState(Scene scene, Random random) throws IOException, NotHit {
     List<String> agents = new ArrayList<>(scene.agents());

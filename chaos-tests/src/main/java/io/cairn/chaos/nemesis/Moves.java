@@ -12,9 +12,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 
-/** What people do to processes, too fast and too often. Each is over when it has struck. */
+/**
+ * Faults that consist of ordinary maintenance operations, done in quick succession. Each fault is
+ * over once it has been injected, so there is nothing to heal.
+ */
 enum Moves implements Nemesis {
-  /** Leadership is handed on again and again. */
+  /** Transfers the leadership several times in a row. */
   TRANSFER_STORM {
     @Override
     String move(Scene scene, Random random) throws NotHit {
@@ -40,7 +43,7 @@ enum Moves implements Nemesis {
     }
   },
 
-  /** Each coordinator is ended by SIGTERM and started again, one after another. */
+  /** Stops each coordinator with SIGTERM and restarts it, one after another. */
   ROLLING_RESTART {
     @Override
     String move(Scene scene, Random random) throws Exception {
@@ -52,7 +55,9 @@ enum Moves implements Nemesis {
     }
   },
 
-  /** Each agent is ended by SIGTERM and started again, when the one before is there again. */
+  /**
+   * Stops each agent with SIGTERM and restarts it. Waits for it to register before the next one.
+   */
   ROLLING_RESTART_AGENTS {
     @Override
     String move(Scene scene, Random random) throws Exception {
@@ -70,7 +75,7 @@ enum Moves implements Nemesis {
     }
   },
 
-  /** A coordinator, the leader too, is replaced by one with an empty disk. */
+  /** Replaces a random coordinator, possibly the leader, with a new one that has an empty disk. */
   REPLACE_MEMBER {
     @Override
     String move(Scene scene, Random random) throws Exception {
@@ -79,7 +84,7 @@ enum Moves implements Nemesis {
     }
   },
 
-  /** Every coordinator is replaced by one with an empty disk, one after another. */
+  /** Replaces every coordinator with a new one that has an empty disk, one after another. */
   MEMBERSHIP_STORM {
     @Override
     String move(Scene scene, Random random) throws Exception {
@@ -97,7 +102,7 @@ enum Moves implements Nemesis {
   private static final Duration TRANSFER_BOUND = Duration.ofSeconds(30);
   private static final Duration REGISTERED_WITHIN = Duration.ofMinutes(1);
 
-  /** Does it; what was seen of it. */
+  /** Performs the operation and returns a description of what was observed. */
   abstract String move(Scene scene, Random random) throws Exception;
 
   @Override
@@ -111,7 +116,7 @@ enum Moves implements Nemesis {
     return new SeenWound(seen, blast() == Blast.COORDINATORS, () -> {});
   }
 
-  /** By SIGTERM; returns when it serves again. */
+  /** Stops a process with SIGTERM, restarts it, and waits until it serves again. */
   private static String restarted(Scene scene, String each) throws Exception {
     long before = scene.pid(each);
     scene.stop(each);
@@ -146,8 +151,10 @@ enum Moves implements Nemesis {
         .formatted(gone, led ? ", which led," : "", come, now);
   }
 
-  /** Asks once; false when it was refused, as when the one that is to lead lags. */
-  /** Asks for it, and waits for the answer; false when the leader refused. */
+  /**
+   * Requests a transfer of leadership and waits for the answer. Returns false if the leader
+   * refuses, for example because the target lags behind.
+   */
   static boolean transferred(Scene scene, String to) {
     ObjectNode body =
         JsonNodeFactory.instance

@@ -3,7 +3,7 @@ package io.cairn.chaos.nemesis;
 import java.util.Random;
 import java.util.Set;
 
-/** Another's blow under a name of its own. */
+/** Gives another nemesis a different name, and delegates everything else to it. */
 public record Named(String name, Nemesis blow) implements Nemesis {
   @Override
   public Blast blast() {

@@ -1,20 +1,20 @@
 package io.cairn.chaos.nemesis;
 
-/** What a scene has only when a fault that needs it is asked for. */
+/** An optional feature of the test cluster. The harness sets it up only if the run needs it. */
 public enum Need {
-  /** Every connection between processes goes through a network that can fail. */
+  /** Every connection between the processes passes through a proxy that can inject faults. */
   NETWORK("network that can fail"),
 
-  /** Coordinators go by wall clocks that can be set. */
+  /** The coordinators use wall clocks that the harness can change. */
   CLOCKS("clocks that can be set"),
 
-  /** Coordinators and agents have small disks of their own, which can be full and can fail. */
+  /** Each coordinator and agent has its own small disk, which can be filled or made to fail. */
   DISKS("disks that can fail"),
 
-  /** The store has servers. */
+  /** The blob store is HDFS, whose servers can be killed. */
   HDFS("servers of a store"),
 
-  /** Jobs reach a Kafka and a PostgreSQL that can fail. */
+  /** Jobs use a Kafka broker and a PostgreSQL server that can be made to fail. */
   SERVERS("Kafka and PostgreSQL");
 
   private final String words;
@@ -23,7 +23,7 @@ public enum Need {
     this.words = words;
   }
 
-  /** What it is, for a message. */
+  /** Returns a description for error messages. */
   public String words() {
     return words;
   }

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
 
-/** The faults by name. Immutable. */
+/** The registry of all nemeses by name. This class is immutable. */
 public final class Nemeses {
   private final Map<String, Nemesis> byName = new LinkedHashMap<>();
 
@@ -17,7 +17,10 @@ public final class Nemeses {
     all.forEach(each -> byName.put(each.name(), each));
   }
 
-  /** Ours, and those that jars on the class path name as services of {@link Nemesis}. */
+  /**
+   * Returns the built-in nemeses, plus those that jars on the class path provide as services of
+   * {@link Nemesis}.
+   */
   public static Nemeses all() {
     List<Nemesis> all = new ArrayList<>();
     for (Victims victims : Victims.values()) {
@@ -66,9 +69,10 @@ public final class Nemeses {
   }
 
   /**
-   * One of them, or several at once: {@code kill-leader+kill-agent}.
+   * Returns the nemesis with this name. A name such as {@code kill-leader+kill-agent} combines
+   * several.
    *
-   * @throws IllegalArgumentException that names those that exist
+   * @throws IllegalArgumentException if a name is unknown; the message lists the known names
    */
   public Nemesis named(String name) {
     List<Nemesis> parts = new ArrayList<>();

@@ -4,26 +4,28 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * A kind of fault. Stateless: what one blow leaves behind is its {@link Wound}. Called by the one
- * thread that runs the rounds.
+ * Injects one kind of fault into a cluster. The term comes from Jepsen.
+ *
+ * <p>A nemesis is stateless. Each injection returns a {@link Wound}, which holds what is needed to
+ * heal it. Only the thread that runs the rounds calls a nemesis.
  */
 public interface Nemesis {
-  /** As people write it and as it is counted: {@code kill-leader}. */
+  /** Returns the name that the command line and the reports use, such as {@code kill-leader}. */
   String name();
 
-  /** What it may harm, and with that what must hold all the same. */
+  /** Returns what the fault may affect. This determines which invariants must still hold. */
   Blast blast();
 
-  /** What it needs of the scene beside processes. */
+  /** Returns the optional cluster features that the fault needs. */
   default Set<Need> needs() {
     return Set.of();
   }
 
   /**
-   * Strikes once; returns when the fault is there, as seen from outside and not only as ordered.
+   * Injects the fault once. Returns only after the fault's effect has been observed from outside.
    *
-   * @param random the only source of chance, so that a seed repeats the choices
-   * @throws NotHit when it could not be brought about; nothing is left behind then
+   * @param random the only source of randomness, so that a seed repeats the choices
+   * @throws NotHit if the fault did not take effect; nothing is left to heal in that case
    */
   Wound strike(Scene scene, Random random) throws Exception;
 }

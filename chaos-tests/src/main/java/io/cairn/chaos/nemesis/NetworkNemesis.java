@@ -4,7 +4,7 @@ import io.cairn.chaos.faults.net.FaultNetwork;
 import java.util.Random;
 import java.util.Set;
 
-/** A fault of the links between processes. */
+/** A nemesis that injects faults into the links between processes. */
 interface NetworkNemesis extends Nemesis {
   @Override
   default Set<Need> needs() {
@@ -18,6 +18,6 @@ interface NetworkNemesis extends Nemesis {
     return strike(scene, network, random);
   }
 
-  /** The same, with the network that fails. */
+  /** Injects the fault into the cluster's network. */
   Wound strike(Scene scene, FaultNetwork network, Random random) throws Exception;
 }

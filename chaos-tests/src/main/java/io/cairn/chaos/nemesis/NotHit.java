@@ -1,10 +1,10 @@
 package io.cairn.chaos.nemesis;
 
-/** A fault that was ordered and is not there; the message says what was seen instead. */
+/** Thrown when a fault did not take effect. */
 public final class NotHit extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** With what was seen instead. */
+  /** Creates an exception whose message describes what was observed instead. */
   public NotHit(String seen) {
     super(seen);
   }

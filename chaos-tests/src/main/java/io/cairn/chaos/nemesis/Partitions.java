@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Cuts a network of processes, waits for what must come of it, and lets it last for a while. When
- * it is healed, what was held arrives: those that were cut off wake up with what they believed.
+ * Partitions the network, waits for the expected effects, and keeps the partition for a while.
+ * After healing, the data that was held back arrives. The processes that were cut off then rejoin
+ * with an outdated view of the cluster.
  */
 record Partitions(String name, Shape shape) implements NetworkNemesis {
   private static final Duration SEEN_WITHIN = Duration.ofSeconds(60);
@@ -66,7 +67,10 @@ record Partitions(String name, Shape shape) implements NetworkNemesis {
     return seen.toString();
   }
 
-  /** A read that nobody can confirm may not be answered. */
+  /**
+   * Returns whether a read is refused. A coordinator must not answer a read that no majority can
+   * confirm.
+   */
   private static boolean refuses(AdminClient client) throws InterruptedException {
     try {
       var unused = client.get("jobs");

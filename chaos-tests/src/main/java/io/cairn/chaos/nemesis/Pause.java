@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * SIGSTOP until the others have noticed: another coordinator leads, or the agent's lease has ended.
- * Then SIGCONT, so that the process wakes up believing that nothing has happened.
+ * Suspends a process with SIGSTOP until the others have noticed: another coordinator has become
+ * leader, or the agent's lease has ended. Healing sends SIGCONT, so the process resumes with an
+ * outdated view of the cluster.
  */
 record Pause(String name, Victims victims) implements Nemesis {
   private static final Duration NOTICED_WITHIN = Duration.ofSeconds(60);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What the kernel says of processes. */
+/** Reads the state of processes from {@code /proc}. */
 final class Processes {
   private Processes() {}
 
@@ -12,7 +12,10 @@ final class Processes {
     return Files.exists(Path.of("/proc", Long.toString(pid)));
   }
 
-  /** Whether SIGSTOP has taken effect: state T, after the name in parentheses. */
+  /**
+   * Returns whether SIGSTOP has taken effect. In the {@code stat} file, the state T then follows
+   * the process's name, which is in parentheses.
+   */
   static boolean stopped(long pid) throws IOException {
     String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
     return stat.startsWith(" T", stat.lastIndexOf(')') + 1);

@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A RST on every connection of the leader, some times one after another. */
+/** Sends a TCP reset (RST) on every connection of the leader, up to four times in a row. */
 record Reset(String name) implements NetworkNemesis {
   private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(60);
   private static final int MOST_TIMES = 4;

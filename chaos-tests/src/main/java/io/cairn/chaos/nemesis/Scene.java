@@ -15,114 +15,123 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * A running cluster as faults see it: processes by name, such as {@code c1}, {@code a2}, {@code
- * namenode}. Each backend has one. Of the thread that runs the rounds, but for {@link #admin}.
+ * A running cluster, as a {@link Nemesis} sees it. Processes are addressed by name, such as {@code
+ * c1}, {@code a2} or {@code namenode}.
+ *
+ * <p>Any thread may call {@link #admin()}. Only the thread that runs the rounds may call the other
+ * methods.
  */
 public interface Scene {
-  /** The names of the servers of HDFS, where there is one. */
+  /** The process name of the HDFS NameNode. */
   String NAMENODE = "namenode";
 
   String DATANODE = "datanode";
 
-  /** Names of the coordinators that are members now. */
+  /** Returns the names of the coordinators that are currently members. */
   List<String> coordinators();
 
-  /** Names of the agents. */
+  /** Returns the names of the agents. */
   List<String> agents();
 
-  /** Names of the servers of HDFS; empty when the store is a directory. */
+  /** Returns the names of the HDFS servers, or an empty list if the store is a local directory. */
   List<String> stores();
 
-  /** The coordinator that leads; waits for one, within bounds. */
+  /** Returns the name of the leader. If there is none, waits for an election, up to a timeout. */
   String leader();
 
-  /** Where the kernel of this machine knows the process. */
+  /** Returns a process's id on this machine. */
   long pid(String name);
 
-  /** The data directory of a process, as this machine sees it. */
+  /** Returns the path of a process's data directory on this machine. */
   Path directory(String name);
 
-  /** The Raft, session and admin address of a coordinator, in this order. */
+  /** Returns the Raft, session and admin addresses of a coordinator, in this order. */
   List<HostPort> addresses(String coordinator);
 
-  /** SIGKILL; returns when the process is gone. */
+  /** Sends SIGKILL and waits until the process has exited. */
   void kill(String name) throws Exception;
 
-  /** SIGTERM; returns when the process is gone. */
+  /** Sends SIGTERM and waits until the process has exited. */
   void stop(String name) throws Exception;
 
-  /** Starts a process that was ended, with its data; returns without waiting. */
+  /** Restarts a process that has exited, with its existing data. Does not wait for it to serve. */
   void start(String name) throws Exception;
 
-  /** SIGSTOP: the process is there and does nothing. */
+  /** Suspends a process with SIGSTOP. */
   void pause(String name) throws Exception;
 
-  /** SIGCONT: the opposite of {@link #pause}. */
+  /** Resumes a suspended process with SIGCONT. */
   void resume(String name) throws Exception;
 
-  /** Waits until a process serves, within bounds. */
+  /** Waits until a process serves, up to a timeout. */
   void awaitServing(String name) throws Exception;
 
-  /** Whether a process serves now; false when it has ended. */
+  /** Returns whether a process is running and ready to serve. */
   boolean serves(String name);
 
-  /** With which code a process ended, by itself or killed; empty while it runs. */
+  /** Returns a process's exit code, or empty while it runs. */
   OptionalInt exitCode(String name);
 
-  /** All that a process, in each of its runs, has said so far. */
+  /** Returns all lines of a process's log, including those from before its restarts. */
   List<String> log(String name) throws IOException;
 
   /**
-   * Puts a new coordinator, with an empty disk and a name of its own, in the place of a member.
+   * Replaces a member with a new coordinator that has a new name and an empty disk.
    *
-   * @return its name; it is a member when this returns
+   * @return the name of the new coordinator, which is a member by then
    */
   String replace(String coordinator) throws Exception;
 
-  /** The agent that is held now, so that a fault strikes it in the middle of its work. */
+  /**
+   * Returns the agent that is held at a gate, if any. A fault can hit that agent in the middle of
+   * its work.
+   */
   default Optional<String> held() {
     return Optional.empty();
   }
 
-  /** Lets go on whoever is held, so that it meets a fault that is there already. */
+  /** Releases all processes that are held at a gate, so that they run into an injected fault. */
   default void letGo() throws IOException {}
 
-  /** A client of the whole cluster, which no fault of the network harms. */
+  /** Returns an admin client for the whole cluster. Network faults do not affect the client. */
   AdminClient admin();
 
-  /** The same of these coordinators alone. */
+  /** Returns an admin client that contacts only these coordinators. */
   AdminClient admin(List<String> coordinators);
 
-  /** The network between the processes; empty when no fault of it was asked for. */
+  /** Returns the proxy between the processes, or empty if no network fault was requested. */
   default Optional<FaultNetwork> network() {
     return Optional.empty();
   }
 
-  /** The wall clock of a coordinator; empty when no fault of clocks was asked for. */
+  /** Returns a coordinator's wall clock, or empty if no clock fault was requested. */
   default Optional<FakeClock> clock(String coordinator) {
     return Optional.empty();
   }
 
-  /** What a coordinator or agent has its data on; empty when no fault of disks was asked for. */
+  /** Returns the data disk of a coordinator or agent, or empty if no disk fault was requested. */
   default Optional<SmallDisk> disk(String name) {
     return Optional.empty();
   }
 
-  /** Kafka and PostgreSQL; empty when no workload uses them. */
+  /** Returns Kafka and PostgreSQL, or empty if no workload uses them. */
   default Optional<Servers> servers() {
     return Optional.empty();
   }
 
-  /** The blob store, as anybody may open it. */
+  /** Opens the cluster's blob store directly. The caller must close it. */
   default BlobStore openStore() throws IOException {
     throw new UnsupportedOperationException();
   }
 
-  /** Names of files that were deleted or damaged there: no checkpoint can be held to them. */
+  /**
+   * Returns the names of the files that faults have deleted or damaged in the blob store. The
+   * checkers excuse read errors in these files.
+   */
   default Set<String> struckFiles() {
     return Set.of();
   }
 
-  /** Where a coordinator or agent writes its history. */
+  /** Returns the file to which a coordinator or agent writes its history. */
   Path history(String name);
 }

@@ -2,7 +2,10 @@ package io.cairn.chaos.nemesis;
 
 import java.time.Duration;
 
-/** A fault that was seen when it was struck, and is healed once. */
+/**
+ * The standard implementation of {@link Wound}. It holds the evidence that was observed at
+ * injection, and runs a healing action at most once.
+ */
 public final class SeenWound implements Wound {
   private final String evidence;
   private final boolean spares;
@@ -10,12 +13,15 @@ public final class SeenWound implements Wound {
   private final Healing healing;
   private boolean healed;
 
-  /** What ends the fault. */
+  /** The action that ends a fault. */
   public interface Healing {
     void run() throws Exception;
   }
 
-  /** See {@link Wound} for what they mean. */
+  /**
+   * Creates a fault without a minimum duration. The methods of {@link Wound} explain the
+   * parameters.
+   */
   public SeenWound(String evidence, boolean spares, Healing healing) {
     this(evidence, spares, Duration.ZERO, healing);
   }

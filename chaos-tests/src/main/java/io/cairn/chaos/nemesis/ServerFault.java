@@ -11,21 +11,24 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A fault of Kafka or PostgreSQL. It counts as hit only when the job has met it, as the servers or
- * the proxy show. It must restart no task, because each of these errors passes.
+ * Injects a fault into Kafka or PostgreSQL. The fault counts as hit only when the servers or the
+ * proxy show that the job has run into it. No task may restart, because all of these errors are
+ * transient.
  */
 record ServerFault(String name, Function<Servers, FaultyServer> victim, Kind kind)
     implements Nemesis {
 
-  /** Long enough that a pause in delivery must become an alarm, and must stay one. */
+  /**
+   * The fault lasts long enough that the pause in delivery must raise an alarm and keep it raised.
+   */
   private static final Duration LASTING = Duration.ofSeconds(42);
 
   private static final Duration REACHED_WITHIN = Duration.ofSeconds(90);
 
-  /** A server has fallen behind when it has missed the results of five seconds. */
+  /** A server has fallen behind when it lacks five seconds' worth of results. */
   private static final long BEHIND_RESULTS = 5L * EventWriter.KEYS;
 
-  /** What happens to the server. */
+  /** The kinds of server fault. */
   enum Kind {
     DOWN,
     UNREACHABLE,
@@ -61,7 +64,7 @@ record ServerFault(String name, Function<Servers, FaultyServer> victim, Kind kin
         };
     try {
       set(servers, server, true);
-      scene.letGo(); // A process that is held at a failpoint could not meet the fault.
+      scene.letGo(); // A process that is held at a gate would not run into the fault.
       return new SeenWound(awaitReached(servers, server, harmed), false, LASTING, healing);
     } catch (Exception e) {
       healing.run();
@@ -86,7 +89,11 @@ record ServerFault(String name, Function<Servers, FaultyServer> victim, Kind kin
     }
   }
 
-  /** Without Kafka there is no input, so then the other server cannot show a difference. */
+  /**
+   * Waits until the job has run into the fault, and returns the evidence. Usually the evidence is
+   * that the server falls behind the other one. When Kafka is down or unreachable, neither server
+   * gets results, so the evidence has to come from the proxy.
+   */
   private String awaitReached(Servers servers, FaultyServer server, long harmedBefore)
       throws NotHit {
     String who = server.name() + " at " + server.address();

@@ -9,9 +9,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Ways to cut the network between coordinators and agents; drawn anew at each blow. */
+/**
+ * The shapes of network partition among coordinators and agents. Each injection picks the affected
+ * processes again.
+ */
 enum Shape {
-  /** Neither another coordinator nor an agent reaches the leader, nor it them. */
+  /** Separates the leader from all other coordinators and all agents. */
   ISOLATE_LEADER(Blast.COORDINATORS) {
     @Override
     Cut drawn(Scene scene, Random random) {
@@ -21,7 +24,7 @@ enum Shape {
     }
   },
 
-  /** The same of a follower. */
+  /** Separates a follower from all other processes. */
   ISOLATE_FOLLOWER(Blast.COORDINATORS) {
     @Override
     Cut drawn(Scene scene, Random random) {
@@ -38,7 +41,9 @@ enum Shape {
     }
   },
 
-  /** The same of an agent: it is lost with its tasks. */
+  /**
+   * Separates an agent from all other processes. The agent and its tasks are then declared lost.
+   */
   ISOLATE_AGENT(Blast.AGENTS) {
     @Override
     Cut drawn(Scene scene, Random random) throws NotHit {
@@ -51,8 +56,8 @@ enum Shape {
   },
 
   /**
-   * No agent reaches another, each reaches the coordinators: the connections for data break when
-   * they have been silent for ten seconds, and with them the attempts.
+   * Separates the agents from each other, but not from the coordinators. The data connections time
+   * out after ten seconds, which fails the jobs' attempts.
    */
   CUT_AGENTS(Blast.AGENTS) {
     @Override
@@ -68,7 +73,10 @@ enum Shape {
     }
   },
 
-  /** The leader with less than half of the coordinators and of the agents, and all the others. */
+  /**
+   * Separates a minority from the rest. The minority has the leader, less than half of the
+   * coordinators, and at most half of the agents.
+   */
   HALVES(Blast.AGENTS) {
     @Override
     Cut drawn(Scene scene, Random random) {
@@ -93,7 +101,7 @@ enum Shape {
     }
   },
 
-  /** Two halves of the coordinators, and a follower between them that reaches both. */
+  /** Splits the coordinators into two halves, except for one follower that reaches both. */
   BRIDGE(Blast.COORDINATORS) {
     @Override
     Cut drawn(Scene scene, Random random) {
@@ -112,8 +120,9 @@ enum Shape {
   },
 
   /**
-   * A ring in which each coordinator reaches a majority, and no two the same one. Three are a ring
-   * whole; of them each hears the next only, so that none can lead.
+   * Arranges the coordinators in a ring in which each one reaches a different majority. A ring of
+   * three would be fully connected. With three coordinators, each therefore receives only from the
+   * next one, and none can be leader.
    */
   MAJORITY_RING(Blast.COORDINATORS) {
     @Override
@@ -133,7 +142,7 @@ enum Shape {
     }
   },
 
-  /** What the leader says reaches nobody, or it hears nobody. */
+  /** Cuts either all links from the leader or all links to the leader. */
   ONE_WAY(Blast.COORDINATORS) {
     @Override
     Cut drawn(Scene scene, Random random) {
@@ -150,7 +159,7 @@ enum Shape {
 
   private static final int SMALLEST = 3;
 
-  /** Some elections, and some heartbeats of agents. */
+  /** This is long enough for several elections and several heartbeats of the agents. */
   private static final int LEAST_MILLIS = 1_500;
 
   private static final int LONGER_THAN_PATIENCE_MILLIS = 11_000;
@@ -165,12 +174,12 @@ enum Shape {
     return blast;
   }
 
-  /** How long it lasts at least, once its effect was seen. */
+  /** Returns how long the partition must last after its effect has been observed. */
   int leastMillis() {
     return LEAST_MILLIS;
   }
 
-  /** Whom it cuts off from whom this time. */
+  /** Picks the processes to separate for one injection. */
   abstract Cut drawn(Scene scene, Random random) throws NotHit;
 
   private static Cut leaderLost(Scene scene, String leader, String words, Set<Pair> pairs) {
@@ -178,7 +187,10 @@ enum Shape {
     return new Cut(words, pairs, from(leader, others, pairs), others, List.of(leader), List.of());
   }
 
-  /** Between the leader and these: its heartbeats, or if they are not cut, their answers. */
+  /**
+   * Returns the cut links that carry the leader's heartbeats to {@code those}. If none of these is
+   * cut, returns the cut links that carry the answers.
+   */
   private static Set<Pair> from(String leader, List<String> those, Set<Pair> cut) {
     Set<Pair> sent =
         cut.stream()

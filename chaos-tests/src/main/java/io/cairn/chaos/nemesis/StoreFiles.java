@@ -19,9 +19,11 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Somebody's cleaning job deletes segments of checkpoints from the blob store, or a disk below it
- * changes a bit. Agents still have the state: the search for orphans finds what is gone, and the
- * next checkpoint stands without it.
+ * Faults that delete checkpoint segments from the blob store, as a careless cleanup job might, or
+ * flip a bit in them, as a bad disk might.
+ *
+ * <p>The agents still have the state. The search for orphaned files must notice the missing
+ * segments, and the next checkpoint must not depend on them.
  */
 enum StoreFiles implements Nemesis {
   STORE_DELETION {
@@ -48,7 +50,10 @@ enum StoreFiles implements Nemesis {
 
   private static final int MOST = 4;
 
-  /** A job with a greater trouble, as when an agent is gone too, tells that and nothing else. */
+  /**
+   * The alarms that count as reporting the fault. A job with a more serious problem, such as a lost
+   * agent, shows only the alarm for that problem.
+   */
   private static final Set<String> TELL =
       Set.of("files-missing", "job-held", "job-not-running", "job-keeps-failing");
 
@@ -69,7 +74,7 @@ enum StoreFiles implements Nemesis {
       List<BlobInfo> segments = new ArrayList<>();
       for (BlobInfo job : store.list("jobs")) {
         String state = scene.admin().get("jobs/" + job.name()).path("state").asText();
-        if (!ENDED.contains(state)) { // nothing is told of what has ended
+        if (!ENDED.contains(state)) { // Jobs that have ended raise no alarms.
           segments.addAll(store.list(job.path() + "/segments"));
         }
       }
@@ -91,7 +96,10 @@ enum StoreFiles implements Nemesis {
         "%s of %s, %s".formatted(name(), struck, found(scene, struck)), true, () -> {});
   }
 
-  /** Searches until what is left of the struck files is missed, or no checkpoint needs it. */
+  /**
+   * Repeats the search for orphaned files until an alarm reports the fault, or until none of the
+   * damaged files is left in the store. Returns which of the two happened.
+   */
   private static String found(Scene scene, List<String> struck) {
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     String[] how = {""};

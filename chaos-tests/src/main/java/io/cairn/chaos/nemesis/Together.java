@@ -7,7 +7,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Several faults at once: struck in this order, healed in this order. */
+/**
+ * Combines several faults in one round. They are injected in list order, and healed in the same
+ * order.
+ */
 record Together(List<Nemesis> parts) implements Nemesis {
   @Override
   public String name() {

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** Whom a fault meets; chosen anew at each blow. */
+/** Selects the processes that a fault hits. Each injection makes a new selection. */
 enum Victims {
   LEADER(Blast.COORDINATORS) {
     @Override
@@ -23,7 +23,7 @@ enum Victims {
     }
   },
 
-  /** The leader and one more: of three no quorum is left. */
+  /** The leader and one follower. In a cluster of three, this leaves no quorum. */
   TWO_COORDINATORS(Blast.COORDINATORS) {
     @Override
     List<String> choose(Scene scene, Random random) {
@@ -34,7 +34,10 @@ enum Victims {
     }
   },
 
-  /** Of the followers so many that a bare quorum is left: of three one, of five two. */
+  /**
+   * As many followers as can fail without losing the quorum: one of three coordinators, or two of
+   * five.
+   */
   MINORITY(Blast.COORDINATORS) {
     @Override
     List<String> choose(Scene scene, Random random) {
@@ -52,7 +55,7 @@ enum Victims {
     }
   },
 
-  /** Of two times once the one that is held at a moment of its work, if there is one. */
+  /** One agent. If an agent is held at a gate, it is preferred half of the time. */
   AGENT(Blast.AGENTS) {
     @Override
     List<String> choose(Scene scene, Random random) {
@@ -94,14 +97,14 @@ enum Victims {
     return blast;
   }
 
-  /** Whether a quorum and every agent are left without those that were chosen. */
+  /** Returns whether a quorum and all agents remain when the chosen processes fail. */
   boolean spares(Scene scene, List<String> chosen) {
     return blast == Blast.COORDINATORS && 2 * chosen.size() < scene.coordinators().size();
   }
 
   abstract List<String> choose(Scene scene, Random random) throws NotHit;
 
-  /** The leader or a follower, each half of the time. */
+  /** Picks the leader or a follower, with equal probability. */
   static String anyCoordinator(Scene scene, Random random) throws NotHit {
     return (random.nextBoolean() ? LEADER : FOLLOWER).choose(scene, random).get(0);
   }

@@ -2,24 +2,35 @@ package io.cairn.chaos.nemesis;
 
 import java.time.Duration;
 
-/** A fault that is there until it is healed. Of the thread that struck. */
+/**
+ * A fault that has been injected and lasts until it is healed. Only the thread that injected the
+ * fault may use it.
+ */
 public interface Wound {
-  /** Whom it hit and how that was seen: {@code c2, leader in term 7, ended by signal 9}. */
+  /**
+   * Describes what the fault hit and how that was observed, such as {@code gone after SIGKILL: c2
+   * (process 4711)}.
+   */
   String evidence();
 
-  /** Whether a quorum and each agent are left, so that work must go on before it is healed. */
+  /**
+   * Returns whether a quorum and all agents remain. If so, the checkpoints in progress must be
+   * decided before the fault is healed.
+   */
   default boolean spares() {
     return false;
   }
 
-  /** For how long it is to last at least, once what it interrupted goes on again. */
+  /**
+   * Returns how long the harness keeps the fault in place, once the interrupted work has resumed.
+   */
   default Duration lasting() {
     return Duration.ZERO;
   }
 
   /**
-   * Ends the fault; returns when nothing of it acts any more and what it stopped was started again.
-   * The process need not serve yet. A second call does nothing.
+   * Ends the fault and restarts the processes that it stopped. Does not wait for them to serve. A
+   * second call does nothing.
    */
   void heal() throws Exception;
 }

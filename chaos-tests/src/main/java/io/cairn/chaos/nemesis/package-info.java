@@ -1,7 +1,7 @@
 /**
- * The faults, a small class each. They know a cluster only as a {@link
- * io.cairn.chaos.nemesis.Scene}, and judge nothing. Begin reading at {@link
- * io.cairn.chaos.nemesis.Nemesis}.
+ * The nemeses, each of which injects one kind of fault. They access the cluster only through {@link
+ * io.cairn.chaos.nemesis.Scene}, and leave the run's invariants to the checkers. Begin reading at
+ * {@link io.cairn.chaos.nemesis.Nemesis}.
  */
 @NullMarked
 package io.cairn.chaos.nemesis;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Throughput of each workload, and latencies, over time. */
+/** Draws the report's charts of throughput and latency over time. */
 final class Curves {
   private static final int HEIGHT = 92;
   private static final int FLOOR = HEIGHT - 20;
@@ -21,7 +21,7 @@ final class Curves {
     this.result = result;
   }
 
-  /** How much a workload did per second, between samples. */
+  /** Draws a workload's progress per second, computed from consecutive samples. */
   String throughput(String workload) {
     List<Chronicle.Entry> samples = result.chronicle().of("progress");
     List<double[]> points = new ArrayList<>();
@@ -49,7 +49,7 @@ final class Curves {
     return svg.done();
   }
 
-  /** Linearizable reads: a dot each, on a logarithmic scale. */
+  /** Draws the latency of each linearizable read as a dot on a logarithmic scale. */
   String reads() {
     Svg svg = scale("read, ms");
     for (Chronicle.Entry probe : result.chronicle().of("probe")) {
@@ -63,7 +63,7 @@ final class Curves {
     return svg.done();
   }
 
-  /** Completed checkpoints, likewise. */
+  /** Draws the duration of each completed checkpoint as a dot on a logarithmic scale. */
   String checkpoints(Map<Long, Long> durations) {
     Svg svg = scale("checkpoint, ms");
     durations.forEach((at, millis) -> svg.dot(at, y(millis), "read", millis + " ms"));

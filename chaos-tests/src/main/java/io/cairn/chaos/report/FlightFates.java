@@ -9,13 +9,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What became of the checkpoints that a kind of fault met.
+ * Counts the outcomes of the checkpoints that were in progress when one kind of fault was injected.
  *
- * @param blowsMidway so many blows met at least one with some acks and not all
- * @param underWay so many checkpoints were met
- * @param midway of which so many had some acks and not all
- * @param salvaged completed although their attempt had ended
- * @param aborted how often, by reason
+ * @param blowsMidway how many injections hit at least one checkpoint that had some of its acks, but
+ *     not all
+ * @param underWay how many checkpoints were in progress
+ * @param midway how many of these had some of their acks, but not all
+ * @param completed how many completed
+ * @param salvaged how many completed although their attempt had ended
+ * @param aborted how many were aborted, by reason
  */
 record FlightFates(
     int blowsMidway,
@@ -26,7 +28,7 @@ record FlightFates(
     Map<String, Integer> aborted) {
   private static final FlightFates NONE = new FlightFates(0, 0, 0, 0, 0, Map.of());
 
-  /** By fault. */
+  /** Returns the counts for each fault name. */
   static Map<String, FlightFates> of(ChaosResult result) {
     Set<String> salvaged = salvaged(result);
     Map<String, FlightFates> fates = new TreeMap<>();

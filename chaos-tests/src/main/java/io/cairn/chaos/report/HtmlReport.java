@@ -6,7 +6,7 @@ import io.cairn.chaos.harness.ChaosResult;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A run as one page that needs nothing else: charts first, then tables. */
+/** Renders the result of a run as a self-contained HTML page, with charts followed by tables. */
 public final class HtmlReport {
   private static final String STYLE =
       """

@@ -10,7 +10,7 @@ import io.cairn.chaos.check.Verdict;
 import io.cairn.chaos.harness.ChaosResult;
 import java.util.Map;
 
-/** The summary of a run for programs. */
+/** Renders the result of a run as JSON, for other programs to read. */
 public final class JsonSummary {
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);

@@ -2,7 +2,10 @@ package io.cairn.chaos.report;
 
 import java.util.Locale;
 
-/** Draws on a time axis; the origin is at the top left. Of one thread. */
+/**
+ * Builds an SVG chart whose horizontal axis is the time of the run. The origin is at the top left.
+ * This class is not thread-safe.
+ */
 final class Svg {
   static final int WIDTH = 1_180;
   private static final int LEFT = 130;
@@ -19,7 +22,9 @@ final class Svg {
     this.height = height;
   }
 
-  /** Where a moment lies. */
+  /**
+   * Returns the x coordinate of a time, which is given in milliseconds since the start of the run.
+   */
   double x(long at) {
     double share = Math.max(0, Math.min(1, (double) at / millis));
     return LEFT + share * (WIDTH - LEFT - RIGHT);
@@ -41,7 +46,7 @@ final class Svg {
             Locale.ROOT, "<text class='small' x='%.1f' y='%.1f'>%s</text>", x, y, escape(text)));
   }
 
-  /** A bar that is at least two pixels wide; the title is shown under the pointer. */
+  /** Draws a bar that is at least two pixels wide. The title becomes its tooltip. */
   void bar(long from, long to, double y, double barHeight, String style, String title) {
     double begin = x(from);
     double width = Math.max(2, x(to) - begin);
@@ -69,7 +74,7 @@ final class Svg {
             escape(title)));
   }
 
-  /** Points as {@code x,y x,y}. */
+  /** Draws a line through points in the format {@code x,y x,y}. */
   void line(String points, String style) {
     body.append("<polyline class='").append(style).append("' points='").append(points);
     body.append("'/>");

@@ -8,14 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Faults, who led in which term, and each checkpoint, above one time axis. */
+/**
+ * Draws the report's timeline, which shows the faults, the leader of each term, and each job's
+ * checkpoints.
+ */
 final class Timeline {
   private static final int LANE = 26;
   private static final int BAR = 16;
   private static final int AXIS = 22;
   private static final int NARROW = 24;
 
-  /** A checkpoint from its request to its decision. */
+  /** The period from a checkpoint's request until it was completed or aborted. */
   private record Span(long from, long to, String state, String reason) {
     boolean aborted() {
       return state.equals("ABORTED");
@@ -35,7 +38,7 @@ final class Timeline {
   private void take(HistoryEvent event) {
     long at = result.chronicle().ofWallClock(event.at());
     if (!event.kind().equals("job") && (at < 0 || at > result.millis())) {
-      return; // by a clock that a fault had set
+      return; // The timestamp lies outside the run, because a fault had changed the clock.
     }
     switch (event.kind()) {
       case "leader" -> leaders.putIfAbsent(event.number("term"), event);
@@ -133,7 +136,7 @@ final class Timeline {
     }
   }
 
-  /** How long each completed checkpoint took, by when it began. */
+  /** Returns the duration of each completed checkpoint by its start time, both in milliseconds. */
   Map<Long, Long> durations() {
     Map<Long, Long> durations = new TreeMap<>();
     checkpoints

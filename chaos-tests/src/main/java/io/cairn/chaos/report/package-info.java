@@ -1,6 +1,6 @@
 /**
- * The result of a run as a page and as JSON; it knows no cluster. Begin reading at {@link
- * io.cairn.chaos.report.HtmlReport}.
+ * Renders the result of a run as HTML and as JSON. The package never contacts a cluster. Begin
+ * reading at {@link io.cairn.chaos.report.HtmlReport}.
  */
 @NullMarked
 package io.cairn.chaos.report;

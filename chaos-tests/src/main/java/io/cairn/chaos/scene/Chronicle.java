@@ -12,26 +12,28 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What happened in a run, as this process saw it, on one clock: invocations and answers of clients,
- * faults, samples. Each entry is written down as a line of JSON at once. Thread-safe.
+ * Records the events of a run as the harness observed them: client operations, faults and progress
+ * samples. All entries use the same clock. Each entry is immediately written to a file as a line of
+ * JSON. This class is thread-safe.
  */
 public final class Chronicle implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /**
-   * An entry.
+   * One event of the run.
    *
-   * @param at milliseconds since the run began
-   * @param kind such as {@code fault}, {@code healed}, {@code invoke}, {@code ok}, {@code unknown}
+   * @param at milliseconds since the start of the run
+   * @param kind the type of event, such as {@code fault}, {@code healed}, {@code ok} or {@code
+   *     unknown}
    */
   public record Entry(long at, String kind, Map<String, Object> fields) {
-    /** A number among the fields; 0 when there is none of this name. */
+    /** Returns a numeric field, or 0 if there is no such field. */
     public long number(String field) {
       return fields.get(field) instanceof Number number ? number.longValue() : 0;
     }
 
-    /** A field as text; empty when there is none of this name. */
+    /** Returns a field as text, or an empty string if there is no such field. */
     public String text(String field) {
       Object value = fields.get(field);
       return value == null ? "" : value.toString();
@@ -47,29 +49,29 @@ public final class Chronicle implements AutoCloseable {
     this.out = out;
   }
 
-  /** Begins one; the run begins now. */
+  /** Creates a history that writes to this file. The run's clock starts now. */
   public static Chronicle begin(Path file) throws IOException {
     return new Chronicle(Files.newBufferedWriter(file));
   }
 
-  /** Milliseconds since the run began, by a clock that never jumps. */
+  /** Returns the milliseconds since the start of the run, measured by a monotonic clock. */
   public long now() {
     return (System.nanoTime() - originNanos) / NANOS_PER_MILLI;
   }
 
-  /** When it was, in the run, that the wall clock of this machine showed so. */
+  /** Converts a time of this machine's wall clock to milliseconds since the start of the run. */
   public long ofWallClock(long millis) {
     return millis - originMillis;
   }
 
-  /** Adds what happens now; returns when. */
+  /** Adds an event that happens now, and returns its time. */
   public long add(String kind, Map<String, ?> fields) {
     long at = now();
     addAt(at, kind, fields);
     return at;
   }
 
-  /** Adds what happened at a time that was taken before. */
+  /** Adds an event with a time that the caller has obtained earlier from {@link #now}. */
   public synchronized void addAt(long at, String kind, Map<String, ?> fields) {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("at", at);
@@ -85,7 +87,7 @@ public final class Chronicle implements AutoCloseable {
     }
   }
 
-  /** All entries of a kind so far. */
+  /** Returns all entries of one kind. */
   public synchronized List<Entry> of(String kind) {
     return entries.stream().filter(entry -> entry.kind().equals(kind)).toList();
   }

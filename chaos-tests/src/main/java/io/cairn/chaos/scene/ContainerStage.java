@@ -14,18 +14,22 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Each process is in a container of the shipped image, with an address of its own in a network that
- * is made for them. They see the directories of the run by the names that these have here, so that
- * gates, histories and a store of files work as with processes of this machine; and where links are
- * to fail, they reach each other by the same proxy, which listens at this machine's end of their
- * network.
+ * Runs each process in a container of Cairn's Docker image. Each container has its own address in a
+ * Docker network that is created for the run.
+ *
+ * <p>The run's directories are mounted under the same paths as on the host. Thus gates, histories
+ * and a file-based blob store work as they do for local processes. If network faults are requested,
+ * the containers reach each other through a {@link FaultNetwork}, which listens at the host's
+ * address in their network.
  */
 final class ContainerStage implements Stage {
   private static final String SUBNET = "172.30.79.";
   private static final int FIRST_HOST = 10;
   private static final int FIRST_AGENT = 100;
 
-  /** Of Raft, sessions and the admin API; a front adds the coordinator's number. */
+  /**
+   * The base ports for Raft, sessions and the admin API. Each coordinator adds its number to them.
+   */
   private static final int[] PORTS = {7100, 7200, 7300};
 
   private static final int DATA_PORT = 7400;
@@ -43,15 +47,16 @@ final class ContainerStage implements Stage {
   }
 
   /**
-   * Makes their network.
+   * Creates the Docker network and returns the backend.
    *
-   * @param work a directory that all of them see
-   * @throws IllegalArgumentException when this machine cannot have what the plan needs
+   * @param work a directory to mount in every container
+   * @throws IllegalArgumentException if this machine cannot provide what the plan needs
    */
   static ContainerStage of(ScenePlan plan, Path work) throws IOException {
     Lacks.requireNone(plan);
     Set<Path> seen = new LinkedHashSet<>(List.of(work));
-    seen.add(Path.of(System.getProperty("cairn.home", work.toString()))); // has input of jobs
+    // The jobs' input is there.
+    seen.add(Path.of(System.getProperty("cairn.home", work.toString())));
     ContainerStage stage =
         new ContainerStage(
             seen,
@@ -101,13 +106,16 @@ final class ContainerStage implements Stage {
     return new Address(bind, front);
   }
 
-  /** Its own network, in which nobody else is. */
+  /** Allows unencrypted connections, because only the run's containers are in their network. */
   @Override
   public String settings() {
     return "security: {allowInsecure: true}\n";
   }
 
-  /** The options and arguments stay; Java and the class path are those of the image. */
+  /**
+   * Wraps a Java command in {@code docker run}. The JVM options and the arguments are kept, but
+   * Java and the class path come from the image.
+   */
   @Override
   public List<String> command(String id, Path cluster, List<String> command) throws IOException {
     int classPath = command.indexOf("-cp");
@@ -135,7 +143,7 @@ final class ContainerStage implements Stage {
         pids.put(container, Long.parseLong(pid));
       }
     } catch (IOException gone) {
-      // What was known last is told.
+      // The container is gone, so return its last known process id.
     }
     return pids.getOrDefault(container, 0L);
   }

@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Optional;
 
-/** The Docker engine of this machine, by its command line. */
+/** Controls this machine's Docker engine through the {@code docker} command. */
 final class Docker {
   static final String IMAGE = "cairn:latest";
 
   private Docker() {}
 
-  /** Why no container can run here; empty when they can. */
+  /** Returns why containers cannot run on this machine, or empty if they can. */
   static Optional<String> missing() {
     try {
       var unused = run("docker", "version");
@@ -26,7 +26,7 @@ final class Docker {
     }
   }
 
-  /** What the command says, without blanks at its ends. */
+  /** Runs a command and returns its output without leading and trailing whitespace. */
   static String run(String... command) throws IOException {
     try {
       return Shell.run(command).strip();
@@ -36,7 +36,7 @@ final class Docker {
     }
   }
 
-  /** Ends all containers with this label, and removes the network of this name, if they exist. */
+  /** Removes all containers with this label and the network with this name, if they exist. */
   static void remove(String name) throws IOException {
     for (String left : run("docker", "ps", "-aq", "--filter", "label=" + name).split("\\s+", -1)) {
       if (!left.isEmpty()) {

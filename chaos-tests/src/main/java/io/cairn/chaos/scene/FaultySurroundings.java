@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A network in which each directed pair of processes has a link that can fail, clocks of the
- * coordinators that can be set, and disks that can fail; each only if a fault needs it. Of the
- * thread that starts processes.
+ * Runs the cluster as processes on this machine. If the requested faults need them, this backend
+ * provides a proxy between the processes, adjustable clocks for the coordinators, and disks that
+ * can fail. Only the thread that starts the processes may use this class.
  */
 public final class FaultySurroundings implements Stage {
   private static final int PORTS_OF_COORDINATOR = 3;
@@ -38,10 +38,10 @@ public final class FaultySurroundings implements Stage {
   }
 
   /**
-   * What the plan needs.
+   * Creates a backend with the features that the plan needs.
    *
-   * @param directory for the files by which clocks are set, and in which disks are
-   * @throws IllegalArgumentException when this machine cannot have it
+   * @param directory the directory for the clocks' offset files and the disk images
+   * @throws IllegalArgumentException if this machine cannot provide one of the features
    */
   public static FaultySurroundings of(ScenePlan plan, Path directory) throws IOException {
     Lacks.requireNone(plan);
@@ -116,7 +116,7 @@ public final class FaultySurroundings implements Stage {
     return new Address(address.bind(), address.front());
   }
 
-  /** The 7 of {@code c7}. */
+  /** Returns the number in a process name, such as 7 for {@code c7}. */
   private static int number(String id) {
     return Integer.parseInt(id.substring(1));
   }

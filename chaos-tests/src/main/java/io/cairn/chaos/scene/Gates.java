@@ -15,14 +15,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Gates at failpoints of real processes: while one is closed, whoever comes there waits. Each agent
- * has its own; the coordinators share theirs, since only the leader comes there. Of one thread.
+ * Holds real processes at failpoints. A gate is a file that belongs to one failpoint. While the
+ * file is missing, the gate is closed, and a thread that reaches the failpoint waits. Each agent
+ * has its own gates. The coordinators share theirs, because only the leader reaches those
+ * failpoints. This class is not thread-safe.
  *
- * <p>A kill at a random time seldom meets a checkpoint that has some of its acks, and nobody knows
- * whether it did. With a gate each one does, and a moment that never comes fails the run.
+ * <p>A kill at a random time rarely hits a checkpoint that has only some of its acks, and the test
+ * cannot tell whether it did. With a gate, every kill hits the intended moment. If that moment
+ * never comes, the run fails.
  */
 public final class Gates {
-  /** Places of agents. */
+  /** The failpoints at which an agent can be held. */
   public static final List<Failpoint> OF_AGENTS =
       List.of(
           Failpoint.AFTER_BARRIER,
@@ -32,7 +35,10 @@ public final class Gates {
           Failpoint.BEFORE_SINK_COMMIT,
           Failpoint.AFTER_SINK_COMMIT);
 
-  /** Places of the leader; all in threads that work on the store, so that it goes on leading. */
+  /**
+   * The failpoints at which the leader can be held. All are on threads that access the blob store,
+   * so a held leader keeps its leadership.
+   */
   public static final List<Failpoint> OF_LEADERS =
       List.of(
           Failpoint.BEFORE_PENDING,
@@ -56,9 +62,10 @@ public final class Gates {
   }
 
   /**
-   * All open. From here on until {@link #remove} coordinators that this JVM starts have theirs.
+   * Creates the gates, all open. Until {@link #remove} is called, every coordinator that this JVM
+   * starts uses them.
    *
-   * @param logs where the processes' logs are
+   * @param logs the directory of the processes' logs
    */
   public static Gates create(Path directory, Path logs, List<String> agents) throws IOException {
     Files.createDirectories(directory);
@@ -73,7 +80,10 @@ public final class Gates {
     openAll();
   }
 
-  /** The option of an agent's JVM, whose name stands in it as {@code {agent}}. */
+  /**
+   * Returns the JVM option that makes an agent use its gates. The placeholder {@code {agent}} in it
+   * stands for the agent's name.
+   */
   String agentOption() {
     return "-D" + FailpointPlan.PROPERTY + "=" + plan(OF_AGENTS, "{agent}");
   }
@@ -105,7 +115,10 @@ public final class Gates {
     }
   }
 
-  /** The agent at which a gate was closed last; empty when all are open. */
+  /**
+   * Returns the agent whose gate was closed most recently, or empty if the agents' gates are all
+   * open.
+   */
   Optional<String> held() {
     return held;
   }
@@ -116,7 +129,10 @@ public final class Gates {
     }
   }
 
-  /** How often a process came to the place in all its runs, be the gate open or closed. */
+  /**
+   * Returns how often a process has reached a failpoint, whether the gate was open or closed. The
+   * count includes arrivals before a restart.
+   */
   public long arrivals(String process, Failpoint gate) throws IOException {
     Arrivals of = arrivals.computeIfAbsent(process, p -> new Arrivals(log(p)));
     of.read();
@@ -127,7 +143,9 @@ public final class Gates {
     return logs.resolve(process + ".log");
   }
 
-  /** What a log said so far; read on from where it ended. */
+  /**
+   * Counts the arrivals in one process's log. Each read continues where the previous one stopped.
+   */
   private static final class Arrivals {
     private static final Pattern LINE = Pattern.compile("failpoint ([a-z-]+) hit");
 

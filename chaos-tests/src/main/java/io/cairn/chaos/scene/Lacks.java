@@ -10,14 +10,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a scene cannot have on this machine. Immutable.
+ * Checks whether this machine can provide the optional features of a test cluster. This record is
+ * immutable.
  *
- * @param inContainers whether its processes are in containers
- * @param onHdfs whether its store is HDFS, else a directory
+ * @param inContainers whether the cluster's processes run in containers
+ * @param onHdfs true if the blob store is HDFS, false if it is a local directory
  */
 public record Lacks(boolean inContainers, boolean onHdfs) {
 
-  /** Why there can be none of it; empty when there can. */
+  /** Returns why a feature is unavailable, or empty if it is available. */
   public Optional<String> reason(Need need) {
     if (inContainers && Set.of(Need.CLOCKS, Need.DISKS, Need.SERVERS).contains(need)) {
       return Optional.of("containers have no " + need.words());
@@ -38,9 +39,9 @@ public record Lacks(boolean inContainers, boolean onHdfs) {
   }
 
   /**
-   * Checks that a scene can be had.
+   * Checks that everything the plan needs is available.
    *
-   * @throws IllegalArgumentException with one line that says what to do
+   * @throws IllegalArgumentException if something is missing; the message tells the user what to do
    */
   static void requireNone(ScenePlan plan) {
     Lacks lacks = new Lacks(plan.inContainers(), plan.onHdfs());
@@ -67,12 +68,12 @@ public record Lacks(boolean inContainers, boolean onHdfs) {
             });
   }
 
-  /** Why no container can run on this machine; empty when they can. */
+  /** Returns why containers cannot run on this machine, or empty if they can. */
   public static Optional<String> containers() {
     return Docker.missing();
   }
 
-  /** The names of the faults that need it. */
+  /** Returns the names of the faults that need this feature. */
   public static List<String> faultsOf(Need need) {
     Nemeses all = Nemeses.all();
     return all.names().stream().filter(name -> all.named(name).needs().contains(need)).toList();

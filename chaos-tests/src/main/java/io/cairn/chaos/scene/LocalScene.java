@@ -39,8 +39,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster that this process has started: processes on the loopback address, with servers of HDFS
- * that are processes too, or containers.
+ * The cluster that a chaos run starts and injects faults into. Its coordinators and agents are
+ * local processes or containers, depending on the {@link Stage}. This class also owns the HDFS
+ * servers, Kafka and PostgreSQL, if the run needs them.
  */
 public final class LocalScene implements Scene, AutoCloseable {
   public static final Duration BOUND = Duration.ofMinutes(2);
@@ -69,10 +70,10 @@ public final class LocalScene implements Scene, AutoCloseable {
   }
 
   /**
-   * Starts everything.
+   * Starts the cluster and the servers that the plan needs.
    *
-   * @param directory for gates and the files of HDFS; new
-   * @throws IllegalArgumentException when this machine lacks what the plan needs
+   * @param directory a new directory for the gates and the servers' data
+   * @throws IllegalArgumentException if this machine cannot provide what the plan needs
    */
   public static LocalScene start(Path directory, ScenePlan scenePlan, Consumer<String> progress)
       throws Exception {
@@ -138,17 +139,17 @@ public final class LocalScene implements Scene, AutoCloseable {
     admin = AdminClient.of(adminAddresses());
   }
 
-  /** Gates at failpoints. */
+  /** Returns the gates that hold the cluster's processes at failpoints. */
   public Gates gates() {
     return gates;
   }
 
-  /** Where logs, data and histories of the processes lie. */
+  /** Returns the directory that holds the processes' logs, data and histories. */
   public Path home() {
     return cluster.directory();
   }
 
-  /** The root of the blob store, and how to read it. */
+  /** Returns the root URI of the blob store. Open it with {@link #hadoopSettings}. */
   public String store() {
     return cluster.store();
   }
@@ -167,7 +168,7 @@ public final class LocalScene implements Scene, AutoCloseable {
     return struckFiles;
   }
 
-  /** Every coordinator that was a member once. */
+  /** Returns every coordinator that is or has been a member. */
   public List<String> everCoordinators() {
     return List.copyOf(everStarted);
   }
@@ -177,12 +178,12 @@ public final class LocalScene implements Scene, AutoCloseable {
     return cluster.history(process);
   }
 
-  /** Names of processes that ended and that nobody has killed. */
+  /** Returns the names of the processes that have exited without being killed by the harness. */
   public List<String> dead() {
     return cluster.dead();
   }
 
-  /** Where those that are members now listen for clients, past any fault of the network. */
+  /** Returns the admin addresses of the current members. These addresses bypass network faults. */
   public List<HostPort> adminAddresses() {
     return members.keySet().stream().map(cluster::adminAddress).toList();
   }
@@ -240,7 +241,8 @@ public final class LocalScene implements Scene, AutoCloseable {
       return;
     }
     if (stage.pid(name, cluster.child(name).pid()) != cluster.child(name).pid()) {
-      // What was started here only waits for it: it must see it go.
+      // The child process is only the Docker client. Kill the process in the container, and wait
+      // until the client has noticed.
       ProcessHandle.of(pid(name)).ifPresent(ProcessHandle::destroyForcibly);
       Await.until(BOUND, () -> !cluster.child(name).alive(), () -> name + " is gone");
     }
@@ -258,7 +260,7 @@ public final class LocalScene implements Scene, AutoCloseable {
     } catch (TimeoutException e) {
       throw new IOException(name + " lives " + BOUND.toSeconds() + " s after SIGTERM", e);
     }
-    kill(name); // waits until it is reaped
+    kill(name); // This waits until the process has been reaped.
   }
 
   @Override
@@ -289,7 +291,7 @@ public final class LocalScene implements Scene, AutoCloseable {
       Path rebuilding = directory(name).resolve("raft").resolve("rebuilding");
       Await.until(
           BOUND,
-          () -> !Files.exists(rebuilding), // until then it votes for nobody
+          () -> !Files.exists(rebuilding), // A replica does not vote while it is being rebuilt.
           () -> name + " has learnt all that the others know");
     }
   }
@@ -340,7 +342,7 @@ public final class LocalScene implements Scene, AutoCloseable {
     members.put(come, addresses);
     everStarted.add(come);
     admin = AdminClient.of(adminAddresses());
-    cluster.kill(gone); // it ends by itself, or is told nothing and stays; either way it is out
+    cluster.kill(gone); // The removed member keeps running if it never learns of its removal.
     awaitServing(come);
     return come;
   }

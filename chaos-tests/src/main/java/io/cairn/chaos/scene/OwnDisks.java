@@ -8,9 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A small disk for each process. They go with this process too, however it is told to end. */
+/**
+ * Gives each process its own {@link SmallDisk}. A shutdown hook unmounts the disks when the harness
+ * exits.
+ */
 final class OwnDisks implements AutoCloseable {
-  /** Holds the log of some hours, and the directories of replicas that were rebuilt. */
+  /**
+   * A disk has room for several hours of Raft log, plus the old directories of rebuilt replicas.
+   */
   private static final int MEGABYTES = 512;
 
   private final Path directory;
@@ -21,9 +26,9 @@ final class OwnDisks implements AutoCloseable {
   }
 
   /**
-   * None yet.
+   * Creates an empty set of disks.
    *
-   * @param directory for the files in which they are
+   * @param directory the directory for the disk images
    */
   static OwnDisks below(Path directory) {
     OwnDisks disks = new OwnDisks(directory);
@@ -32,9 +37,9 @@ final class OwnDisks implements AutoCloseable {
   }
 
   /**
-   * Makes that of a process.
+   * Creates and mounts the disk of a process.
    *
-   * @throws IllegalArgumentException when there is no loop device left for it
+   * @throws IllegalArgumentException if that fails, for example because no loop device is free
    */
   void make(String process) throws IOException {
     try {

@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a scene shall be. Immutable.
+ * Describes the cluster that a chaos run starts. This record is immutable.
  *
- * @param coordinators how many at the beginning
- * @param agents how many
- * @param inContainers whether processes are in containers, else on the loopback address
- * @param onHdfs whether the store is HDFS, else a directory
- * @param needs what the faults that will strike need
- * @param seed from which a network that fails draws
+ * @param coordinators the initial number of coordinators
+ * @param agents the number of agents
+ * @param inContainers true if the processes run in containers, false if they use the loopback
+ *     address
+ * @param onHdfs true if the blob store is HDFS, false if it is a local directory
+ * @param needs the optional features that the run needs
+ * @param seed the seed for the random choices of the network proxy and the event writer
  */
 public record ScenePlan(
     int coordinators,
@@ -26,12 +27,12 @@ public record ScenePlan(
     needs = Set.copyOf(needs);
   }
 
-  /** The names of the coordinators that found the cluster. */
+  /** Returns the names of the initial coordinators. */
   List<String> coordinatorNames() {
     return names("c", coordinators);
   }
 
-  /** The names of the agents. */
+  /** Returns the names of the agents. */
   List<String> agentNames() {
     return names("a", agents);
   }

@@ -8,27 +8,29 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * What processes find around them and what can fail of it: one for processes of this machine, one
- * for containers. Of the thread that starts processes.
+ * Provides the network, clocks and disks with which the cluster's processes run. There is one
+ * implementation for local processes and one for containers. Only the thread that starts the
+ * processes may use a backend.
  */
 public interface Stage extends Surroundings, AutoCloseable {
-  /** The links between processes; empty when no fault of them was asked for. */
+  /** Returns the proxy between the processes, or empty if no network fault was requested. */
   Optional<FaultNetwork> network();
 
-  /** The wall clock of a coordinator, if it can be set. */
+  /** Returns a coordinator's adjustable wall clock, or empty if it uses the machine's clock. */
   default Optional<FakeClock> clock(String coordinator) {
     return Optional.empty();
   }
 
-  /** What a process has its data on, if it can fail. */
+  /** Returns a process's data disk, or empty if it has no disk that can be made to fail. */
   default Optional<SmallDisk> disk(String process) {
     return Optional.empty();
   }
 
   /**
-   * Where the kernel of this machine knows, or last knew, a process.
+   * Returns the current or last known id of a Cairn process on this machine.
    *
-   * @param child the process that was started for it
+   * @param child the id of the child process that the harness started; for a container, this is
+   *     only the Docker client
    */
   default long pid(String id, long child) {
     return child;

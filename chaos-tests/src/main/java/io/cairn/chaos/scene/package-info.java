@@ -1,6 +1,6 @@
 /**
- * The cluster that is struck, as processes or containers. It does not know which faults come. Begin
- * reading at {@link io.cairn.chaos.scene.LocalScene}.
+ * Starts and controls the cluster under test, as local processes or as containers. The package does
+ * not decide which faults are injected. Begin reading at {@link io.cairn.chaos.scene.LocalScene}.
  */
 @NullMarked
 package io.cairn.chaos.scene;

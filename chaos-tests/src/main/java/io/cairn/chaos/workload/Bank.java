@@ -15,10 +15,12 @@ import java.net.URI;
 import java.util.Random;
 
 /**
- * Transfers between accounts. Each is taken from one account, travels through a shuffle, and is put
- * on another. What an account has is {@code giving} of the operator of givers, which begins with
- * {@link #INITIAL}, plus {@code taken} of the operator of takers. With the transfers that barriers
- * have overtaken the total is {@link #TOTAL} in every checkpoint.
+ * A job that transfers money between accounts. The operator {@code give} debits one account, and
+ * after a shuffle the operator {@code take} credits another.
+ *
+ * <p>An account's balance is the sum of two states: {@code giving}, which starts at {@link
+ * #INITIAL}, and {@code taken}, which starts at 0. In every checkpoint, the balances and the
+ * in-flight transfers must add up to {@link #TOTAL}.
  *
  * <pre>transfers --by giver--&gt; give --by taker--&gt; take --&gt; receipts</pre>
  */
@@ -28,7 +30,7 @@ public final class Bank implements Job {
   static final long TOTAL = ACCOUNTS * INITIAL;
   static final int PARALLELISM = 2;
 
-  /** Operators and the states in which money is. */
+  /** The ids of the two operators, followed by the names of their states. */
   static final String GIVE = "give";
 
   static final String TAKE = "take";
@@ -42,7 +44,7 @@ public final class Bank implements Job {
 
   private static final int HIGHEST = 50;
 
-  /** One transfer; all of it follows from its number. */
+  /** One transfer. Its accounts and its amount are derived from its number. */
   record Transfer(long number, long from, long to, long amount) {
     static Transfer of(long number) {
       Random random = new Random(number);
@@ -69,9 +71,9 @@ public final class Bank implements Job {
         .sink("receipts", PARALLELISM, () -> new TransactionalFileSink<>(output, line -> line));
   }
 
-  /** Takes the amount from the giver; an account may be overdrawn. */
+  /** Debits the giver's account. An account may be overdrawn. */
   static final class Give implements KeyedOperator<Long, Transfer, Transfer> {
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
     private ValueState<Long> giving;
 
     @Override
@@ -86,9 +88,9 @@ public final class Bank implements Job {
     }
   }
 
-  /** Puts the amount on the taker's account. */
+  /** Credits the taker's account. */
   static final class Take implements KeyedOperator<Long, Transfer, String> {
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
     private ValueState<Long> taken;
 
     @Override

@@ -14,14 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Adds up all accounts of a {@link Bank} in a restored checkpoint. Of one thread at a time. */
+/**
+ * Adds up all accounts of a {@link Bank} in a restored checkpoint, and checks the total. This class
+ * is not thread-safe.
+ */
 final class BankBooks implements CheckpointReader.Audit {
-  /** Of the builder of jobs, as the bank sets none. */
+  /** The default number of key groups. The bank job does not change it. */
   private static final int KEY_GROUPS = 128;
 
   private static final long MEMORY_BYTES = 32L << 20;
 
-  /** What an operator's accounts hold. */
+  /** The number of accounts in an operator's state, and the money in them. */
   record Sum(long accounts, long money) {
     Sum plus(Sum other) {
       return new Sum(accounts + other.accounts, money + other.money);
@@ -53,7 +56,10 @@ final class BankBooks implements CheckpointReader.Audit {
     return problem(give, take);
   }
 
-  /** Givers that never gave still have what they began with. */
+  /**
+   * Checks the total. An account that has never been debited has no state yet, and counts with its
+   * initial balance.
+   */
   static Optional<String> problem(Sum give, Sum take) {
     long untouched = (Bank.ACCOUNTS - give.accounts) * Bank.INITIAL;
     long total = give.money + untouched + take.money;
@@ -69,7 +75,7 @@ final class BankBooks implements CheckpointReader.Audit {
       store.declareKeys(Serializers.longs().schema());
       ValueState<Long> money = store.value(name, Serializers.longs());
       long[] found = {0, 0};
-      // What barriers have overtaken is on its way to an account.
+      // The in-flight records of an unaligned checkpoint have been debited but not yet credited.
       for (Bank.Transfer transfer :
           name.equals(Bank.TAKEN)
               ? InFlightRecords.records(store.operatorState(), Bank.TRANSFERS)

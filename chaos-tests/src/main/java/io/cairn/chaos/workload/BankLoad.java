@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The workload {@code bank}: the total in every checkpoint, and each receipt once. */
+/**
+ * The workload {@code bank}, which runs the {@link Bank} job. It checks that the total is right in
+ * every checkpoint, and that each transfer has exactly one receipt.
+ */
 final class BankLoad implements Workload {
   private static final long RATE = 400;
   private static final int SHOWN = 5;
@@ -20,10 +23,10 @@ final class BankLoad implements Workload {
   private final CheckpointReader reader;
   private final BankBooks books = new BankBooks();
 
-  @SuppressWarnings("NullAway.Init") // set by start, before all else
+  @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private ChaosJob job;
 
-  @SuppressWarnings("NullAway.Init") // set by start, before all else
+  @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private Path output;
 
   BankLoad(CheckpointReader reader) {
@@ -85,7 +88,10 @@ final class BankLoad implements Workload {
             .with("the total was read in " + books.audited() + " restored checkpoints"));
   }
 
-  /** Each is as its number says, and of each source's numbers none is missing in between. */
+  /**
+   * Returns the problems in the receipts. Each receipt must match the transfer with its number, and
+   * each source instance's numbers must have no gap.
+   */
   static List<String> wrongReceipts(Map<Long, String> receipts) {
     List<String> wrong = new ArrayList<>();
     long[] next = new long[Bank.PARALLELISM];

@@ -17,12 +17,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** A job in the cluster, which takes checkpoints all the time. Thread-safe. */
+/**
+ * A handle for a job in the cluster under test. It submits, queries and controls the job through
+ * the admin API, and retries commands that a fault interrupts. This class is thread-safe.
+ */
 public final class ChaosJob {
-  /** From a fault's end to whatever must go on then; a loaded machine needs most of it. */
+  /**
+   * How long recovery may take after a fault is healed. An overloaded machine needs most of this
+   * time.
+   */
   public static final Duration BOUND = Duration.ofSeconds(150);
 
-  /** More than come while one is read back from the store. */
+  /**
+   * How many checkpoints a job retains. It is more than complete in the time needed to read one
+   * back from the store.
+   */
   static final int RETAINED = 8;
 
   private static final int RESTART_DELAY_MILLIS = 200;
@@ -40,7 +49,7 @@ public final class ChaosJob {
     this.id = id;
   }
 
-  /** Submits it, even while coordinators die, and waits until it runs. */
+  /** Submits a job and waits until it runs. This works even while coordinators are being killed. */
   static ChaosJob submit(
       Site site,
       Class<? extends Job> code,
@@ -52,7 +61,7 @@ public final class ChaosJob {
     return submit(site, JobJar.of(code, scratch), code, name, arguments, interval);
   }
 
-  /** The same from a jar that holds the job's libraries too. */
+  /** Submits a job from a jar that also contains its libraries, and waits until it runs. */
   static ChaosJob submit(
       Site site,
       Path jar,
@@ -74,7 +83,7 @@ public final class ChaosJob {
           try {
             id[0] = submission.send(site.scene().admin()).path("jobId").asLong();
           } catch (AdminException e) {
-            // An earlier try may have been done although its answer was lost.
+            // An earlier try may have succeeded although its answer was lost.
             id[0] = site.scene().admin().get("jobs/" + name).path("id").asLong();
           }
           return id[0] > 0;
@@ -93,22 +102,22 @@ public final class ChaosJob {
     return id;
   }
 
-  /** What the admin API says of it. */
+  /** Returns the job's details from the admin API. */
   public JsonNode view() throws InterruptedException {
     return scene.admin().get("jobs/" + id);
   }
 
-  /** Its checkpoints, newest first. */
+  /** Returns the job's recent checkpoints, newest first. */
   public JsonNode checkpoints() throws InterruptedException {
     return scene.admin().get("jobs/" + id + "/checkpoints?limit=" + ROWS).path("checkpoints");
   }
 
-  /** One checkpoint with its tasks. */
+  /** Returns the details of one checkpoint, including its tasks. */
   public JsonNode checkpoint(long checkpoint) throws InterruptedException {
     return scene.admin().get("jobs/" + id + "/checkpoints/" + checkpoint);
   }
 
-  /** Asks for a checkpoint; its id. */
+  /** Triggers a checkpoint and returns its id. */
   public long trigger() {
     ObjectNode body = request();
     long[] checkpoint = {0};
@@ -123,7 +132,10 @@ public final class ChaosJob {
     return checkpoint[0];
   }
 
-  /** Its barriers wait for no record from now on: each checkpoint may hold some. */
+  /**
+   * Sets the alignment timeout to 0, so that every later checkpoint is unaligned and may contain
+   * in-flight records.
+   */
   void overtakeAtOnce() {
     ObjectNode body = request().put("who", "test");
     body.putObject("settings").put("alignmentTimeoutMillis", 0);
@@ -148,7 +160,7 @@ public final class ChaosJob {
         () -> name + " runs; it is " + last[0]);
   }
 
-  /** Waits until a checkpoint above this id is complete, or the job has ended as it should. */
+  /** Waits until a checkpoint with a higher id has completed, or until the job has finished. */
   public void awaitCompletedAbove(long checkpoint) {
     String[] last = {""};
     Await.until(
@@ -162,7 +174,7 @@ public final class ChaosJob {
         () -> "%s completes a checkpoint above %d; it is %s".formatted(name, checkpoint, last[0]));
   }
 
-  /** Changes settings. */
+  /** Changes settings of the job. */
   void set(Map<String, Long> settings) {
     ObjectNode body = request().put("who", "chaos");
     settings.forEach(body.putObject("settings")::put);
@@ -175,7 +187,10 @@ public final class ChaosJob {
         () -> "an answer to new settings of " + name);
   }
 
-  /** Its sources end, a last checkpoint is taken and its output committed. */
+  /**
+   * Drains the job and waits until it has finished: the sources stop, and a last checkpoint commits
+   * the remaining output.
+   */
   void drain() {
     ObjectNode body = request().put("mode", "drain");
     Await.until(

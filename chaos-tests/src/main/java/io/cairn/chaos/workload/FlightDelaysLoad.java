@@ -16,14 +16,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The workload {@code flight-delays}: the job of the demo on real input, one after another until
- * the run is over; the committed output of each is compared with a direct computation.
+ * The workload {@code flight-delays}, which runs the demo job on real input. Whenever the job
+ * finishes, the workload submits it again, until the run is over. The committed output of each job
+ * is compared with a direct computation.
  */
 final class FlightDelaysLoad implements Workload {
   private static final long FLIGHTS_PER_SECOND = 600;
   private static final long LAST_ONE_MINUTES = 8;
 
-  /** From the end of one job to the first output of the next. */
+  /** The time allowed between the end of one job and the first output of the next. */
   private static final Duration NEXT_JOB = Duration.ofSeconds(30);
 
   private final Path input;
@@ -33,7 +34,7 @@ final class FlightDelaysLoad implements Workload {
   private volatile boolean over;
   private long records;
 
-  @SuppressWarnings("NullAway.Init") // set by start, before all else
+  @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private volatile ChaosJob job;
 
   FlightDelaysLoad(Path input) {
@@ -74,7 +75,10 @@ final class FlightDelaysLoad implements Workload {
     }
   }
 
-  /** Faults may hold a job up for long; only after them it must come to its end. */
+  /**
+   * Waits until the current job has finished. Faults may delay a job for a long time, so a timeout
+   * counts only after the last fault.
+   */
   private void awaitTurn() {
     while (true) {
       boolean last = over;

@@ -24,21 +24,22 @@ import org.apache.kafka.clients.producer.Producer;
 import org.postgresql.Driver;
 
 /**
- * The workload {@code kafka-windows}: the job {@link WindowTotals} between real servers. All that
- * is judged is read from these servers, except for the alarms.
+ * The workload {@code kafka-windows}, which runs the {@link WindowTotals} job against real Kafka
+ * and PostgreSQL servers. Apart from the alarms, everything that it checks is read from these
+ * servers.
  */
 final class KafkaWindowsLoad implements Workload {
-  /** A client may back off, or be held by a quota, for this long after its server is well again. */
+  /** After a server has recovered, its client may back off or stay throttled for this long. */
   private static final Duration BACK_OFF = Duration.ofSeconds(60);
 
   private final PausesTold pauses = new PausesTold(Workloads.KAFKA_WINDOWS);
   private final Map<String, Long> delivered = new ConcurrentHashMap<>();
   private volatile boolean writing = true;
 
-  @SuppressWarnings("NullAway.Init") // set by start, before all else
+  @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private ChaosJob job;
 
-  @SuppressWarnings("NullAway.Init") // set by start, before all else
+  @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private Site site;
 
   @Override
@@ -114,7 +115,10 @@ final class KafkaWindowsLoad implements Workload {
     }
   }
 
-  /** The last windows must close because the input is idle, before the job is told to end. */
+  /**
+   * Stops the events and checks the results. The last windows must close because the input is idle,
+   * before the job is drained.
+   */
   @Override
   public List<Verdict> finish() throws Exception {
     writing = false;

@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a {@link RecordLedger} has left behind, read with nothing of Cairn's: the committed lines as
- * a multiset, and the numbers that its tasks processed.
+ * Checks the output of a {@link RecordLedger} job. The audit reads the committed lines and the
+ * witness files without using any of Cairn's code.
  *
  * @param lines how often each number was committed
- * @param counts of each key what its lines counted, in no order
- * @param order of each key its numbers by their counts
- * @param processed how often each number was processed, replays included
+ * @param counts for each key, the counts in its lines, in no particular order
+ * @param order for each key, a map from each count to the number that was given that count
+ * @param processed how often each number was processed, including replays
  * @param processedLast the numbers that the last attempt processed
  */
 public record LedgerAudit(
@@ -34,9 +34,9 @@ public record LedgerAudit(
   }
 
   /**
-   * Of a job that was told so.
+   * Reads the committed files and the witness files of a job.
    *
-   * @param skewed as {@link RecordLedger#SKEWED}
+   * @param skewed the value of the job's argument {@link RecordLedger#SKEWED}
    */
   public static LedgerAudit read(Path committed, Path witness, boolean skewed) throws IOException {
     Map<Long, Integer> lines = new TreeMap<>();
@@ -71,12 +71,12 @@ public record LedgerAudit(
     return new LedgerAudit(lines, counts, order, processed, processedLast);
   }
 
-  /** The files of the tasks are called {@code attempt-instance}. */
+  /** Returns the attempt that wrote a witness file. The file's name is {@code attempt-instance}. */
   private static long attempt(Path witness) {
     return Long.parseLong(String.valueOf(witness.getFileName()).split("-", -1)[0]);
   }
 
-  /** How many numbers were processed so far, replays included. */
+  /** Returns how many numbers have been processed so far, including replays. */
   public static long processedUntilNow(Path witness) throws IOException {
     long bytes = 0;
     for (Path file : SinkFiles.whole(witness)) {
@@ -85,16 +85,23 @@ public record LedgerAudit(
     return bytes / Long.BYTES;
   }
 
-  /** How many records were processed again after a restart. */
+  /** Returns how many records were processed again after a restart. */
   public long replayed() {
     return processed.values().stream().mapToLong(times -> times - 1).sum();
   }
 
   /**
-   * Every number is committed once, and none is missing in between; what the last attempt processed
-   * is committed, and nothing that nobody processed; each key counted its records from 1 on without
-   * a gap. Numbers beyond, that only a lost attempt came to, may be missing: the job may have been
-   * drained before its sources came there again.
+   * Asserts that the output is exactly-once:
+   *
+   * <ul>
+   *   <li>No number is committed twice, and each source instance's numbers have no gap.
+   *   <li>Every number that the last attempt processed is committed.
+   *   <li>Every committed number was processed.
+   *   <li>The counts of each key start at 1 and have no gap.
+   * </ul>
+   *
+   * <p>Higher numbers that only a failed attempt processed may be missing. The job may have been
+   * drained before its sources reached them again.
    */
   public void assertExact() {
     expect(true, !lines.isEmpty(), "there is output at all");
@@ -122,7 +129,9 @@ public record LedgerAudit(
         });
   }
 
-  /** The records of a source are counted by each key in the order in which it emitted them. */
+  /**
+   * Asserts that each key counted the records of a source instance in the order of their emission.
+   */
   public void assertInOrder() {
     order.forEach(
         (key, numbers) -> {
@@ -138,7 +147,7 @@ public record LedgerAudit(
         });
   }
 
-  /** Some numbers that one set has and the other has not. */
+  /** Returns up to ten numbers that are in the first set but not in the second. */
   private static List<Long> some(Set<Long> has, Set<Long> lacks) {
     return has.stream().filter(number -> !lacks.contains(number)).limit(10).toList();
   }

@@ -5,23 +5,27 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * How fast records come to a ledger, and how fast it takes them.
+ * The settings that determine how fast a {@link RecordLedger} job emits and processes records.
  *
- * @param perSecond while its sources do not pause
- * @param work so long a record keeps its operator busy
- * @param pause sources read for so long, and then nothing for as long
- * @param skewed whether at times nearly all records have the same key
- * @param overtaking whether barriers wait for no record
+ * @param perSecond the rate of records while the sources are not pausing
+ * @param work how long the operator spends on each record
+ * @param pause the sources alternately read and pause for this long; zero means that they never
+ *     pause
+ * @param skewed whether there are phases in which nearly all records have the same key
+ * @param overtaking whether all checkpoints are unaligned
  */
 record Pace(long perSecond, Duration work, Duration pause, boolean skewed, boolean overtaking) {
   static final Pace STEADY = new Pace(500, Duration.ZERO, Duration.ZERO, false, true);
 
   private static final int[] WORK_MILLIS = {10, 25, 50};
 
-  /** Longer than all that is under way lasts. */
+  /** A pause is long enough for the job to process all in-flight records. */
   private static final Duration PAUSE = Duration.ofSeconds(12);
 
-  /** Sources that are much faster than their operator, so that they wait for it. */
+  /**
+   * Returns random settings in which the sources are much faster than the operator, which causes
+   * backpressure.
+   */
   static Pace slow(long seed) {
     Random random = new Random(seed);
     return new Pace(
@@ -32,7 +36,7 @@ record Pace(long perSecond, Duration work, Duration pause, boolean skewed, boole
         random.nextBoolean());
   }
 
-  /** What the job is told. */
+  /** Returns these settings as job arguments. */
   Map<String, String> arguments() {
     return Map.of(
         RecordLedger.RATE, Long.toString(perSecond),

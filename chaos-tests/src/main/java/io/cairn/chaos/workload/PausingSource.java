@@ -7,7 +7,10 @@ import io.cairn.api.TaskContext;
 import java.time.Duration;
 import java.util.List;
 
-/** A source that reads for a while, and then has nothing for as long; all instances together. */
+/**
+ * Wraps a source so that it alternately reads and pauses for equal periods. All instances pause at
+ * the same time.
+ */
 final class PausingSource<T> implements SplitSource<T> {
   private final SplitSource<T> source;
   private final long nanos;

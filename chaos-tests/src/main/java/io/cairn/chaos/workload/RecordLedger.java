@@ -22,17 +22,21 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The job of the kill tests: every record is a number of its own, goes by its key to a counter, and
- * leaves one line, {@code number key count}, in a transactional sink. Endless until it is drained.
+ * A job whose output shows whether any record was lost or duplicated. The kill tests and several
+ * workloads use it.
  *
- * <p>Each number is also written to a file of its task as soon as it is processed, outside of any
- * transaction: what is there twice was replayed. The operating system has it when the process dies.
+ * <p>Each record is a unique number. An operator counts the records of each key and writes the line
+ * {@code number key count} to a transactional sink. The job runs until it is drained.
  *
- * <p>It may be there several times in one job, with files of its own each time: parts that exchange
- * no records.
+ * <p>The operator also appends each number to its task's <em>witness file</em>, outside any
+ * transaction. The write is unbuffered, so it survives a kill of the process. A number that appears
+ * twice in the witness files was replayed.
+ *
+ * <p>The job can contain several copies of this pipeline, each with its own files. The copies
+ * exchange no records, so each is a separate failover region.
  */
 public final class RecordLedger implements Job {
-  /** Instances of each operator. */
+  /** The parallelism of every operator. */
   public static final int PARALLELISM = 2;
 
   public static final long KEYS = 2_000;
@@ -41,22 +45,25 @@ public final class RecordLedger implements Job {
   public static final String WITNESS = "witness";
   public static final String RATE = "ratePerSecond";
 
-  /** So long each record keeps its counter busy. */
+  /** The argument that sets how long the operator spends on each record. */
   public static final String WORK = "workMillis";
 
-  /** The sources read for so long, and then nothing for as long; 0: they never pause. */
+  /**
+   * The argument that makes the sources alternately read and pause for this long. With 0, they
+   * never pause.
+   */
   public static final String PAUSE = "pauseMillis";
 
-  /** Whether at times nearly all records have the same key. */
+  /** The argument that adds phases in which nearly all records have the same key. */
   public static final String SKEWED = "skewed";
 
-  /** How often all of it is there; files of the second one end in {@code -2}. */
+  /** The argument that sets the number of copies of the pipeline. */
   public static final String COPIES = "copies";
 
-  /** One key is hot for so many records, then none is for as many. */
+  /** With skew, phases with and without a hot key alternate. Each phase has this many records. */
   private static final int HOT_RECORDS = 512;
 
-  /** State per key that cannot be compressed, so that an upload has some megabytes. */
+  /** The size of each key's incompressible state, which makes an upload several megabytes large. */
   private static final int PAGE_BYTES = 2_048;
 
   @Override
@@ -77,12 +84,18 @@ public final class RecordLedger implements Job {
 
   private record Pace(long rate, Duration pause, Duration work, boolean skewed) {}
 
-  /** What names of operators and files end in. */
+  /**
+   * Returns the suffix of a copy's operator ids and directories: none for the first, {@code -2} for
+   * the second, and so on.
+   */
   public static String suffix(int copy) {
     return copy == 1 ? "" : "-" + copy;
   }
 
-  /** Once this file is there, a task of that copy throws, and the file is gone. */
+  /**
+   * Returns the file that triggers a failure in the copy with this witness directory. When a task
+   * sees the file, it deletes the file and throws an exception.
+   */
   public static Path failure(Path witness) {
     return witness.resolveSibling(witness.getFileName() + ".fail");
   }
@@ -121,13 +134,13 @@ public final class RecordLedger implements Job {
     private final Duration work;
     private final ByteBuffer number = ByteBuffer.allocate(Long.BYTES);
 
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
     private ValueState<Long> count;
 
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
     private ValueState<byte[]> page;
 
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
     private FileChannel witness;
 
     Entries(Path directory, Duration work) {
@@ -154,7 +167,7 @@ public final class RecordLedger implements Job {
       if (record % 16 == 0 && Files.deleteIfExists(failure(directory))) {
         throw new IllegalStateException("on purpose");
       }
-      LockSupport.parkNanos(work.toNanos()); // as an operator that asks another service
+      LockSupport.parkNanos(work.toNanos()); // This imitates a call to an external service.
       count.put(now);
       byte[] bytes = new byte[PAGE_BYTES];
       new Random(record).nextBytes(bytes);

@@ -36,11 +36,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Settings of a job as registers: clients write and read them through every replica and note what
- * they asked, when, and what was answered. Thread-safe.
+ * Tests that a job's settings behave as linearizable registers. Several clients write and read the
+ * settings through randomly chosen coordinators. They record each request, its answer and the times
+ * of both. This class is thread-safe.
  */
 public final class RegisterClients implements AutoCloseable {
-  /** The registers and what they hold at the beginning. */
+  /** The settings that serve as registers, with their initial values. */
   public static final Map<String, Long> REGISTERS =
       Map.of("timeoutMillis", 120_000L, "jitterMillis", 0L);
 
@@ -66,11 +67,11 @@ public final class RegisterClients implements AutoCloseable {
   private final long pauseNanos;
 
   /**
-   * Makes clients that do nothing yet.
+   * Creates the clients without starting them.
    *
-   * @param replicas admin addresses of the members, asked before each call
-   * @param job whose settings {@link #REGISTERS} are as they were submitted
-   * @param pauseMillis between two calls of a client
+   * @param replicas supplies the members' admin addresses; it is called before each request
+   * @param job the id of a job whose settings have the initial values in {@link #REGISTERS}
+   * @param pauseMillis the pause between two requests of a client
    */
   public RegisterClients(Supplier<List<HostPort>> replicas, long job, long pauseMillis) {
     this.replicas = replicas;
@@ -78,7 +79,7 @@ public final class RegisterClients implements AutoCloseable {
     this.pauseNanos = TimeUnit.MILLISECONDS.toNanos(pauseMillis);
   }
 
-  /** Lets the clients call, each from a seed of its own, until {@link #finish}. */
+  /** Starts the clients, each with its own seed. They run until {@link #finish} is called. */
   public void start(long seed) {
     for (int client = 0; client < CLIENTS; client++) {
       Random random = new Random(seed + client);
@@ -94,12 +95,12 @@ public final class RegisterClients implements AutoCloseable {
     return writes.get();
   }
 
-  /** What the clients saw, by register. */
+  /** Returns the clients' operations, grouped by register. */
   public History<Call, Long> history() {
     return history;
   }
 
-  /** Ends the clients and judges what they saw. */
+  /** Stops the clients and checks that their history is linearizable. */
   public Verdict finish() throws InterruptedException, ExecutionException, TimeoutException {
     over.set(true);
     for (Future<?> client : running) {
@@ -177,12 +178,12 @@ public final class RegisterClients implements AutoCloseable {
         return;
       }
       if (status == REFUSED) {
-        return; // as when the job has ended: the API says that nothing was changed
+        return; // The API guarantees that nothing has changed. The job may have ended.
       }
     } catch (ConnectException refused) {
-      return; // nothing was sent, so nothing was written
+      return; // The request was not sent, so nothing was written.
     } catch (IOException e) {
-      // it may have been written, or be written later
+      // The write may have taken effect, or may still do so later.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -190,7 +191,7 @@ public final class RegisterClients implements AutoCloseable {
     unknown.incrementAndGet();
   }
 
-  /** A read without an answer says nothing. */
+  /** Reads a register, and records the operation if it succeeds. */
   private void read(HostPort replica, String name) {
     long invoked = System.nanoTime();
     try {
@@ -201,7 +202,7 @@ public final class RegisterClients implements AutoCloseable {
         reads.incrementAndGet();
       }
     } catch (IOException unanswered) {
-      // not an observation
+      // A read without an answer tells the checker nothing.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

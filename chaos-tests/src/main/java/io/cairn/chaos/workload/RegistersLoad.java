@@ -11,22 +11,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The workload {@code registers}: settings of a job that does next to nothing, written and read
- * through every replica.
+ * The workload {@code registers}, which checks linearizability. {@link RegisterClients} write and
+ * read the settings of a nearly idle job through all coordinators.
  */
 final class RegistersLoad implements Workload {
-  /** Rare enough that the search for an order stays short over minutes. */
+  /**
+   * The pause between requests keeps the history small enough to check, even after many minutes.
+   */
   private static final long PAUSE_MILLIS = 60;
 
   private static final long NO_CHECKPOINTS = 0;
 
-  @SuppressWarnings("NullAway.Init") // set by start, before all else
+  @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private ChaosJob job;
 
-  @SuppressWarnings("NullAway.Init") // set by start, before all else
+  @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private RegisterClients clients;
 
-  @SuppressWarnings("NullAway.Init") // set by start, before all else
+  @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private Site site;
 
   @Override
@@ -48,12 +50,13 @@ final class RegistersLoad implements Workload {
                 RecordLedger.RATE, "1"),
             NO_CHECKPOINTS);
     job.set(RegisterClients.REGISTERS);
-    job.set(Map.of("maxRestarts", 1_000L)); // no checkpoint forgives the agents that it loses
+    // Only a completed checkpoint resets the count of restarts, and this job takes none.
+    job.set(Map.of("maxRestarts", 1_000L));
     clients = new RegisterClients(site.scene()::adminAddresses, job.id(), PAUSE_MILLIS);
     clients.start(site.seed());
   }
 
-  /** None that takes checkpoints. */
+  /** Returns no jobs, because this workload's job takes no periodic checkpoints. */
   @Override
   public List<ChaosJob> jobs() {
     return List.of();
@@ -87,7 +90,10 @@ final class RegistersLoad implements Workload {
     }
   }
 
-  /** Times are of one clock, whose zero means nothing. */
+  /**
+   * Adds an operation to the run's history. Its times come from {@link System#nanoTime}, so only
+   * their differences have a meaning.
+   */
   private void note(String name, Operation<?, Long> operation) {
     boolean answered = operation.returned() != Operation.NEVER;
     site.chronicle()

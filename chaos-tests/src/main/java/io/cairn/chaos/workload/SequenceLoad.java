@@ -12,11 +12,16 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 
 /**
- * The workload {@code sequence}: every record has a number, every key counts its records, and both
- * are read back from the sink: no gap, no duplicate, no disorder. As {@code sink} the committed
- * files are also read all the time: what was committed once stays as it is. As {@code parts} all of
- * it is there twice in one job, and a failure may concern only one of the two. As {@code slow} its
- * sources are faster than what reads them.
+ * Runs the {@link RecordLedger} job, and checks that its output has no gap, no duplicate and no
+ * record out of order. This class implements four workloads:
+ *
+ * <ul>
+ *   <li>{@code sequence} is the basic workload.
+ *   <li>{@code sink} also checks throughout the run that committed files never change.
+ *   <li>{@code parts} runs two copies of the pipeline in one job, so a failure may restart only one
+ *       failover region.
+ *   <li>{@code slow} makes the sources faster than the operator, which causes backpressure.
+ * </ul>
  */
 final class SequenceLoad implements Workload {
   private final String name;
@@ -25,19 +30,20 @@ final class SequenceLoad implements Workload {
   private final LongFunction<Pace> paces;
   private final SinkHistory history = new SinkHistory();
 
-  @SuppressWarnings("NullAway.Init") // set by start, before all else
+  @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private ChaosJob job;
 
-  @SuppressWarnings("NullAway.Init") // set by start, before all else
+  @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private Path files;
 
-  @SuppressWarnings("NullAway.Init") // set by start, before all else
+  @SuppressWarnings("NullAway.Init") // start sets this field before any use.
   private Pace pace;
 
   /**
-   * Does nothing yet.
+   * Creates the workload without starting it.
    *
-   * @param paces how fast it is, by the seed of the run
+   * @param watched whether to check throughout the run that committed files never change
+   * @param paces derives the job's speed settings from the seed of the run
    */
   SequenceLoad(String name, boolean watched, int copies, LongFunction<Pace> paces) {
     this.name = name;
@@ -91,7 +97,7 @@ final class SequenceLoad implements Workload {
     return SinkFiles.bytes(output());
   }
 
-  /** As it is processed: coordinators may be gone, and it comes all the same. */
+  /** Measures the witness files, which must keep growing even while all coordinators are down. */
   @Override
   public List<Flow> flows() {
     List<Flow> flows = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The files of a transactional sink in a directory, while they come and go. */
+/** Lists and measures the files of a transactional file sink, even while the sink is writing. */
 public final class SinkFiles {
   private static final String COMMITTED = "committed";
 
@@ -17,12 +17,15 @@ public final class SinkFiles {
     return output.resolve(COMMITTED);
   }
 
-  /** What is committed, without the files that are in the making. */
+  /** Returns the committed files in a sink's output directory. */
   static List<Path> committed(Path output) throws IOException {
     return whole(committedDirectory(output));
   }
 
-  /** The files of a directory without those that are in the making; none if it is not there. */
+  /**
+   * Returns the files of a directory in sorted order, except for hidden files, which are still
+   * being written. A missing directory counts as empty.
+   */
   public static List<Path> whole(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -36,12 +39,15 @@ public final class SinkFiles {
     }
   }
 
-  /** How much is committed; 0 when there is nothing yet. */
+  /** Returns the total size of the committed files in bytes. */
   static long bytes(Path output) {
     return bytesIn(committedDirectory(output));
   }
 
-  /** How much the files of a directory hold; 0 when it is not there. */
+  /**
+   * Returns the total size of a directory's finished files in bytes, or 0 if the directory is
+   * missing.
+   */
   static long bytesIn(Path directory) {
     try {
       long sum = 0;

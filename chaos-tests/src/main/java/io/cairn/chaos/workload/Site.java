@@ -5,11 +5,11 @@ import io.cairn.chaos.scene.LocalScene;
 import java.nio.file.Path;
 
 /**
- * Where a workload works.
+ * Holds what a {@link Workload} needs from the run.
  *
- * @param directory for its files
- * @param intervalMillis between the checkpoints of its jobs
- * @param seed of its own choices
+ * @param directory the directory for the workload's files
+ * @param intervalMillis the checkpoint interval of the workload's jobs
+ * @param seed the seed for the workload's random choices
  */
 public record Site(
     LocalScene scene, Path directory, Chronicle chronicle, long intervalMillis, long seed) {}

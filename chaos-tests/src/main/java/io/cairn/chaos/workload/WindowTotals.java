@@ -20,8 +20,9 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Counts the events of a topic by key in tumbling windows of event time, and writes the results to
- * a table and to a topic. Late events go to another topic, and refused results become dead letters.
+ * A job that counts the events of a Kafka topic by key in tumbling event-time windows. It writes
+ * the results to both a table and a topic. Late events go to another topic, and refused results
+ * become dead letters.
  */
 public final class WindowTotals implements Job {
   static final Duration WINDOW = Duration.ofSeconds(1);
@@ -30,13 +31,16 @@ public final class WindowTotals implements Job {
   private static final SideOutput<Event> LATE =
       new SideOutput<>("late", Serializers.records(Event.class));
 
-  /** An event; {@code at} is its event time in milliseconds. */
+  /** An input event; {@code at} is its event time in milliseconds. */
   public record Event(long number, String item, long at) {}
 
-  /** How many events a window has, and the sum of their numbers. */
+  /** The number of events in a window, and the sum of their numbers. */
   public record Tally(long events, long total) {}
 
-  /** The result of a window; {@code padding} makes one too large for the topic. */
+  /**
+   * The result of a window. The job fills {@code padding} when a result should be too large for the
+   * topic.
+   */
   public record Total(String item, long start, long events, long total, String padding) {}
 
   @Override

@@ -6,26 +6,38 @@ import io.cairn.chaos.check.Verdict;
 import java.util.List;
 import java.util.Optional;
 
-/** Work that the cluster does while faults strike. Of the thread that runs the rounds. */
+/**
+ * Jobs or clients that run on the cluster while faults are being injected. A workload checks its
+ * own results.
+ *
+ * <p>The thread that runs the rounds starts and finishes a workload. In between, the observer
+ * threads read its jobs, progress and output.
+ */
 public interface Workload {
-  /** As people write it: {@code bank}. */
+  /** Returns the name that the command line uses, such as {@code bank}. */
   String name();
 
-  /** Begins; returns when it is under way. */
+  /** Starts the workload, and returns once it is running. */
   void start(Site site) throws Exception;
 
-  /** The jobs that it has in the cluster now. */
+  /** Returns the workload's current jobs. Each must complete a checkpoint after every fault. */
   List<ChaosJob> jobs();
 
-  /** How much was done so far, in whatever unit; it only grows. */
+  /** Returns how much work has been done so far, in any unit. The value never decreases. */
   long progress();
 
-  /** What must come of it as long as it is not ended; none: it has no output. */
+  /**
+   * Measures the outputs that must keep growing until the workload finishes. The list is empty if
+   * the workload has no output.
+   */
   List<Flow> flows();
 
-  /** Is given each answer of {@code GET /health}, on another thread; empty when none came. */
+  /**
+   * Receives each answer of {@code GET /health}, or empty if the request failed. An observer thread
+   * calls this method.
+   */
   default void health(long nowMillis, Optional<JsonNode> health) {}
 
-  /** Ends it, which needs a healthy cluster, and says what it found. */
+  /** Stops the workload and returns its verdicts. The cluster must be healthy. */
   List<Verdict> finish() throws Exception;
 }

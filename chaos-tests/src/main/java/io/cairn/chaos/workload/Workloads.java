@@ -4,9 +4,9 @@ import io.cairn.chaos.check.CheckpointReader;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The workloads by name. */
+/** Creates workloads by name. */
 public final class Workloads {
-  /** The workload that needs Kafka and PostgreSQL. */
+  /** The name of the workload that needs Kafka and PostgreSQL. */
   public static final String KAFKA_WINDOWS = "kafka-windows";
 
   public static final List<String> NAMES =
@@ -16,11 +16,11 @@ public final class Workloads {
   private Workloads() {}
 
   /**
-   * A new one.
+   * Creates the workload with this name.
    *
-   * @param reader reads checkpoints back for those that look into them
-   * @param root of the checkout, where the input of the examples lies
-   * @throws IllegalArgumentException that names those that exist
+   * @param reader the reader for workloads that check the contents of checkpoints
+   * @param root the root of the source checkout, which contains the examples' input
+   * @throws IllegalArgumentException if the name is unknown; the message lists the known names
    */
   public static Workload named(String name, CheckpointReader reader, Path root) {
     return switch (name) {

@@ -1,6 +1,7 @@
 /**
- * Jobs and clients that run while the cluster is struck, each with the check of its own output.
- * They know no faults. Begin reading at {@link io.cairn.chaos.workload.Workload}.
+ * The jobs and clients that run while faults are being injected. Each workload checks its own
+ * output, and does not depend on which faults occur. Begin reading at {@link
+ * io.cairn.chaos.workload.Workload}.
  */
 @NullMarked
 package io.cairn.chaos.workload;

@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A wall clock that can be set while processes run by it, by libfaketime. Their monotonic clock
- * stays true, as that of a machine whose clock somebody sets. They look at the setting once a
- * second. Of one thread.
+ * A wall clock that can be changed while processes use it. It is implemented with libfaketime.
+ *
+ * <p>The processes' monotonic clock stays correct, as it does on a machine whose time an
+ * administrator sets. Each process reads the offset once a second. This class is not thread-safe.
  */
 public final class FakeClock {
   private static final List<Path> LIBRARIES =
@@ -22,13 +23,13 @@ public final class FakeClock {
 
   private final Path file;
 
-  /** A true clock so far, set by way of this file. */
+  /** Creates a clock that shows the correct time. The clock's offset is stored in {@code file}. */
   public FakeClock(Path file) throws IOException {
     this.file = file;
     set(Duration.ZERO);
   }
 
-  /** Why there can be no such clock on this machine; empty when there can. */
+  /** Returns why this machine cannot provide a fake clock, or empty if it can. */
   public static Optional<String> missing() {
     return library().isPresent()
         ? Optional.empty()
@@ -39,7 +40,7 @@ public final class FakeClock {
     return LIBRARIES.stream().filter(Files::exists).findFirst();
   }
 
-  /** Added to the environment of a process, it goes by this clock. */
+  /** Returns the environment variables that make a process use this clock. */
   public Map<String, String> environment() {
     return Map.of(
         "LD_PRELOAD",
@@ -48,19 +49,21 @@ public final class FakeClock {
         file.toString(),
         "FAKETIME_CACHE_DURATION",
         "1",
-        // Without these two a JVM crawls or hangs.
+        // Without the next two variables, a JVM becomes very slow or hangs.
         "FAKETIME_DONT_FAKE_MONOTONIC",
         "1",
         "FAKETIME_FORCE_MONOTONIC_FIX",
         "0");
   }
 
-  /** From now on it is fast by so much; slow, if negative. */
+  /**
+   * Sets the clock ahead of the correct time by this offset, or behind if the offset is negative.
+   */
   public void set(Duration fast) throws IOException {
     Path next = file.resolveSibling(file.getFileName() + ".next");
     String sign = fast.isNegative() ? "-" : "+";
     Files.writeString(next, sign + fast.abs().toSeconds() + "\n");
-    // Nobody reads half of it.
+    // The move is atomic, so no process reads a half-written file.
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 }

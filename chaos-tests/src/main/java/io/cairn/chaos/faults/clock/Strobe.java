@@ -7,11 +7,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Sets a clock forth and back, again and again, each time when a process has been seen to go by it,
- * until it is closed; then the clock is true. Of one thread, and one of its own.
+ * Makes a clock jump back and forth on a background thread. After each jump, the strobe waits until
+ * a process has been observed to use the new time. Closing the strobe restores the correct time.
+ * Only one thread may use this class.
  */
 public final class Strobe implements AutoCloseable {
-  /** Whether a process goes by a clock that is fast by so much; asked by the strobe's thread. */
+  /** Tests whether a process's clock is ahead by a given offset. The strobe's thread calls it. */
   public interface Seen {
     boolean fast(Duration by) throws Exception;
   }
@@ -32,7 +33,7 @@ public final class Strobe implements AutoCloseable {
     this.seen = seen;
   }
 
-  /** Begins, with jumps of this width. */
+  /** Starts a strobe that alternates the clock's offset between {@code width} and zero. */
   public static Strobe start(FakeClock clock, Duration width, Seen seen) {
     Strobe strobe = new Strobe(clock, width, seen);
     strobe.thread.setDaemon(true);
@@ -40,7 +41,7 @@ public final class Strobe implements AutoCloseable {
     return strobe;
   }
 
-  /** How many jumps a process was seen to make so far. */
+  /** Returns how many jumps the process has been observed to make. */
   public int jumps() {
     return jumps.get();
   }

@@ -1,5 +1,5 @@
 /**
- * Wall clocks of single processes, set by libfaketime. Begin reading at {@link
+ * Changes the wall clock of individual processes with libfaketime. Begin reading at {@link
  * io.cairn.chaos.faults.clock.FakeClock}.
  */
 @NullMarked

@@ -8,12 +8,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/**
- * Bits that flip and ends that are lost, in the files of a process that does not run. What is hit
- * is drawn.
- */
+/** The kinds of damage to a file of a stopped process. The position of the damage is random. */
 public enum Damage {
-  /** One bit of one byte is the other way round. */
+  /** Inverts one bit. */
   BIT_FLIP {
     @Override
     void strike(RandomAccessFile file, Random random) throws IOException {
@@ -25,7 +22,7 @@ public enum Damage {
     }
   },
 
-  /** The last third, or more, is not there. */
+  /** Cuts off at least the last third of the file. */
   TRUNCATION {
     @Override
     void strike(RandomAccessFile file, Random random) throws IOException {
@@ -33,11 +30,11 @@ public enum Damage {
     }
   };
 
-  /** Which files of a process are hit; the glob is matched with the path below its directory. */
+  /** Selects the files to damage, by a glob that is relative to the process's data directory. */
   public enum Target {
-    /** The log that a coordinator replays. */
+    /** The Raft log, which a coordinator replays when it starts. */
     RAFT_LOG("raft/log/*.{log,sst}"),
-    /** What a coordinator has promised to whom. */
+    /** The file in which a coordinator stores its Raft vote. */
     VOTE("raft/vote"),
     /** The newest snapshots of the replicated state. */
     SNAPSHOT("raft/snapshot/**"),
@@ -50,7 +47,7 @@ public enum Damage {
       this.glob = glob;
     }
 
-    /** The files of this kind that are not empty, in the order of their names. */
+    /** Returns the matching files that are not empty, sorted by path. */
     public List<Path> files(Path directory) throws IOException {
       try (Stream<Path> all = Files.walk(directory)) {
         var matcher = directory.getFileSystem().getPathMatcher("glob:" + glob);

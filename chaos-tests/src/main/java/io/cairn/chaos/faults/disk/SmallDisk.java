@@ -9,9 +9,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A small file system in a file, mounted: it can be full, and it can fail, with each write and read
- * an error from then on and what was not synced lost, as with a disk that is pulled out. Needs
- * root, loop devices and xfsprogs; {@link #missing} says what of that is not there. Of one thread.
+ * A small file system on a loop device, which can be filled up or made to fail. A failed disk
+ * behaves as if it had been pulled out: every read and write returns an error, and unsynced data is
+ * lost.
+ *
+ * <p>This class needs root, loop devices and xfsprogs; {@link #missing} checks for them. It is not
+ * thread-safe.
  */
 public final class SmallDisk implements AutoCloseable {
   private static final int FILL_BYTES = 64 * 1024;
@@ -26,7 +29,7 @@ public final class SmallDisk implements AutoCloseable {
     this.mount = mount;
   }
 
-  /** Why there can be no such disk on this machine; empty when there can. */
+  /** Returns why this machine cannot provide such a disk, or empty if it can. */
   public static Optional<String> missing() throws InterruptedException {
     if (!System.getProperty("user.name").equals("root")) {
       return Optional.of("only root may mount a file system");
@@ -44,7 +47,7 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
-  /** Makes one of so many MiB, mounted below the directory. */
+  /** Creates a disk of the given size in MiB, and mounts it below {@code directory}. */
   public static SmallDisk create(Path directory, int megabytes)
       throws IOException, InterruptedException {
     Files.createDirectories(directory);
@@ -58,7 +61,7 @@ public final class SmallDisk implements AutoCloseable {
     return disk;
   }
 
-  /** Where it is mounted. */
+  /** Returns the mount point. */
   public Path path() {
     return mount;
   }
@@ -68,7 +71,7 @@ public final class SmallDisk implements AutoCloseable {
     mounted = true;
   }
 
-  /** Takes all the room there is; how many bytes that were. */
+  /** Fills all free space with a ballast file, and returns that file's size in bytes. */
   public long fill() throws IOException {
     Path ballast = mount.resolve(BALLAST);
     byte[] block = new byte[FILL_BYTES];
@@ -82,30 +85,30 @@ public final class SmallDisk implements AutoCloseable {
           out.write(block, 0, size);
         }
       } catch (IOException full) {
-        // then with smaller pieces
+        // Fill the remaining space with smaller writes.
       }
     }
     return Files.size(ballast);
   }
 
-  /** Gives the room back. */
+  /** Frees the space that {@link #fill} has taken. */
   public void free() throws IOException {
     Files.deleteIfExists(mount.resolve(BALLAST));
   }
 
-  /** All that was written so far outlives {@link #fail}. */
+  /** Syncs the file system, so that everything written so far survives {@link #fail}. */
   public void sync() throws IOException, InterruptedException {
     Shell.run("sync", "-f", mount.toString());
   }
 
-  /** From now on each read and write is an error; the journal is not written out any more. */
+  /** Shuts the file system down without flushing its journal. Every later read and write fails. */
   public void fail() throws IOException, InterruptedException {
     Shell.run("xfs_io", "-x", "-c", "shutdown", mount.toString());
   }
 
   /**
-   * The opposite of {@link #fail}: what was synced is there again, the rest need not be. Nobody may
-   * have a file of it open.
+   * Remounts the disk after {@link #fail}. Synced data is preserved, and other data may be lost. No
+   * process may have a file open on the disk.
    */
   public void recover() throws IOException, InterruptedException {
     unmount();
@@ -117,7 +120,9 @@ public final class SmallDisk implements AutoCloseable {
     mounted = false;
   }
 
-  /** Also while somebody has a file of it open: it is gone then when they let go of it. */
+  /**
+   * Unmounts the disk. If files on it are still open, the unmount completes when they are closed.
+   */
   @Override
   public void close() throws IOException {
     if (mounted) {

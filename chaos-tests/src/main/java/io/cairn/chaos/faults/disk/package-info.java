@@ -1,5 +1,5 @@
 /**
- * Disks that fill up or fail, and damage to files. Begin reading at {@link
+ * Simulates full disks, failed disks and damaged files. Begin reading at {@link
  * io.cairn.chaos.faults.disk.SmallDisk}.
  */
 @NullMarked

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A connection that one process made to another, with us in between. Thread-safe. */
+/**
+ * A TCP connection from one process to another that passes through the proxy. This class is
+ * thread-safe.
+ */
 final class Connection {
   private static final int CONNECT_MILLIS = 2_000;
 
@@ -28,7 +31,10 @@ final class Connection {
     this.gone = gone;
   }
 
-  /** Connects to the target, as soon as both directions let a handshake through. */
+  /**
+   * Waits until the links in both directions would let a handshake through. Then connects to the
+   * target and starts forwarding.
+   */
   void run() throws InterruptedException {
     there.awaitOpen(there.arrival(System.nanoTime()));
     back.awaitOpen(back.arrival(System.nanoTime()));
@@ -59,7 +65,7 @@ final class Connection {
               try {
                 step.run();
               } catch (InterruptedException closed) {
-                // the connection is over
+                // The connection has been closed.
               }
             },
             "pump-" + target);
@@ -68,20 +74,20 @@ final class Connection {
     thread.start();
   }
 
-  /** One direction has ended in order. */
+  /** Records that one direction has ended normally. Closes the connection when both have ended. */
   void ended() {
     if (ends.incrementAndGet() == 2) {
       close();
     }
   }
 
-  /** Both sides get a RST. */
+  /** Closes the connection with a TCP reset (RST) to both sides. */
   void reset() {
     for (Socket socket : List.of(client, server)) {
       try {
         socket.setSoLinger(true, 0);
       } catch (IOException closed) {
-        // then it needs none
+        // A socket that is already closed needs no reset.
       }
     }
     close();

@@ -14,19 +14,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * A network that fails, between processes of this machine, without root. Each process listens at an
- * address that nobody else uses, and is known by another, its *front*, where this forwards. Who
- * connects to a front is asked of the kernel, so that each directed pair of processes has a {@link
- * Link} of its own. Connections of processes that are not attached, such as the test's, are never
- * harmed. There cannot be an address for each pair, because the log tells all processes the same
- * address of a coordinator.
+ * A TCP proxy that injects network faults between the processes of this machine. It does not need
+ * root. This class is thread-safe.
  *
- * <p>It is TCP that fails here, not packets: what a cut link holds arrives when it is healed, a
- * lost packet is a late one, and who connects through a cut link waits, but is not refused.
- * Thread-safe.
+ * <p>Each process listens at a private address. The other processes know it by a second address,
+ * its <em>front</em>, where the proxy listens and forwards to the private address. The proxy asks
+ * the kernel which process has connected to a front. Thus each directed pair of processes has its
+ * own {@link Link}. A separate address for each pair is not possible, because the Raft log gives
+ * all processes the same address for a coordinator.
+ *
+ * <p>Faults between attached processes never affect the connections of other processes, such as the
+ * test itself.
+ *
+ * <p>The faults act on TCP streams, not on packets. Data that a cut link holds back arrives when
+ * the link is healed. A lost packet appears as a delay. A connection attempt through a cut link
+ * waits, and is not refused.
  */
 public final class FaultNetwork implements AutoCloseable {
-  /** The other end of connections that nobody attached has made. */
+  /** The name that stands for every process that is not attached. */
   public static final String OUTSIDE = "outside";
 
   /** A directed pair of processes. */
@@ -39,12 +44,15 @@ public final class FaultNetwork implements AutoCloseable {
   private final Map<Connection, Pair> connections = new ConcurrentHashMap<>();
   private final List<ServerSocket> fronts = new CopyOnWriteArrayList<>();
 
-  /** What is drawn, such as lost pieces, is drawn from the seed. */
+  /** Creates a network whose random choices, such as which data is lost, derive from the seed. */
   public FaultNetwork(long seed) {
     this.seed = seed;
   }
 
-  /** Listens at {@code front} for the process {@code to}, which listens at {@code target}. */
+  /**
+   * Listens at {@code front} and forwards to the process {@code to}, which listens at {@code
+   * target}.
+   */
   public void front(String to, HostPort front, HostPort target) throws IOException {
     ServerSocket listening = new ServerSocket();
     listening.bind(front.resolve());
@@ -54,12 +62,17 @@ public final class FaultNetwork implements AutoCloseable {
     thread.start();
   }
 
-  /** From now on a process of that name is this one: again after each start. */
+  /**
+   * Identifies the named process by its process id. Call this again whenever the process restarts.
+   */
   public void attach(String name, long pid) {
     pids.put(name, pid);
   }
 
-  /** A process of that name is the only one at this address, which is no loopback one. */
+  /**
+   * Identifies the named process by its IP address. The address must not be a loopback address, and
+   * no other process may use it.
+   */
   public void attach(String name, String host) {
     hosts.put(host, name);
   }
@@ -68,7 +81,8 @@ public final class FaultNetwork implements AutoCloseable {
     while (!listening.isClosed()) {
       try {
         Socket client = listening.accept();
-        // By the thread that accepts: who closes at once is not found any more, and harmless.
+        // Identify the client right after accepting. A client that has already closed its socket
+        // cannot be identified, which does no harm.
         String from = whose(client);
         Link there = link(from, to);
         Link back = link(to, from);
@@ -114,22 +128,22 @@ public final class FaultNetwork implements AutoCloseable {
     return OUTSIDE;
   }
 
-  /** The direction between two processes. */
+  /** Returns the link that carries data from one process to another. */
   public Link link(String from, String to) {
     return links.computeIfAbsent(new Pair(from, to), pair -> new Link(seed * 31 + pair.hashCode()));
   }
 
-  /** From now on this holds for these directions. */
+  /** Sets the state of the links for these pairs. */
   public void set(Set<Pair> pairs, LinkState state) {
     pairs.forEach(pair -> link(pair.from(), pair.to()).set(state));
   }
 
-  /** All links are whole; what they held arrives. */
+  /** Makes all links healthy. The data that they have held back is then delivered. */
   public void heal() {
     links.values().forEach(link -> link.set(LinkState.WHOLE));
   }
 
-  /** Sends a RST to both sides of every connection between these; how many there were. */
+  /** Resets every connection of these pairs on both sides, and returns how many there were. */
   public int reset(Set<Pair> pairs) {
     int count = 0;
     for (Map.Entry<Connection, Pair> connection : connections.entrySet()) {
@@ -141,12 +155,15 @@ public final class FaultNetwork implements AutoCloseable {
     return count;
   }
 
-  /** How much was held, delayed, lost or slowed in these directions so far. */
+  /**
+   * Returns how many chunks and connection attempts these links have held back, delayed, lost or
+   * throttled so far.
+   */
   public long harmed(Set<Pair> pairs) {
     return pairs.stream().mapToLong(pair -> link(pair.from(), pair.to()).harmed()).sum();
   }
 
-  /** How many connections one process has to another. */
+  /** Returns how many connections the pair's first process has open to the second. */
   public long connections(Pair pair) {
     return connections.values().stream().filter(pair::equals).count();
   }

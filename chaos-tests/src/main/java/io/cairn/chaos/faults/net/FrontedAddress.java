@@ -7,17 +7,22 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Where a process listens, and as what the others know it; the ports are the same. */
+/**
+ * The two addresses of a process behind the proxy. Both have the same port.
+ *
+ * @param bind the address at which the process listens
+ * @param front the address at which the proxy listens, and which other processes use
+ */
 public record FrontedAddress(HostPort bind, HostPort front) {
-  /** Below the range from which the kernel takes ports for outgoing connections. */
+  /** The ports lie below the range that the kernel uses for outgoing connections. */
   private static final int LOWEST_PORT = 20_000;
 
   private static final int HIGHEST_PORT = 32_000;
 
-  /** Numbers from 1 on; the last byte of an address. */
+  /** A process's number becomes the last byte of its IP addresses. */
   private static final int HIGHEST_NUMBER = 254;
 
-  /** A free port on two addresses of the loopback device, which belong to this process alone. */
+  /** Finds a port that is free on both loopback addresses of the process with this number. */
   public static FrontedAddress free(int number) throws IOException {
     if (number < 1 || number > HIGHEST_NUMBER) {
       throw new IllegalArgumentException("no address of a process has the number " + number);
@@ -32,7 +37,7 @@ public record FrontedAddress(HostPort bind, HostPort front) {
         other.bind(new InetSocketAddress(front, port));
         return new FrontedAddress(new HostPort(bind, port), new HostPort(front, port));
       } catch (BindException taken) {
-        // another one
+        // Try another port.
       }
     }
   }

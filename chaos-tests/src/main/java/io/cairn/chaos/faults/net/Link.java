@@ -5,14 +5,14 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * One direction between two processes: the state that holds for all its connections, and what it
- * did. Thread-safe.
+ * One direction of the traffic between two processes. A link has a {@link LinkState}, which applies
+ * to all its connections, and counts the data that it has affected. This class is thread-safe.
  */
 public final class Link {
-  /** After what time the kernel sends a lost packet again: Linux's least. */
+  /** The delay before a lost packet is sent again. This is Linux's minimum. */
   static final Duration RETRANSMISSION = Duration.ofMillis(200);
 
-  /** A piece is not lost more often than this in a row: at most three seconds. */
+  /** A chunk is lost at most this many times in a row, which delays it by three seconds. */
   private static final int MOST_LOSSES = 4;
 
   private final Random random;
@@ -24,12 +24,12 @@ public final class Link {
     this.random = new Random(seed);
   }
 
-  /** The bytes that came through so far. */
+  /** Returns how many bytes have passed through the link. */
   public long passedBytes() {
     return passed.get();
   }
 
-  /** How many pieces, and attempts to connect, were held, delayed, lost or slowed so far. */
+  /** Returns how many chunks and connection attempts were held back, delayed, lost or throttled. */
   public long harmed() {
     return harmed.get();
   }
@@ -43,7 +43,9 @@ public final class Link {
     return state;
   }
 
-  /** When a piece that was sent now arrives, by {@link System#nanoTime}. */
+  /**
+   * Returns when a chunk that is sent now is due to arrive, as a value of {@link System#nanoTime}.
+   */
   synchronized long arrival(long now) {
     long late = state.delay().toNanos();
     long again = RETRANSMISSION.toNanos();
@@ -57,7 +59,7 @@ public final class Link {
     return now + late;
   }
 
-  /** Waits until a piece may arrive: until it is due and the link is open. */
+  /** Waits until a chunk is due and the link is open. */
   synchronized void awaitOpen(long due) throws InterruptedException {
     boolean held = false;
     for (long left = due - System.nanoTime(); !state.open() || left > 0; ) {
@@ -74,7 +76,7 @@ public final class Link {
     }
   }
 
-  /** Takes the time that so many bytes take. */
+  /** Counts these bytes, and waits for as long as the link's bandwidth needs to carry them. */
   void carry(int bytes) throws InterruptedException {
     passed.addAndGet(bytes);
     long perSecond = state().bytesPerSecond();
@@ -82,7 +84,7 @@ public final class Link {
       harmed.incrementAndGet();
       long end = System.nanoTime() + (long) (bytes * 1e9 / perSecond);
       synchronized (this) {
-        // A link that is made wide again does not go on waiting.
+        // Stop waiting when the bandwidth changes, for example because the link was healed.
         for (long left = end - System.nanoTime();
             left > 0 && state.bytesPerSecond() == perSecond; ) {
           wait(left / 1_000_000, (int) (left % 1_000_000));

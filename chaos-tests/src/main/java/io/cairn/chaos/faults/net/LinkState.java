@@ -3,40 +3,40 @@ package io.cairn.chaos.faults.net;
 import java.time.Duration;
 
 /**
- * What happens to the bytes of one direction.
+ * Describes how a {@link Link} treats the data that passes through it.
  *
- * @param open false: they stay where they are, as those of packets that are dropped; they arrive
- *     when the link is open again, as TCP sends them again
- * @param delay added to each piece; pieces do not overtake each other
- * @param loss the probability from 0 up to, not including, 1 that a piece is lost, and comes later
- *     by {@link Link#RETRANSMISSION}, twice that when it is lost again, and so on
- * @param bytesPerSecond of each connection; 0: unlimited
+ * @param open whether data passes. A closed link holds data back and delivers it when the link
+ *     opens again, just as TCP retransmits dropped packets.
+ * @param delay the delay that is added to each chunk; chunks always keep their order
+ * @param loss the probability that a chunk is lost, at least 0 and less than 1. A lost chunk is
+ *     delayed by {@link Link#RETRANSMISSION}, and each further loss adds twice the previous delay.
+ * @param bytesPerSecond the bandwidth of each connection, or 0 for no limit
  */
 public record LinkState(boolean open, Duration delay, double loss, long bytesPerSecond) {
-  /** Nothing happens to them. */
+  /** A link that forwards all data without delay. */
   public static final LinkState WHOLE = new LinkState(true, Duration.ZERO, 0, 0);
 
-  /** Nothing arrives. */
+  /** A link that holds back all data. */
   public static final LinkState CUT = new LinkState(false, Duration.ZERO, 0, 0);
 
-  /** Checks the ranges. */
+  /** Checks that the values are in range. */
   public LinkState {
     if (delay.isNegative() || loss < 0 || loss >= 1 || bytesPerSecond < 0) {
       throw new IllegalArgumentException("no state of a link: " + delay + ", " + loss);
     }
   }
 
-  /** Late by so much. */
+  /** Returns the state of a link that delays all data. */
   public static LinkState late(Duration delay) {
     return new LinkState(true, delay, 0, 0);
   }
 
-  /** Losing so many of a hundred. */
+  /** Returns the state of a link that loses this percentage of the chunks. */
   public static LinkState lossy(int percent) {
     return new LinkState(true, Duration.ZERO, percent / 100.0, 0);
   }
 
-  /** With so little bandwidth. */
+  /** Returns the state of a link that limits the bandwidth of each connection. */
   public static LinkState narrow(long bytesPerSecond) {
     return new LinkState(true, Duration.ZERO, 0, bytesPerSecond);
   }

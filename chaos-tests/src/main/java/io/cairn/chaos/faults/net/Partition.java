@@ -6,34 +6,39 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
 
-/** Ways to cut a network of processes: which directions carry nothing any more. Pure. */
+/**
+ * Computes network partitions. Each method returns the directed pairs of processes whose links must
+ * be cut. This class has no side effects.
+ */
 public final class Partition {
   private Partition() {}
 
-  /** One process and the others do not reach each other. */
+  /** Separates one process from all others, in both directions. */
   public static Set<Pair> isolate(String alone, List<String> all) {
     return cut(all, (from, to) -> from.equals(alone) || to.equals(alone));
   }
 
-  /** The first half of them and the rest do not reach each other. */
+  /** Separates the first half of the list from the second half. */
   public static Set<Pair> halves(List<String> all) {
     return apart(all.subList(0, all.size() / 2), all);
   }
 
-  /** Those of one side and the rest do not reach each other. */
+  /** Separates the processes in {@code side} from all others. */
   public static Set<Pair> apart(List<String> side, List<String> all) {
     return cut(all, (from, to) -> side.contains(from) != side.contains(to));
   }
 
-  /** Two halves that do not reach each other, but for one process that reaches all. */
+  /** Separates two halves from each other, but leaves {@code bridge} connected to both. */
   public static Set<Pair> bridge(String bridge, List<String> all) {
     List<String> others = all.stream().filter(name -> !name.equals(bridge)).toList();
     return halves(others);
   }
 
   /**
-   * Each process hears a majority, itself counted, and no two of them the same one: those that
-   * follow it in the ring. No two hear each other, so that nothing at all is agreed on.
+   * Arranges the processes in a ring in which each one receives only from the processes that follow
+   * it. Each process thus receives from a different majority, counting itself. With an odd number
+   * of processes, no two can exchange messages in both directions, so they cannot agree on
+   * anything.
    */
   public static Set<Pair> majorityRing(List<String> all) {
     int others = all.size() / 2;
@@ -45,7 +50,7 @@ public final class Partition {
         });
   }
 
-  /** Each process and the two beside it in the ring reach each other, and nobody else. */
+  /** Arranges the processes in a ring in which each one is connected only to its two neighbours. */
   public static Set<Pair> ring(List<String> all) {
     return cut(
         all,
@@ -55,17 +60,17 @@ public final class Partition {
         });
   }
 
-  /** What this process says reaches nobody; it hears all. */
+  /** Cuts all links from one process. The process still receives everything. */
   public static Set<Pair> mute(String mute, List<String> all) {
     return cut(all, (from, to) -> from.equals(mute));
   }
 
-  /** This process hears nobody; what it says arrives. */
+  /** Cuts all links to one process. Its own messages still arrive. */
   public static Set<Pair> deaf(String deaf, List<String> all) {
     return cut(all, (from, to) -> to.equals(deaf));
   }
 
-  /** Both directions of each of two. */
+  /** Cuts all links between these processes, in both directions. */
   public static Set<Pair> between(List<String> all) {
     return cut(all, (from, to) -> true);
   }

@@ -8,9 +8,10 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * Carries the bytes of one direction of one connection, in two threads: one takes what is sent and
- * notes when it is due, the other delivers. What is on the way is bounded; then the sender waits,
- * as with full windows.
+ * Forwards the bytes of one direction of one connection, using two threads. The first thread reads
+ * chunks from the sender and notes when each is due. The second thread delivers them. The queue
+ * between the threads is bounded. When it is full, the sender blocks, as it would on a full TCP
+ * window.
  */
 final class Pump {
   private static final int PIECE_BYTES = 16 * 1024;

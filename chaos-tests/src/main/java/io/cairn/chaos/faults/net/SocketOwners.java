@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Which process is at the other end of a connection that was accepted here: the kernel's tables say
- * so, without root for processes of the same user.
+ * Finds the process at the other end of an accepted connection by reading the kernel's tables in
+ * {@code /proc}. For processes of the same user, this does not need root.
  */
 final class SocketOwners {
   private static final List<Path> TABLES =
@@ -25,7 +25,10 @@ final class SocketOwners {
 
   private SocketOwners() {}
 
-  /** Whose of these the other end of the socket is; empty when it is another's, or gone. */
+  /**
+   * Returns which of these processes owns the other end of the socket. The result is empty if none
+   * of them does, or if that end is already closed.
+   */
   static OptionalLong of(Socket accepted, Collection<Long> pids) throws IOException {
     Optional<String> inode =
         inode(
@@ -62,7 +65,10 @@ final class SocketOwners {
     return Optional.empty();
   }
 
-  /** As the tables write it: the address's bytes backwards, for IPv4 in IPv6 after a prefix. */
+  /**
+   * Formats an address as the kernel's tables do: in hexadecimal, with the bytes reversed. The IPv6
+   * table puts a prefix before an IPv4 address, so callers compare only the end.
+   */
   private static String hex(InetSocketAddress address) {
     if (!(address.getAddress() instanceof Inet4Address four)) {
       throw new IllegalArgumentException("no IPv4 address: " + address);
@@ -81,11 +87,11 @@ final class SocketOwners {
             return true;
           }
         } catch (IOException closed) {
-          // a file that was closed meanwhile
+          // The process has closed this file in the meantime.
         }
       }
     } catch (IOException ended) {
-      // a process that has ended
+      // The process has exited.
     }
     return false;
   }

@@ -19,29 +19,33 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes events that happen now to Kafka, a little out of order, and remembers when the broker had
- * each. Two partitions are busy, one is idle most of the time, and one is never written. It writes
- * on a thread of its own; any thread may call it.
+ * Writes events to Kafka in real time, slightly out of order, and records when the broker
+ * acknowledged each one. Of the topic's four partitions, two are busy, one is idle most of the
+ * time, and one stays empty. The writer has its own thread, and any thread may call its methods.
  */
 public final class EventWriter implements AutoCloseable {
-  /** Each key has an event in every tick, so a job makes this many results a second. */
+  /**
+   * The number of keys. Each key gets an event in every tick, so the job emits this many results
+   * per second.
+   */
   public static final int KEYS = 20;
 
   private static final long TICK_MILLIS = 200;
   private static final int MAX_DISORDER_MILLIS = 1_000;
   private static final int BUSY_PARTITIONS = 2;
 
-  /** The rarely written partition gets an event in one of so many ticks: about every 30 s. */
+  /** The mostly idle partition gets an event in one out of this many ticks, or about every 30 s. */
   private static final int RARE_ONE_IN = 150;
 
-  /** Longer than any fault lasts: the producer must not give up on an event. */
+  /** The timeout is longer than any fault, because the producer must not give up on an event. */
   private static final String DELIVERY_TIMEOUT_MILLIS = "900000";
 
   /**
-   * An event that Kafka has.
+   * An event that Kafka has acknowledged.
    *
-   * @param atMillis its event time
-   * @param storedMillis when its acknowledgement was seen; the broker had it by then
+   * @param atMillis the event time
+   * @param storedMillis when the writer saw the acknowledgement; the broker had stored the event by
+   *     then
    */
   public record Sent(long number, String key, long atMillis, long storedMillis) {}
 
@@ -68,7 +72,7 @@ public final class EventWriter implements AutoCloseable {
             new StringSerializer());
   }
 
-  /** Begins to write. */
+  /** Starts writing events. */
   public void start() {
     var unused = thread.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
@@ -78,7 +82,10 @@ public final class EventWriter implements AutoCloseable {
     extraKeys.add(key);
   }
 
-  /** Waits for all acknowledgements, so no further events pile up while the broker is down. */
+  /**
+   * Sends one batch and waits for its acknowledgements, so that events do not pile up while the
+   * broker is down.
+   */
   private void tick() {
     try {
       List<Unconfirmed> batch = new ArrayList<>();
@@ -114,9 +121,9 @@ public final class EventWriter implements AutoCloseable {
   }
 
   /**
-   * Stops writing, and returns all events.
+   * Stops writing and returns all events.
    *
-   * @throws IllegalStateException when it is not known which events Kafka has
+   * @throws IllegalStateException if Kafka has not acknowledged every event
    */
   public List<Sent> finish() throws InterruptedException {
     thread.shutdown();

@@ -25,31 +25,34 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Kafka broker with the topics of events and results. It has two listeners: the one for jobs is
- * behind the proxy, the other is for the harness.
+ * A Kafka broker that can be made to fail. It holds the topics for events and results. The broker
+ * has two listeners: jobs use the one behind the proxy, and the harness uses the other.
  *
- * <p>Kafka never asks for more in-sync replicas than a topic has replicas. So that the results can
- * become read-only, their topic has a second replica on a broker that is gone for good.
+ * <p>The results topic is made read-only by requiring two in-sync replicas. Kafka never requires
+ * more in-sync replicas than a topic has replicas. Therefore the topic has a second replica on a
+ * broker that has been shut down permanently.
  */
 public final class FaultyKafka implements FaultyServer {
-  /** Names of the topics. */
+  /** The topic from which the job reads its events. */
   public static final String EVENTS = "events";
 
   public static final String RESULTS = "results";
   public static final String LATE = "late";
   public static final String DEAD_LETTERS = "results-dead-letters";
 
-  /** The topic of results refuses a larger message. A producer's batches have half of it. */
+  /**
+   * The largest message that the results topic accepts. A producer's batches are half this size.
+   */
   public static final int MAX_MESSAGE_BYTES = 32 << 10;
 
   static final int EVENT_PARTITIONS = 4;
 
-  /** The client id of the harness's producer, which no quota slows. */
+  /** The client id of the harness's producer, which is exempt from throttling. */
   static final String HARNESS = "harness";
 
   private static final int RESULT_PARTITIONS = 2;
 
-  /** For each producer: about half of what a sink instance sends. */
+  /** The quota of each throttled producer. It is about half of what a sink instance sends. */
   private static final double THROTTLED_BYTES_PER_SECOND = 500;
 
   private static final Duration BOUND = Duration.ofMinutes(2);
@@ -134,7 +137,7 @@ public final class FaultyKafka implements FaultyServer {
     return new NewTopic(name, replicas);
   }
 
-  /** Returns the address of the listener that no fault of the network harms. */
+  /** Returns the address of the listener that bypasses the proxy and its faults. */
   HostPort direct() {
     return direct;
   }
@@ -159,7 +162,7 @@ public final class FaultyKafka implements FaultyServer {
     server.restart();
   }
 
-  /** Producers get the error NOT_ENOUGH_REPLICAS. */
+  /** While the topic is read-only, producers get the error NOT_ENOUGH_REPLICAS. */
   @Override
   public void setReadOnly(boolean readOnly) throws Exception {
     ConfigEntry entry = new ConfigEntry("min.insync.replicas", readOnly ? "2" : "1");
@@ -177,7 +180,12 @@ public final class FaultyKafka implements FaultyServer {
     setQuota(null, throttled ? THROTTLED_BYTES_PER_SECOND : null);
   }
 
-  /** Without a client id it sets the default for all clients; without a rate it removes one. */
+  /**
+   * Sets a producer quota.
+   *
+   * @param clientId the client, or null to set the default for all clients
+   * @param bytesPerSecond the quota, or null to remove it
+   */
   private void setQuota(@Nullable String clientId, @Nullable Double bytesPerSecond)
       throws Exception {
     ClientQuotaEntity who =
@@ -201,7 +209,7 @@ public final class FaultyKafka implements FaultyServer {
     return reader.all(DEAD_LETTERS).stream().map(ResultJson::result).toList();
   }
 
-  /** Returns the numbers of the events that the job has found late, with any duplicates. */
+  /** Returns the numbers of the events in the job's late output, including duplicates. */
   public List<Long> lateEvents() {
     return reader.all(LATE).stream()
         .map(text -> ResultJson.parse(text).required("number").asLong())

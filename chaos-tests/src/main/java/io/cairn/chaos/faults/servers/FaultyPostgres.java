@@ -17,12 +17,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** PostgreSQL with the table of results. That has no unique index, so duplicates would be seen. */
+/**
+ * A PostgreSQL server that can be made to fail. It holds the results table. The table has no unique
+ * index, so that duplicate results are stored and can be detected.
+ */
 public final class FaultyPostgres implements FaultyServer {
-  /** Name of the table of results. */
+  /** The name of the results table. */
   public static final String TABLE = "results";
 
-  /** For each connection: about a third of what a sink instance sends. */
+  /**
+   * The bandwidth of each throttled connection. It is about a third of what a sink instance sends.
+   */
   private static final long THROTTLED_BYTES_PER_SECOND = 400;
 
   private static final String UNDEFINED_TABLE = "42P01";
@@ -80,7 +85,10 @@ public final class FaultyPostgres implements FaultyServer {
     server.crash();
   }
 
-  /** Writers get the error 25006, as from a primary that has become a standby. */
+  /**
+   * While the server is read-only, writers get the error 25006, as they do from a primary that has
+   * become a standby.
+   */
   @Override
   public void setReadOnly(boolean readOnly) throws SQLException {
     execute("alter system set default_transaction_read_only = " + readOnly);
@@ -119,7 +127,7 @@ public final class FaultyPostgres implements FaultyServer {
           "select row_json from cairn_dead_letters", row -> ResultJson.result(row.getString(1)));
     } catch (SQLException e) {
       if (UNDEFINED_TABLE.equals(e.getSQLState())) {
-        return List.of(); // The sink makes the table with its first dead letter.
+        return List.of(); // The sink creates the table for its first dead letter.
       }
       throw e;
     }

@@ -5,41 +5,49 @@ import java.io.Closeable;
 import java.util.List;
 
 /**
- * A server to which a job writes its results as JSON or as rows. One thread changes it, and any
- * thread may read it. Readers go past the proxy through which jobs reach it.
+ * A server that receives a job's results, as JSON or as rows, and that can be made to fail. Jobs
+ * reach the server through a proxy, but the methods that read results bypass the proxy. Only one
+ * thread may inject faults, and any thread may read.
  */
 public interface FaultyServer extends Closeable {
-  /** The number and the sum of the events of one key in one window. */
+  /**
+   * The result for one key and one window: how many events there were, and the sum of their
+   * numbers.
+   */
   record Result(String key, long startMillis, long count, long sum) {}
 
   /** Returns {@code kafka} or {@code postgres}. */
   String name();
 
-  /** Returns the address that jobs are given, where the proxy listens. */
+  /** Returns the address that jobs use, which is that of the proxy. */
   HostPort address();
 
-  /** Ends its process without a clean shutdown. */
+  /** Ends the server's process without a clean shutdown. */
   void crash() throws Exception;
 
-  /** Starts it again with its data. */
+  /** Starts the server again with its existing data. */
   void restart() throws Exception;
 
-  /** Lets it refuse or accept all results; reading goes on. */
+  /** Makes the server refuse all results, or accept them again. Reads keep working. */
   void setReadOnly(boolean readOnly) throws Exception;
 
-  /** Lets it take results more slowly than the job makes them, or at full speed. */
+  /**
+   * Makes the server accept results more slowly than the job produces them, or at full speed again.
+   */
   void setThrottled(boolean throttled) throws Exception;
 
-  /** Returns how many results are visible; while it is down, the last number that was seen. */
+  /**
+   * Returns how many results are visible. While the server is down, returns the last known number.
+   */
   long delivered();
 
-  /** Returns all results that are visible, with any duplicates. */
+  /** Returns all visible results, including duplicates. */
   List<Result> results() throws Exception;
 
-  /** Returns the results in all dead letters, with any duplicates. */
+  /** Returns the results that became dead letters, including duplicates. */
   List<Result> deadLetters() throws Exception;
 
-  /** Returns the beginning of the keys whose results it refuses. */
+  /** Returns the key prefix of the results that this server always refuses. */
   default String refusedPrefix() {
     return "refused-by-" + name();
   }

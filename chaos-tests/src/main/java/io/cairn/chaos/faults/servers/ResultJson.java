@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.cairn.chaos.faults.servers.FaultyServer.Result;
 import java.io.UncheckedIOException;
 
-/** Reads messages and dead letters with a parser that is not the product's. */
+/** Parses results and dead letters from JSON, independently of Cairn's own record mapping. */
 final class ResultJson {
   private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Kafka and PostgreSQL behind a proxy, and the writer of events. Thread-safe. */
+/**
+ * Holds a Kafka broker, a PostgreSQL server, the proxy in front of them, and the {@link
+ * EventWriter}. This class is thread-safe.
+ */
 public final class Servers implements Closeable {
   private final FaultNetwork network;
   private final FaultyKafka kafka;
@@ -28,7 +31,7 @@ public final class Servers implements Closeable {
     this.events = new EventWriter(kafka.direct().toString(), seed);
   }
 
-  /** Returns why they cannot run on this machine; empty when they can. */
+  /** Returns why the servers cannot run on this machine, or empty if they can. */
   public static Optional<String> missing() {
     return PostgresServer.possible()
         ? Optional.empty()
@@ -36,9 +39,10 @@ public final class Servers implements Closeable {
   }
 
   /**
-   * Starts both; no event is written yet.
+   * Starts both servers, but not the event writer.
    *
-   * @param directory for their data; other users may enter it afterwards, as PostgreSQL's must
+   * @param directory the directory for the servers' data. It is made searchable for other users,
+   *     because PostgreSQL runs under its own account.
    */
   public static Servers start(Path directory, long seed) throws Exception {
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
@@ -56,12 +60,12 @@ public final class Servers implements Closeable {
     }
   }
 
-  /** Returns both directions between jobs and a server. */
+  /** Returns the links in both directions between the jobs and a server. */
   public static Set<Pair> linksOf(FaultyServer server) {
     return Set.of(toward(server), new Pair(server.name(), FaultNetwork.OUTSIDE));
   }
 
-  /** Returns the direction from jobs to a server. */
+  /** Returns the link from the jobs to a server. */
   public static Pair toward(FaultyServer server) {
     return new Pair(FaultNetwork.OUTSIDE, server.name());
   }
@@ -87,7 +91,10 @@ public final class Servers implements Closeable {
     return events;
   }
 
-  /** Returns the servers that have a fault now. Whoever injects or heals one changes the set. */
+  /**
+   * Returns the mutable set of servers that have a fault now. A nemesis updates the set when it
+   * injects or heals a fault.
+   */
   public Set<FaultyServer> faulty() {
     return faulty;
   }

@@ -11,7 +11,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** Keeps the committed messages of some partitions, read as any consumer would. Thread-safe. */
+/**
+ * Reads the committed messages of some partitions with an ordinary Kafka consumer, and keeps them
+ * in memory. This class is thread-safe.
+ */
 final class TopicReader implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration BOUND = Duration.ofMinutes(1);
@@ -33,13 +36,13 @@ final class TopicReader implements AutoCloseable {
     consumer.assign(partitions);
   }
 
-  /** Returns how many messages of a topic have come so far, without waiting for the broker. */
+  /** Polls once and returns how many messages of a topic have been read so far. */
   synchronized int count(String topic) {
     poll();
     return messages(topic).size();
   }
 
-  /** Returns all messages that a topic has committed now. */
+  /** Reads up to the current end offsets and returns all committed messages of a topic. */
   synchronized List<String> all(String topic) {
     long deadline = System.nanoTime() + BOUND.toNanos();
     for (var end : consumer.endOffsets(consumer.assignment(), BOUND).entrySet()) {

@@ -1,7 +1,8 @@
 /**
- * A real Kafka and a real PostgreSQL that can fail, the events that are written to the first, and
- * what arrives in both. Knows nothing of Cairn: it sees a job only through these servers. Begin
- * with {@link io.cairn.chaos.faults.servers.Servers}.
+ * Runs a real Kafka broker and a real PostgreSQL server that can be made to fail. The package also
+ * writes events to Kafka and reads the results from both servers. It knows nothing about Cairn, and
+ * sees a job only through these servers. Begin reading at {@link
+ * io.cairn.chaos.faults.servers.Servers}.
  */
 @NullMarked
 package io.cairn.chaos.faults.servers;
