@@ -84,7 +84,7 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- What an earlier build has left must not get into the archive. -->
+            <!-- Files from an earlier build must not get into the archive. -->
             <id>outdated</id>
             <phase>generate-resources</phase>
             <goals>
@@ -94,11 +94,16 @@
               <target>
                 <delete file="${project.build.directory}/sbom.cdx.json"/>
                 <delete dir="${project.build.directory}/javadoc"/>
+                <delete dir="${project.build.directory}/javadoc-input"/>
               </target>
             </configuration>
           </execution>
           <execution>
-            <!-- One site for the packages that jobs use, which come from six modules. -->
+            <!--
+              Builds one Javadoc site for the packages that jobs use, which come from several
+              modules. The site leaves out everything that is marked @Internal. The javadoc tool
+              cannot filter by annotation, so it reads a filtered copy of the sources.
+            -->
             <id>javadoc</id>
             <phase>prepare-package</phase>
             <goals>
@@ -107,19 +112,53 @@
             <configuration>
               <target>
                 <property name="root" location="${maven.multiModuleProjectDirectory}"/>
+                <property name="input" location="${project.build.directory}/javadoc-input"/>
+                <property name="internal" value="@(?:io\.cairn\.api\.)?Internal\b"/>
+                <copy todir="${input}" encoding="UTF-8">
+                  <fileset dir="${root}">
+                    <include name="job-api/src/main/java/**/*.java"/>
+                    <exclude name="job-api/src/main/java/io/cairn/encoding/**"/>
+                    <include name="connectors/*/src/main/java/**/*.java"/>
+                    <include name="*/src/main/java/io/cairn/local/*.java"/>
+                    <include name="*/src/main/java/io/cairn/testing/*.java"/>
+                    <include name="*/src/main/java/io/cairn/trial/*.java"/>
+                  </fileset>
+                  <regexpmapper from="/src/main/java/(.*)" to="\1" handledirsep="true"/>
+                  <filterchain>
+                    <!--
+                      Hides internal members and nested types, whose annotations are indented. The
+                      tool reads the last comment before a declaration's first annotation.
+                    -->
+                    <tokenfilter>
+                      <filetokenizer/>
+                      <replaceregex flags="gm" replace="/** @hidden */\1"
+                          pattern="^( +(?:@[\w.]+(?:\((?:&quot;.*?&quot;|[^()&quot;])*+\))?\s+)*${internal})"/>
+                    </tokenfilter>
+                  </filterchain>
+                </copy>
+                <!-- Lists the internal packages: a directory with its package-info.java for each. -->
+                <mkdir dir="${input}/internal-packages"/>
+                <copy todir="${input}/internal-packages">
+                  <fileset dir="${input}" includes="io/**/package-info.java">
+                    <containsregexp expression="^${internal}"/>
+                  </fileset>
+                </copy>
                 <javadoc destdir="${project.build.directory}/javadoc" classpathref="maven.test.classpath"
                     overview="src/javadoc-overview.html" encoding="UTF-8" locale="en" nohelp="true"
                     windowtitle="Cairn ${project.version} job API" doctitle="Cairn ${project.version} job API"
-                    failonerror="true">
+                    useexternalfile="true" failonerror="true">
                   <arg line="-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -quiet -notimestamp -Xdoclint:none"/>
-                  <packageset dir="${root}/job-api/src/main/java" excludes="io/cairn/encoding/**"/>
-                  <packageset dir="${root}/connectors/formats/src/main/java"/>
-                  <packageset dir="${root}/connectors/kafka/src/main/java"/>
-                  <packageset dir="${root}/connectors/jdbc/src/main/java"/>
-                  <packageset dir="${root}/connectors/connect/src/main/java"/>
-                  <packageset dir="${root}/task-agent/src/main/java" includes="io/cairn/local,io/cairn/testing,io/cairn/trial"/>
+                  <!-- The tool finds what is left out here on the class path, and does not link to it. -->
+                  <fileset dir="${input}" includes="io/**/*.java">
+                    <none>
+                      <containsregexp expression="^${internal}"/>
+                      <present targetdir="${input}/internal-packages">
+                        <regexpmapper from="^(.*)/" to="\1/package-info.java" handledirsep="true"/>
+                      </present>
+                    </none>
+                  </fileset>
                   <group title="Write a job" packages="io.cairn.api*,io.cairn.storage.blob"/>
-                  <group title="Connect it" packages="io.cairn.formats,io.cairn.kafka,io.cairn.jdbc,io.cairn.connect"/>
+                  <group title="Connect it" packages="io.cairn.formats*,io.cairn.kafka*,io.cairn.jdbc*,io.cairn.connect*"/>
                   <group title="Test it" packages="io.cairn.local,io.cairn.testing,io.cairn.trial"/>
                 </javadoc>
               </target>

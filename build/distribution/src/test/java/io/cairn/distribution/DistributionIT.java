@@ -89,6 +89,17 @@ class DistributionIT {
   }
 
   @Test
+  void itsJavadocLeavesOutWhatIsInternalAndHasNoBrokenLinks() throws IOException {
+    JavadocSite javadoc = new JavadocSite(cairn.directory().resolve("docs/api"));
+    assertEquals(List.of(), javadoc.pagesWithInternals());
+    assertEquals(List.of(), javadoc.brokenLinks());
+
+    String alias = javadoc.page("io/cairn/api/TaskList.Sharing.html");
+    assertTrue(alias.contains("id=\"values()\""), "the page of an offered type is missing");
+    assertFalse(alias.contains("redistribution()"), "the method is internal");
+  }
+
+  @Test
   void noClassIsInItTwice() throws IOException {
     Map<String, Path> owners = new HashMap<>();
     for (Path library : libraries()) {
