@@ -11,7 +11,7 @@ import io.cairn.process.CommonPool;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The main of {@code bin/bench}. */
+/** The main class of {@code bin/bench}. Each benchmark suite is a subcommand. */
 @Command(
     name = "bench",
     description = {
@@ -33,7 +33,7 @@ import picocli.CommandLine.Command;
 public final class BenchMain implements Runnable {
   private BenchMain() {}
 
-  /** Runs one suite; exit code 0 when it could measure, whatever the figures are. */
+  /** Runs one suite. The exit code is 0 if the suite could measure, even if a target was missed. */
   public static void main(String[] args) {
     CommonPool.prepare();
     int code = new CommandLine(new BenchMain()).execute(args);

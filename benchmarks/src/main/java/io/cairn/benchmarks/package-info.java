@@ -1,5 +1,6 @@
 /**
- * The command {@code bin/bench}: whole-system measurements, each a suite in a package of its own.
+ * The command {@code bin/bench}, which measures the whole system. Each benchmark suite has its own
+ * subpackage.
  *
  * <p>Begin reading at {@link io.cairn.benchmarks.BenchMain}.
  */

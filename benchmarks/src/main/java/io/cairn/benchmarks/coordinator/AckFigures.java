@@ -10,19 +10,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
-/** Durable acks a second, and how their cost depends on the number of tasks. */
+/**
+ * Measures how many acks per second the coordinators make durable, and how the cost of an ack
+ * depends on the number of tasks.
+ */
 final class AckFigures {
-  /** So many rounds overlap that no core waits for the metadata of one. */
+  /**
+   * The number of jobs that take checkpoints at the same time. It is high enough that no core idles
+   * while one checkpoint's metadata is being written.
+   */
   private static final int JOBS = 6;
 
   private static final int TASKS = 10_000;
 
-  /** Tasks of a job, and jobs: all that ever run have slots together. */
+  /**
+   * The points of the cost curve, each as tasks per job and number of jobs. The agents have enough
+   * slots for the jobs of all points together.
+   */
   private static final int[][] CURVE = {{100, 32}, {300, 16}, {1_000, 8}, {3_000, 4}, {10_000, 4}};
 
   private static final int[] WARMING = {1_000, 8};
 
-  /** Of each point, until the jobs are in step with each other no more. */
+  /**
+   * The warm-up of each point. It lets the jobs drift apart, so that they no longer take
+   * checkpoints in lockstep.
+   */
   private static final Duration CURVE_WARMUP = Duration.ofSeconds(2);
 
   private AckFigures() {}
@@ -41,7 +53,10 @@ final class AckFigures {
             "coordinatorCpuMicrosPerAck", result.coordinatorMicros()));
   }
 
-  /** In one cluster, which is warm before the first point, so that only the tasks differ. */
+  /**
+   * Measures the cost per ack for several job sizes. All points use the same warmed-up cluster, so
+   * that only the number of tasks differs.
+   */
   static void curve(BenchPlan plan, BenchReport report)
       throws IOException, InterruptedException, TimeoutException {
     List<Map<String, Object>> rows = new ArrayList<>();

@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a run is to do.
+ * The settings of a run of the coordinator suite.
  *
- * @param directory where all its data lies; on the disk that is to be measured
- * @param options further options of the coordinators' JVMs
- * @param warmup before each figure of throughput or latency
- * @param measure of each
- * @param failovers number of kills
- * @param elections how long false elections are looked for
+ * @param directory the directory for all data, on the disk that is to be measured
+ * @param options additional options for the coordinators' JVMs
+ * @param warmup the warm-up before each measurement of throughput or latency
+ * @param measure the duration of each such measurement
+ * @param failovers how often the leader is killed
+ * @param elections how long to watch for unnecessary elections
  */
 record BenchPlan(
     Path directory,
@@ -22,22 +22,22 @@ record BenchPlan(
     Duration measure,
     int failovers,
     Duration elections) {
-  /** The same with other durations. */
+  /** Returns a copy with other durations for the warm-up and the measurement. */
   BenchPlan lasting(Duration otherWarmup, Duration otherMeasure) {
     return new BenchPlan(directory, options, otherWarmup, otherMeasure, failovers, elections);
   }
 
-  /** A fresh cluster, in a directory of its own. */
+  /** Starts a new cluster in the subdirectory with this name. */
   Coordinators cluster(String name) throws IOException, InterruptedException {
     return cluster(name, "");
   }
 
-  /** The same with lines of the section {@code raft}. */
+  /** Starts a new cluster with additional settings in the configuration section {@code raft}. */
   Coordinators cluster(String name, String raft) throws IOException, InterruptedException {
     return Coordinators.start(directory.resolve(name), options, raft);
   }
 
-  /** The same, each coordinator with an address of its own in that network. */
+  /** Starts a new cluster in which each coordinator has its own IP address in this network. */
   Coordinators clusterAt(String name, String network) throws IOException, InterruptedException {
     return Coordinators.start(directory.resolve(name), options, "", network);
   }

@@ -6,8 +6,9 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits until the processors have little to do. A coordinator that has come back a moment ago still
- * compiles itself, for seconds; a leader that is killed meanwhile is one of two that are missing.
+ * Waits until the processors are mostly idle. A coordinator that has just restarted spends several
+ * seconds on JIT compilation. Killing the leader during that time would measure a cluster that
+ * effectively lacks two members.
  */
 final class CalmMachine {
   private static final Path TIMES = Path.of("/proc/stat");
@@ -15,12 +16,15 @@ final class CalmMachine {
   private static final int WINDOWS = 60;
   private static final double BUSY = 0.15;
 
-  /** The column of idle time, after the name and three kinds of work. */
+  /**
+   * The column of the idle time in {@code /proc/stat}. It follows the name and three kinds of busy
+   * time.
+   */
   private static final int IDLE = 4;
 
   private CalmMachine() {}
 
-  /** Returns after half a minute at the latest: some machines are never calm. */
+  /** Waits for at most half a minute, because some machines never become idle. */
   static void await() throws IOException, InterruptedException {
     long[] before = times();
     for (int i = 0; i < WINDOWS; i++) {
@@ -34,7 +38,7 @@ final class CalmMachine {
     }
   }
 
-  /** Idle time and all time of all processors, since the machine was started. */
+  /** Returns the idle time and the total time of all processors since the machine booted. */
   private static long[] times() throws IOException {
     String[] words = Files.readAllLines(TIMES).get(0).trim().split("\\s+", -1);
     long all = 0;

@@ -16,7 +16,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code bin/bench coordinator}. */
+/**
+ * The command {@code bin/bench coordinator}, which measures the throughput, latency and failover
+ * time of the coordinators.
+ */
 @Command(
     name = "coordinator",
     mixinStandardHelpOptions = true,
@@ -27,8 +30,9 @@ import picocli.CommandLine.Option;
     })
 public final class CoordinatorBench implements Callable<Integer> {
   /**
-   * What can be measured alone, and for how long it runs before: coordinators run for months, and
-   * four JVMs on two cores compile for two minutes.
+   * The benchmarks that {@code --only} can select, each with its default warm-up. Warm-ups are long
+   * because real coordinators run for months, and JIT compilation in four JVMs takes two minutes on
+   * two cores.
    */
   enum Part {
     LIMITS(12),

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Three coordinators as processes on the loopback address, in their default settings, with their
- * data under one directory and {@code file://} as the blob store. One thread.
+ * Runs three coordinator processes for a benchmark. They use the default settings, keep their data
+ * under one directory, and use a local directory as the blob store. This class is not thread-safe.
  */
 final class Coordinators implements AutoCloseable {
   static final int REPLICAS = 3;
@@ -30,7 +30,10 @@ final class Coordinators implements AutoCloseable {
   private final List<String> options;
   private final List<Integer> ports;
 
-  /** What their addresses begin with, before a number; empty: all have the loopback address. */
+  /**
+   * The prefix of the coordinators' IP addresses, to which each appends its number. If it is empty,
+   * all use the loopback address.
+   */
   private final String network;
 
   private final List<ChildProcess> processes = new ArrayList<>();
@@ -43,18 +46,22 @@ final class Coordinators implements AutoCloseable {
   }
 
   /**
-   * Starts them, and returns when all serve.
+   * Starts the coordinators on the loopback address, and waits until all of them serve.
    *
-   * @param directory empty or missing
-   * @param options further ones of their JVMs
-   * @param raft further lines of the section {@code raft}, in flow style; empty for the defaults
+   * @param directory the data directory, which must be empty or missing
+   * @param options additional JVM options
+   * @param raft additional settings for the section {@code raft}, in YAML flow style; empty for the
+   *     defaults
    */
   static Coordinators start(Path directory, List<String> options, String raft)
       throws IOException, InterruptedException {
     return start(directory, options, raft, "");
   }
 
-  /** The same, each with an address of its own: that network's, and its number. */
+  /**
+   * Starts the coordinators, each on the IP address that consists of the prefix {@code network} and
+   * its number.
+   */
   static Coordinators start(Path directory, List<String> options, String raft, String network)
       throws IOException, InterruptedException {
     Files.createDirectories(directory.resolve("store"));
@@ -122,7 +129,7 @@ final class Coordinators implements AutoCloseable {
     return directory.resolve("c" + (index + 1));
   }
 
-  /** What a coordinator says on its standard error. */
+  /** Returns the file that receives a coordinator's standard error output. */
   Path log(int index) {
     return directory.resolve("c" + (index + 1) + ".log");
   }
@@ -144,7 +151,7 @@ final class Coordinators implements AutoCloseable {
     return address(index, 2);
   }
 
-  /** A client of the one coordinator, or of all. */
+  /** Returns an admin client that knows all three coordinators. */
   AdminClient client() {
     return AdminClient.of(List.of(admin(0), admin(1), admin(2)));
   }
@@ -153,14 +160,14 @@ final class Coordinators implements AutoCloseable {
     return processes.get(index);
   }
 
-  /** CPU time of all coordinators together. */
+  /** Returns the CPU time that all coordinators together have used. */
   Duration cpu() {
     return processes.stream()
         .map(ChildProcess::processorTime)
         .reduce(Duration.ZERO, Duration::plus);
   }
 
-  /** Who leads in which term, as the cluster says in a linearizable read. */
+  /** Returns the current leader, determined by a linearizable read. */
   Leader leader() throws InterruptedException {
     JsonNode leader = client().get("cluster").path("leader");
     String id = leader.path("id").asText("");
@@ -170,14 +177,14 @@ final class Coordinators implements AutoCloseable {
     return new Leader(Integer.parseInt(id.substring(1)) - 1, leader.path("term").asLong());
   }
 
-  /** A leader: its place in this list, and its term. */
+  /** A leader's index among the coordinators, and its term. */
   record Leader(int index, long term) {}
 
   void kill(int index) {
     processes.get(index).kill();
   }
 
-  /** Starts a killed one again, with its data; returns when it serves. */
+  /** Restarts a killed coordinator with its existing data, and waits until it serves. */
   void restart(int index) throws IOException, InterruptedException {
     processes.set(index, launch(index));
     processes.get(index).awaitReady(READY_BOUND);

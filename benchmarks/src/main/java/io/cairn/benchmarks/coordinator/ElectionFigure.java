@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 
-/** Elections that nobody needs: both cores are busy, and the leader collects everything. */
+/**
+ * Counts unnecessary elections under load. Two busy loops occupy the processors, and the leader is
+ * forced to run a full garbage collection every five seconds.
+ */
 final class ElectionFigure {
   private static final int BUSY_LOOPS = 2;
   private static final long COLLECT_MILLIS = 5_000;

@@ -17,7 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Three members of etcd in its default settings, if this machine has it: a peer to compare with.
+ * Runs a three-member etcd cluster with default settings, for comparison with Cairn. If etcd is not
+ * installed, this class does nothing.
  */
 final class EtcdBeside implements AutoCloseable {
   private static final int MEMBERS = 3;
@@ -65,7 +66,10 @@ final class EtcdBeside implements AutoCloseable {
     return "http://127.0.0.1:" + ports.get(port);
   }
 
-  /** How often its leader has changed, the first one too, as the member says that has seen most. */
+  /**
+   * Reports the highest number of leader changes that any member has seen, including the first
+   * election.
+   */
   void report(BenchReport report) throws InterruptedException {
     HttpClient client = HttpClient.newHttpClient();
     double most = 0;

@@ -12,9 +12,11 @@ import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 
 /**
- * SIGKILL of the leader to the next committed write: a change of a job's settings, asked at once by
- * the client of {@code cairn}; a coordinator keeps it until there is a leader. With agents and a
- * running job, which takes some checkpoints before each kill.
+ * Measures the time from killing the leader with SIGKILL until the next write is committed.
+ *
+ * <p>The write changes a job's settings. It is sent right after the kill by the same client that
+ * the {@code cairn} command uses, and a coordinator holds it until there is a new leader. The
+ * cluster has agents and a running job, which takes some checkpoints before each kill.
  */
 final class FailoverFigures {
   private static final int CHECKPOINTS_BEFORE = 20;
@@ -65,7 +67,7 @@ final class FailoverFigures {
     return millis;
   }
 
-  /** Returns when it is committed. */
+  /** Changes a setting and waits until the change is committed. */
   private void write() throws InterruptedException {
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");

@@ -16,13 +16,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The load: agents in this process, with a session each, and jobs that they pretend to run. The
- * methods may be called by any thread.
+ * Generates load for the coordinators with simulated agents. The agents run in this process, each
+ * with its own session, and only pretend to run the jobs. Any thread may call the methods of this
+ * class.
  */
 final class Fleet implements AutoCloseable {
   static final int AGENTS = 11;
 
-  /** The most that the state machine takes: 10 jobs of 10,000 tasks leave one agent free. */
+  /**
+   * The slots of each agent, which is the most that the coordinator accepts. Ten jobs of 10,000
+   * tasks leave one agent free.
+   */
   static final int SLOTS = 10_000;
 
   private static final long BOUND_MILLIS = 60_000;
@@ -44,7 +48,7 @@ final class Fleet implements AutoCloseable {
     this.admin = admin;
   }
 
-  /** Connects the agents; returns when all have a session. */
+  /** Connects the agents, and waits until each has a session. */
   static Fleet connect(Coordinators coordinators) throws InterruptedException, TimeoutException {
     Fleet fleet = new Fleet(coordinators.client());
     Dialer dialer = Dialer.of(fleet.frames);
@@ -62,7 +66,10 @@ final class Fleet implements AutoCloseable {
     return watch;
   }
 
-  /** A job of so many tasks, half of them sources, that is RUNNING and asks for no checkpoint. */
+  /**
+   * Submits a job without periodic checkpoints, waits until it runs, and returns its id. Half of
+   * its tasks are sources.
+   */
   long job(String name, int tasks) throws InterruptedException, TimeoutException {
     ObjectNode body = JSON.createObjectNode();
     body.put("requestId", UUID.randomUUID().toString());
@@ -109,7 +116,10 @@ final class Fleet implements AutoCloseable {
     }
   }
 
-  /** Takes a checkpoint: from the request over HTTP until an agent is told COMPLETED, in nanos. */
+  /**
+   * Takes a checkpoint. Returns the nanoseconds from the HTTP request until an agent learns that
+   * the checkpoint is complete.
+   */
   long checkpoint(long job) throws InterruptedException, TimeoutException {
     ObjectNode body = JSON.createObjectNode().put("requestId", UUID.randomUUID().toString());
     long begun = System.nanoTime();
@@ -118,7 +128,7 @@ final class Fleet implements AutoCloseable {
     return System.nanoTime() - begun;
   }
 
-  /** Ends a job, so that its slots are free. */
+  /** Cancels a job, which frees its slots. */
   void cancel(long job) throws InterruptedException {
     ObjectNode body = JSON.createObjectNode().put("requestId", UUID.randomUUID().toString());
     admin.post("jobs/" + job + "/stop", body.put("mode", "cancel"));

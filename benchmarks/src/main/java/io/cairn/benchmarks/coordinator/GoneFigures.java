@@ -17,9 +17,11 @@ import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The leader's machine is gone, to the next committed write: its process stands still, so it sends
- * nothing and closes nothing, and packets to its address are dropped. In a network namespace of its
- * own, which {@code bin/bench} makes, with an address for each coordinator.
+ * Measures the time from the loss of the leader's machine until the next write is committed.
+ *
+ * <p>The benchmark suspends the leader's process, so that it sends nothing and closes no
+ * connection. It also drops all packets to the leader's address. For that, each coordinator has its
+ * own address in a network namespace that {@code bin/bench} creates.
  */
 final class GoneFigures {
   private static final String DEVICE = "void0";
@@ -54,7 +56,10 @@ final class GoneFigures {
     }
   }
 
-  /** What has no address any more goes into a cable whose other end takes nothing. */
+  /**
+   * Sets up the coordinators' addresses. Once an address is removed, its packets are routed to a
+   * virtual device whose other end discards them.
+   */
   private static void prepareNetwork() throws IOException, InterruptedException {
     ip("link", "add", DEVICE, "type", "veth", "peer", "name", OTHER_END);
     ip("link", "set", DEVICE, "up");
@@ -87,7 +92,7 @@ final class GoneFigures {
     return millis;
   }
 
-  /** Returns when it is committed. */
+  /** Changes a setting and waits until the change is committed. */
   private void write(AdminClient client) throws InterruptedException {
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");

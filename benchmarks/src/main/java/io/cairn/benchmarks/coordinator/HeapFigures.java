@@ -11,12 +11,18 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The largest state that is promised: the leader's heap, and what a snapshot of it holds up. */
+/**
+ * Builds the largest replicated state that Cairn supports. Then it measures the leader's heap, and
+ * how long taking a Raft snapshot pauses a coordinator.
+ */
 final class HeapFigures {
   private static final int JOBS = 10;
   private static final int TASKS = 10_000;
 
-  /** One more than is retained, so that history is there too. */
+  /**
+   * Each job takes one checkpoint more than it retains, so that the state also contains checkpoint
+   * history.
+   */
   private static final int CHECKPOINTS = 4;
 
   private static final int SNAPSHOT_SECONDS = 10;
@@ -52,7 +58,10 @@ final class HeapFigures {
     }
   }
 
-  /** Checkpoints of one task, one after the other, over two snapshots of each replica. */
+  /**
+   * Takes checkpoints of a one-task job for as long as each replica needs for two Raft snapshots.
+   * Returns their durations in milliseconds.
+   */
   private static List<Double> writesForAWhile(Fleet fleet, long job)
       throws InterruptedException, TimeoutException {
     List<Double> millis = new ArrayList<>();
@@ -74,7 +83,7 @@ final class HeapFigures {
     throw new IOException("jcmd gave no total");
   }
 
-  /** What the replicas logged of each snapshot, in milliseconds. */
+  /** Reads from the replicas' logs how long each snapshot paused them, in milliseconds. */
   private static List<Double> captures(Coordinators cluster) throws IOException {
     List<Double> millis = new ArrayList<>();
     for (int i = 0; i < Coordinators.REPLICAS; i++) {

@@ -14,9 +14,9 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * One connection that asks one coordinator, again and again, and throws away what it answers. It
- * knows no more of HTTP than that takes: whoever measures shares the machine with what is measured,
- * and a full client costs as much as the answers. Not thread-safe.
+ * A minimal HTTP client that sends GET requests to one coordinator over one connection, and
+ * discards the answers. The benchmark shares the machine with the coordinators, and a full HTTP
+ * client would use as much processor time as the server. This class is not thread-safe.
  */
 final class HttpReader implements Closeable {
   private static final String OK = "HTTP/1.1 200 ";
@@ -30,13 +30,16 @@ final class HttpReader implements Closeable {
   private Socket socket = new Socket();
   private InputStream in = InputStream.nullInputStream();
 
-  /** Connects when it is first asked; {@code timeout} is for each wait. */
+  /**
+   * Creates a client that connects on its first request. The timeout applies to connecting and to
+   * each read.
+   */
   HttpReader(HostPort address, Duration timeout) {
     this.address = address;
     this.timeoutMillis = Math.toIntExact(timeout.toMillis());
   }
 
-  /** A request as it is sent. */
+  /** Returns the bytes of a GET request. */
   static byte[] request(HostPort address, String path) {
     String text = "GET " + path + " HTTP/1.1\r\nHost: " + address + "\r\n\r\n";
     return text.getBytes(StandardCharsets.US_ASCII);
@@ -45,8 +48,8 @@ final class HttpReader implements Closeable {
   /**
    * Sends a request and reads the whole answer.
    *
-   * @return whether it is a 200 with a body of the length that it says
-   * @throws IOException when the connection fails; the next request makes a new one
+   * @return whether the answer has status 200 and a body
+   * @throws IOException if the connection fails; the next request opens a new one
    */
   boolean ask(byte[] request) throws IOException {
     if (socket.isConnected()) {
@@ -55,7 +58,7 @@ final class HttpReader implements Closeable {
       } catch (SocketTimeoutException late) {
         throw late;
       } catch (IOException closed) {
-        // The other side had closed the idle connection, as HTTP lets it: once more on a new one.
+        // HTTP allows the server to close an idle connection. Retry once on a new connection.
       }
     }
     return send(request);

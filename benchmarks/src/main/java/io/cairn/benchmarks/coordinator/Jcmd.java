@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** Asks a running JVM something. */
+/** Sends diagnostic commands to a running JVM with the JDK's {@code jcmd} tool. */
 final class Jcmd {
   private static final Duration BOUND = Duration.ofMinutes(10);
 
   private Jcmd() {}
 
-  /** The lines of the answer. */
+  /** Runs a command and returns the lines of its output. */
   static List<String> run(long pid, String... command) throws IOException, InterruptedException {
     return Launch.of(command)
         .through(List.of(Jvm.tool("jcmd"), Long.toString(pid)))

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 
-/** One checkpoint at a time: from the request over HTTP until an agent is told COMPLETED. */
+/**
+ * Measures checkpoint latency, one checkpoint at a time. The latency is the time from the HTTP
+ * request until an agent learns that the checkpoint is complete.
+ */
 final class LatencyFigures {
   private LatencyFigures() {}
 

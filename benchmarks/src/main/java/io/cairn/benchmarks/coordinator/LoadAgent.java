@@ -26,8 +26,9 @@ import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * An agent without tasks: the session of a real one, and at each checkpoint an ack for every task
- * placed on it, at once. Owned by its session's thread.
+ * A simulated agent. It uses the real session client but runs no tasks. When a checkpoint starts,
+ * it immediately sends an ack for every task that is placed on it. Only the session's thread may
+ * access its state.
  */
 final class LoadAgent implements SessionListener, AutoCloseable {
   private final String id;
@@ -36,10 +37,10 @@ final class LoadAgent implements SessionListener, AutoCloseable {
   private final Map<Long, LoadedJob> jobs = new HashMap<>();
 
   /**
-   * Makes an agent that is not connected; {@link #start} connects.
+   * Creates an agent that is not connected until {@link #start} is called.
    *
-   * @param thread of the session
-   * @param watch told of views and confirmed acks
+   * @param thread the session's thread
+   * @param watch receives completed checkpoints and changes of the session
    */
   LoadAgent(
       String id,
@@ -118,17 +119,17 @@ final class LoadAgent implements SessionListener, AutoCloseable {
 
   @Override
   public void ackSent(CheckpointComplete ack, long term) {
-    // counted when confirmed
+    // The benchmark counts completed checkpoints, not single acks.
   }
 
   @Override
   public void ackConfirmed(CheckpointComplete ack, long term) {
-    // rounds are counted
+    // The benchmark counts completed checkpoints, not single acks.
   }
 
   @Override
   public void members(List<Member> members) {
-    // they do not change here
+    // The members do not change during a benchmark.
   }
 
   @Override

@@ -8,7 +8,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
-/** What the load agents hear, for those who wait for it. Thread-safe. */
+/**
+ * Tracks the simulated agents' sessions and the completed checkpoints that they have learned of, so
+ * that a benchmark can wait for both. This class is thread-safe.
+ */
 final class LoadWatch {
   private final Map<Long, Long> completed = new HashMap<>();
   private final Set<String> connected = new HashSet<>();
@@ -35,17 +38,17 @@ final class LoadWatch {
     notifyAll();
   }
 
-  /** Sessions lost until now. */
+  /** Returns how many sessions have been lost so far. */
   synchronized int lostSessions() {
     return lost;
   }
 
-  /** Waits until so many agents have a session. */
+  /** Waits until at least {@code count} agents have a session. */
   void awaitConnected(int count, long boundMillis) throws InterruptedException, TimeoutException {
     await(() -> connected.size() >= count, boundMillis, count + " agents with a session");
   }
 
-  /** Waits until some agent was told that the checkpoint, or a newer one, is COMPLETED. */
+  /** Waits until an agent has learned that this checkpoint, or a newer one, is complete. */
   void awaitCompleted(long job, long checkpoint, long boundMillis)
       throws InterruptedException, TimeoutException {
     await(

@@ -12,12 +12,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One agent's share of a job: makes its acks. The handles are those of small incremental snapshots:
- * the index and new blocks in the agent's segment of this checkpoint, older blocks in that of the
- * base. Owned by the agent's thread.
+ * Builds the acks for one simulated agent's tasks of one job. The snapshot handles look like those
+ * of small incremental snapshots. The index and the new blocks are in this checkpoint's segment,
+ * and older blocks are in the base checkpoint's segment. Only the agent's thread may use this
+ * class.
  */
 final class LoadedJob {
-  /** A checkpoint refers to no base older than this. */
+  /** A checkpoint's base is at most this many checkpoints older. */
   private static final int KEPT_SEGMENTS = 8;
 
   private static final int INDEX_BYTES = 300;
@@ -44,7 +45,7 @@ final class LoadedJob {
     return attempt;
   }
 
-  /** The acks of a checkpoint; empty when they were made before. */
+  /** Returns the acks for a checkpoint, or an empty list if they have already been returned. */
   List<Report> acks(long checkpoint, long base) {
     if (checkpoint <= newest) {
       return List.of();

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 
-/** What this machine gives at most: its disk, and jraft without a coordinator. */
+/**
+ * Measures the limits that this machine sets for the coordinator: the fsync latency of the disk,
+ * and the throughput of the jraft library alone.
+ */
 final class MachineLimits {
   private static final int ENTRY_BYTES = 8 << 10;
   private static final int FSYNCS = 2_000;
@@ -29,7 +32,10 @@ final class MachineLimits {
     report.limit("rawRaftCpuMicrosPerItem", raw.cpuMicrosPerItem());
   }
 
-  /** Appends an entry's bytes and forces them, again and again. */
+  /**
+   * Repeatedly appends the bytes of one log entry to a file and syncs it. Returns the durations in
+   * microseconds.
+   */
   private static Numbers fsyncs(Path file) throws IOException {
     List<Double> micros = new ArrayList<>();
     ByteBuffer bytes = ByteBuffer.allocateDirect(ENTRY_BYTES);

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Measured values of one kind, in any order; sorted on the way in. */
+/** Computes percentiles of a list of measurements. The list need not be sorted. */
 final class Numbers {
   private final List<Double> sorted;
 
@@ -18,7 +18,7 @@ final class Numbers {
     Collections.sort(sorted);
   }
 
-  /** The value that so many percent do not exceed. */
+  /** Returns a percentile by the nearest-rank method. */
   double percentile(double percent) {
     int rank = (int) Math.ceil(percent / 100 * sorted.size());
     return sorted.get(Math.max(0, rank - 1));
@@ -28,7 +28,7 @@ final class Numbers {
     return sorted.get(sorted.size() - 1);
   }
 
-  /** For the details of the report. */
+  /** Returns the count, the extremes and some percentiles, for the details of a report. */
   Map<String, Object> summary() {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("n", sorted.size());

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
 /**
- * How long a page of the dashboard takes to open, at a follower, with 20 jobs: ten of 10,000 tasks,
- * ten of 100, each with as many checkpoints as are retained and one more.
+ * Measures how long the dashboard's pages take to open when a follower serves them. The cluster has
+ * ten jobs of 10,000 tasks and ten jobs of 100 tasks. Each job has taken one checkpoint more than
+ * it retains.
  */
 final class PageFigures {
   private static final int LARGE_JOBS = 10;

@@ -13,16 +13,19 @@ import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 
 /**
- * Opens pages of the dashboard in a headless Chromium without cache, and says how long each took by
- * the browser's own clock: from the beginning of the navigation until its first card is there,
- * which comes with its data, and was painted.
+ * Times how long a dashboard page takes to open in a headless Chromium with its cache disabled. The
+ * browser's own clock measures from the start of the navigation until the page's first card has
+ * been painted. A card appears only after its data has been loaded.
  */
 final class PageTimer implements AutoCloseable {
   private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
   private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
   private static final Duration BOUND = Duration.ofSeconds(30);
 
-  /** Notes the time two frames after the first card has appeared: then it was painted. */
+  /**
+   * A script that records the time two frames after the first card appears. By then the card has
+   * been painted.
+   */
   private static final String NOTE_OPENED =
       """
       window.cairnOpened = new Promise((done) => {
@@ -45,8 +48,8 @@ final class PageTimer implements AutoCloseable {
   /**
    * Starts the browser.
    *
-   * @param profile where it keeps its files
-   * @throws IOException if it is not installed
+   * @param profile the directory for the browser's files
+   * @throws IOException if Chromium or its driver is not installed
    */
   static PageTimer start(Path profile) throws IOException {
     if (!Files.isExecutable(DRIVER) || !Files.isExecutable(CHROMIUM)) {
@@ -77,14 +80,15 @@ final class PageTimer implements AutoCloseable {
     return new PageTimer(driver);
   }
 
-  /** Of the browser. */
+  /** Returns the browser's name and version. */
   String version() {
     return "Chromium " + driver.getCapabilities().getBrowserVersion();
   }
 
-  /** Opens it as a new page; answers with the milliseconds that took. */
+  /** Loads a page from scratch and returns how many milliseconds that took. */
   double open(String url) {
-    driver.get("about:blank"); // else only what is behind the '#' would change
+    // Otherwise only the URL's fragment would change, and the page would not be reloaded.
+    driver.get("about:blank");
     driver.get(url);
     try {
       Object millis =

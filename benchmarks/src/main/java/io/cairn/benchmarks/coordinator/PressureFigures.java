@@ -22,9 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A cluster that is started while fifty other processes use the processors, each in a session of
- * its own, so that the kernel gives each as much as a coordinator: {@code cairn dev}, as anybody
- * starts it. And etcd in its default settings beside it, where it is installed.
+ * Measures how a cluster starts and runs on an overloaded machine. The benchmark runs {@code cairn
+ * dev} while fifty busy loops use the processors. Each loop runs in its own process session, so the
+ * kernel gives it as much processor time as a coordinator. If etcd is installed, it runs at the
+ * same time for comparison.
  */
 final class PressureFigures {
   private static final int BUSY = 50;
@@ -32,7 +33,7 @@ final class PressureFigures {
   private static final Duration WATCHED = Duration.ofMinutes(5);
   private static final long INTERVAL_MILLIS = 10_000;
 
-  /** What becomes of a checkpoint that was COMPLETED. */
+  /** The states that a completed checkpoint can have. */
   private static final Set<String> KEPT = Set.of("COMPLETED", "SUBSUMED", "DISCARDED");
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -103,7 +104,7 @@ final class PressureFigures {
   private static JsonNode get(AdminClient client, String path) throws InterruptedException {
     try {
       return client.get(path + (path.contains("?") ? "&" : "?") + "consistency=stale");
-    } catch (AdminException busy) { // asked again
+    } catch (AdminException busy) { // The machine is overloaded, so treat this as an empty answer.
       return JsonNodeFactory.instance.objectNode();
     }
   }
@@ -122,7 +123,7 @@ final class PressureFigures {
     }
   }
 
-  /** In a session of its own. */
+  /** Starts a command in its own process session. */
   static ChildProcess start(Path directory, String... command) throws IOException {
     String name = String.valueOf(Path.of(command[0]).getFileName());
     return Launch.of(command).inOwnSession().startUnread(name, directory.resolve("output"));

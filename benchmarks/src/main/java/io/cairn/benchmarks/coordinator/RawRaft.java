@@ -12,16 +12,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 
-/** Starts three {@link RawRaftMain}s, of which the leader appends for a while. */
+/**
+ * Measures the jraft library without a coordinator. It starts three {@link RawRaftMain} processes,
+ * whose leader appends entries for a fixed time.
+ */
 final class RawRaft {
   private static final Duration BOUND = Duration.ofSeconds(60);
 
   /**
-   * What the leader measured.
+   * The result of the measurement.
    *
-   * @param itemsPerSecond committed and applied on the leader
-   * @param entryP50Millis from the append to its application
-   * @param cpuMicrosPerItem of the three processes
+   * @param itemsPerSecond how many items per second were committed and applied on the leader
+   * @param entryP50Millis the median time from appending an entry until it is applied
+   * @param cpuMicrosPerItem the CPU time of all three processes per item
    */
   record Result(double itemsPerSecond, double entryP50Millis, double cpuMicrosPerItem) {}
 

@@ -23,8 +23,9 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 
 /**
- * One replica of stock jraft with fsync. Whichever leads appends entries of 8 KiB, each standing
- * for 128 items, 32 in flight, and writes what it measured to a file.
+ * The main class of one replica of unmodified jraft, with fsync enabled. The replica that becomes
+ * leader appends entries of 8 KiB and keeps 32 of them in flight. Each entry stands for 128 items.
+ * The leader writes its measurements to a file.
  */
 public final class RawRaftMain {
   private static final int ENTRY_BYTES = 8 << 10;
@@ -33,7 +34,12 @@ public final class RawRaftMain {
 
   private RawRaftMain() {}
 
-  /** Index, peers, directory, warmup and measurement in milliseconds, file of the result. */
+  /**
+   * Runs the replica until the process is killed.
+   *
+   * @param args the replica's index, the list of peers, the data directory, the warm-up in
+   *     milliseconds, the duration of the measurement in milliseconds, and the result file
+   */
   public static void main(String[] args) throws Exception {
     ParentWatch.startIfEnabled();
     Path directory = Files.createDirectories(Path.of(args[2]));
@@ -61,7 +67,7 @@ public final class RawRaftMain {
     Thread.currentThread().join();
   }
 
-  /** Written when the measurement begins. */
+  /** Returns the marker file that the leader creates when the warm-up is over. */
   static Path begun(Path result) {
     return result.resolveSibling(result.getFileName() + ".begun");
   }

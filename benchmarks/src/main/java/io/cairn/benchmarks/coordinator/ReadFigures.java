@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * What readers cost those who take checkpoints: one of 1,000 tasks twice a second, in turn with and
- * without reads on each replica. And how long the detail of 10,000 tasks takes.
+ * Measures how much reads of the admin API slow down checkpoints. A job of 1,000 tasks takes two
+ * checkpoints per second, alternately with and without a read load on each replica. The benchmark
+ * also measures how long it takes to read the details of a checkpoint of 10,000 tasks.
  */
 final class ReadFigures {
   private static final int TASKS = 1_000;
@@ -24,8 +25,8 @@ final class ReadFigures {
   private static final Duration TURN = Duration.ofSeconds(5);
 
   /**
-   * Between checkpoints. Replicas answer readers in rounds, 50 and 250 ms apart; a fixed period
-   * would meet them at the same point each time.
+   * Randomizes the pauses between checkpoints. Replicas answer readers in batches, 50 and 250 ms
+   * apart. With a fixed pause, each checkpoint would start at the same point of that cycle.
    */
   private static final Random PAUSES = new Random(54);
 
@@ -37,8 +38,9 @@ final class ReadFigures {
         Fleet fleet = Fleet.connect(cluster)) {
       long job = fleet.job("tasks-" + TASKS, TASKS);
       try (ReadLoad reads = reads(cluster, fleet, job)) {
-        // Code that is not compiled yet would let the requests pile up; and a replica must have
-        // answered thousands of each kind before its compilers are done with them.
+        // Raise the rate gradually, because requests would pile up before the JIT compiler has run.
+        // A replica must answer thousands of requests of each kind until that code is fully
+        // compiled.
         Duration half = plan.warmup().dividedBy(2);
         for (int rate = 1; rate <= ReadLoad.FULL; rate++) {
           reads.go(rate);
@@ -54,7 +56,10 @@ final class ReadFigures {
     }
   }
 
-  /** Reads of everything about the job, its newest checkpoint too: old ones leave the history. */
+  /**
+   * Creates a load that reads everything about the job. It reads the details of the newest
+   * checkpoint, because older ones drop out of the history.
+   */
   private static ReadLoad reads(Coordinators cluster, Fleet fleet, long job)
       throws InterruptedException, TimeoutException {
     fleet.checkpoint(job);

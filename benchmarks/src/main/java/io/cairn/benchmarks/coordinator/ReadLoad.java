@@ -15,14 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Linearizable reads of every kind at a fixed rate, the same on each coordinator, as dashboards and
- * scripts would send them. Requests are sent when their time has come, whether or not earlier ones
- * were answered: each that finds no idle connection opens one. None before the first {@link #go}.
+ * Sends linearizable reads to every coordinator at a fixed rate, as dashboards and scripts would.
+ * Each request is sent on schedule, whether or not earlier ones have been answered. If no
+ * connection is idle, a new one is opened. No request is sent before the first call of {@link #go}.
  */
 final class ReadLoad implements AutoCloseable {
   static final int PER_SECOND_AND_REPLICA = 200;
 
-  /** Parts of the full rate. */
+  /** The argument of {@link #go} that selects the full rate. */
   static final int FULL = 10;
 
   private static final Duration BOUND = Duration.ofSeconds(5);
@@ -35,10 +35,10 @@ final class ReadLoad implements AutoCloseable {
   private final ConcurrentLinkedQueue<Double> millis = new ConcurrentLinkedQueue<>();
   private final int paths;
   private volatile int parts;
-  private long ticks; // of the clock's thread
-  private long sent; // of the clock's thread
+  private long ticks; // Only the scheduler's thread uses this field.
+  private long sent; // Only the scheduler's thread uses this field.
 
-  /** Its requests in their order, and the connections that are idle. */
+  /** One coordinator, with the requests to send to it in turn and its idle connections. */
   private record Replica(
       HostPort address, List<byte[]> requests, ConcurrentLinkedDeque<HttpReader> idle) {}
 
@@ -54,12 +54,15 @@ final class ReadLoad implements AutoCloseable {
     var unused = clock.scheduleAtFixedRate(this::next, nanos, nanos, TimeUnit.NANOSECONDS);
   }
 
-  /** From now on at so many {@link #FULL}ths of the full rate; 0: none. */
+  /** Sets the rate in tenths of the full rate. A rate of 0 stops the reads. */
   void go(int rate) {
     parts = rate;
   }
 
-  /** One replica after the other, as readers who know nothing of each other. */
+  /**
+   * Sends the next request. The replicas take turns, so their requests do not arrive at the same
+   * instant.
+   */
   private void next() {
     if (ticks++ % FULL >= parts) {
       return;
@@ -83,7 +86,7 @@ final class ReadLoad implements AutoCloseable {
     replica.idle().addLast(reader);
   }
 
-  /** For the details of the report. */
+  /** Returns the counts and latencies of the reads, for the details of a report. */
   Map<String, Object> summary() {
     return Map.of(
         "answered",
@@ -96,7 +99,7 @@ final class ReadLoad implements AutoCloseable {
         new Numbers(List.copyOf(millis)).summary());
   }
 
-  /** Ends each connection when it has its answer. */
+  /** Waits for the outstanding answers and closes all connections. */
   @Override
   public void close() {
     clock.shutdownNow();
@@ -117,7 +120,7 @@ final class ReadLoad implements AutoCloseable {
     try {
       reader.close();
     } catch (IOException closed) {
-      // nothing more is read from it
+      // The connection is no longer needed, so the error does not matter.
     }
   }
 }

@@ -12,17 +12,17 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Checkpoint after checkpoint of several jobs at once. What completes within the window counts,
- * with all its acks.
+ * Makes several jobs take checkpoints back to back, and measures the rate of acks. A checkpoint
+ * counts, with all its acks, if it completes within the measurement period.
  */
 final class Rounds {
   /**
-   * A window of steady load.
+   * The result of one measurement period.
    *
-   * @param perSecond acks of the rounds that completed in it
-   * @param coordinatorMicros CPU time of the three coordinators per ack
-   * @param rounds that completed in it
-   * @param p50Millis of a round
+   * @param perSecond the acks per second of the checkpoints that completed in the period
+   * @param coordinatorMicros the CPU time of the three coordinators per ack
+   * @param rounds how many checkpoints completed in the period
+   * @param p50Millis the median duration of a checkpoint
    */
   record Result(double perSecond, double coordinatorMicros, long rounds, double p50Millis) {}
 

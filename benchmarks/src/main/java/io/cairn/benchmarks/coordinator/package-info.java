@@ -1,8 +1,9 @@
 /**
- * The suite {@code coordinator}: three coordinator processes on the loopback address, simulated
- * agents over the real session protocol, and the raw replication library as the limit.
+ * The benchmark suite {@code coordinator}. It runs three coordinator processes on the loopback
+ * address, and loads them with simulated agents that use the real session protocol. The throughput
+ * of the Raft library alone serves as the upper limit.
  *
- * <p>Knows the admin API and the session client of the task agent. Begin reading at {@link
+ * <p>The package uses the admin API and the task agent's session client. Begin reading at {@link
  * io.cairn.benchmarks.coordinator.CoordinatorBench}.
  */
 @NullMarked

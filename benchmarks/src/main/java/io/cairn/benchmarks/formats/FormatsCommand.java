@@ -21,7 +21,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code bench formats}: both releases read and write the same records, in turn. */
+/**
+ * The command {@code bin/bench formats}, which compares the cost per row of each file format with
+ * an older release. The two releases take turns reading and writing the same records.
+ */
 @Command(
     name = "formats",
     description = "What a row costs in each format, beside an older release.",
@@ -30,10 +33,14 @@ public final class FormatsCommand implements Callable<Integer> {
   private static final List<String> FORMATS = List.of("csv", "json", "avro", "parquet");
   private static final double MOST = 1.05;
 
-  /** Until the code is compiled. */
+  /**
+   * How many files each release processes before the measurement, so that the JIT compiler has run.
+   */
   private static final int WARM_UP = 25;
 
-  /** Files a turn: so many take long enough for a figure of 1 %. */
+  /**
+   * How many files a release processes in each turn. That takes long enough for a precision of 1 %.
+   */
   private static final int FILES = 5;
 
   @Mixin private WorkOptions work = new WorkOptions();
@@ -49,7 +56,7 @@ public final class FormatsCommand implements Callable<Integer> {
   @Option(names = "--rounds", defaultValue = "12", description = "Pairs of turns.")
   private int rounds;
 
-  /** One release; it writes and reads a file of its own. */
+  /** One of the two releases, with the directory for its files. */
   private record Release(BiFunction<String, Path, Double> cost, Path directory) {
     double nanos(String way, String format, int files) {
       double sum = 0;
@@ -119,8 +126,11 @@ public final class FormatsCommand implements Callable<Integer> {
         .toList();
   }
 
-  /** Each has all classes for itself, so that the compiler knows them apart. */
-  @SuppressWarnings("unchecked") // RowCost is one, whoever has loaded it
+  /**
+   * Loads a release in its own class loader, so that the JIT compiler optimizes each release
+   * separately.
+   */
+  @SuppressWarnings("unchecked") // RowCost implements this interface in every class loader.
   private static Release release(List<Path> classes, Path directory) throws Exception {
     URL[] urls = new URL[classes.size()];
     for (int i = 0; i < urls.length; i++) {

@@ -25,14 +25,17 @@ import java.util.Random;
 import java.util.function.BiFunction;
 
 /**
- * Reads and writes files of one release, which is that of its class loader. So it uses only what
- * 0.2.0 had, and is called by an interface that all loaders share. Of one thread.
+ * Measures the processor time needed to read or write one row of a file.
+ *
+ * <p>{@link FormatsCommand} loads this class once for each release that it compares. Therefore the
+ * class may use only the API of release 0.2.0, and is called through a JDK interface that all class
+ * loaders share. It is not thread-safe.
  */
 public final class RowCost implements BiFunction<String, Path, Double> {
   private static final int ROWS = 20_000;
   private static final long SEED = 1;
 
-  /** As people have them: a bit of everything that 0.2.0 could write. */
+  /** A typical business record, with a mix of the types that release 0.2.0 could write. */
   public record Sale(
       long id,
       String customer,
@@ -43,18 +46,18 @@ public final class RowCost implements BiFunction<String, Path, Double> {
       Instant at,
       BigDecimal price) {}
 
-  /** Numbers and a text, for which a library has least to do. */
+  /** A record of only numbers and a string, which is the cheapest case for a format. */
   public record Count(long id, String customer, int pieces, double weight) {}
 
-  /** With a directory for each thread. */
+  /** This directory has a subdirectory for each thread of the process. */
   private static final Path THREADS = Path.of("/proc/self/task");
 
   private final Map<String, Table<?>> tables = new HashMap<>();
 
-  /** Some records, and the format of their file. */
+  /** The records to write, and their file format. */
   private record Table<T>(FileFormat<T> format, List<T> rows) {}
 
-  /** For {@code Class.newInstance}. */
+  /** Generates the records. {@link FormatsCommand} calls this constructor by reflection. */
   public RowCost() {
     Random random = new Random(SEED);
     List<Sale> sales = new ArrayList<>();
@@ -86,10 +89,11 @@ public final class RowCost implements BiFunction<String, Path, Double> {
   }
 
   /**
-   * Processor time for a row, in nanoseconds.
+   * Reads or writes one file, and returns the processor time per row in nanoseconds.
    *
-   * @param what {@code read csv}, {@code write plain parquet} and so on
-   * @param file is written, and read if it is there
+   * @param what the operation and the format, such as {@code read csv} or {@code write plain
+   *     parquet}
+   * @param file the file to write, or to read after it has been written
    */
   @Override
   public Double apply(String what, Path file) {
@@ -111,7 +115,10 @@ public final class RowCost implements BiFunction<String, Path, Double> {
     }
   }
 
-  /** Of all threads, so with garbage collection. Java itself tells it in steps of 10 ms. */
+  /**
+   * Returns the processor time of all threads, which includes garbage collection. Java's own API is
+   * not used because its resolution is only 10 ms.
+   */
   private static long processorNanos() throws IOException {
     long nanos = 0;
     try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {

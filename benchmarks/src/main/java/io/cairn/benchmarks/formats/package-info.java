@@ -1,7 +1,8 @@
 /**
- * What a row costs in each format, beside an older release.
+ * The benchmark suite {@code formats}, which compares the cost per row of each file format with an
+ * older release.
  *
- * <p>Knows the records and both releases; no cluster. Begin reading at {@link
+ * <p>The suite runs in one process and needs no cluster. Begin reading at {@link
  * io.cairn.benchmarks.formats.FormatsCommand}.
  */
 @NullMarked

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The same by Apache Flink, in one process for all turns, so that its code is compiled too. */
+/**
+ * Reads and writes Kafka topics with Apache Flink, for comparison with {@link Jobs}. All rounds use
+ * the same process, so that Flink also benefits from JIT compilation.
+ */
 final class FlinkJobs implements AutoCloseable {
   private final Worker worker;
 
@@ -17,12 +20,15 @@ final class FlinkJobs implements AutoCloseable {
     worker = new Worker(command, work.resolve("flink.log"));
   }
 
-  /** Messages a second. */
+  /** Reads the messages of a topic and returns the rate in messages per second. */
   double read(String topic, int messages) throws IOException {
     return worker.run("read " + topic + " " + messages);
   }
 
-  /** Messages a second; with a rate of 0 as many as it can. */
+  /**
+   * Writes messages to a topic and returns the achieved rate in messages per second. A {@code rate}
+   * of 0 means no limit.
+   */
   double write(String topic, int messages, int rate) throws IOException {
     return worker.run("write " + topic + " " + messages + " " + rate);
   }

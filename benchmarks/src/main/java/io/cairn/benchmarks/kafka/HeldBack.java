@@ -19,8 +19,11 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * What another producer writes into a topic, and how long a reader of committed messages waits for
- * it. The messages that count have a key.
+ * Measures how long a job's open transactions delay other users of a topic.
+ *
+ * <p>A second producer writes to the job's output topic without transactions. A consumer of
+ * committed messages measures how long these messages take to reach it. The second producer's
+ * messages have a key, and the job's messages have none.
  */
 final class HeldBack {
   private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -29,10 +32,10 @@ final class HeldBack {
   private volatile boolean ended;
   private volatile long mostNanos;
 
-  /** When the reader had so many of the job's own messages. */
+  /** Maps a count of the job's messages to the time at which the consumer had read that many. */
   private final NavigableMap<Long, Long> ownAtNanos = new ConcurrentSkipListMap<>();
 
-  /** Begins both. */
+  /** Starts the second producer and the consumer. */
   HeldBack(Plain plain, String topic) {
     writer = new Thread(() -> write(plain, topic), "other-writer");
     reader = new Thread(() -> read(plain, topic), "other-reader");
@@ -76,7 +79,9 @@ final class HeldBack {
     }
   }
 
-  /** Ends both; the longest that a message has waited. */
+  /**
+   * Stops the producer and the consumer, and returns the longest delay of the producer's messages.
+   */
   double mostMillis() throws InterruptedException {
     ended = true;
     writer.join();
@@ -85,15 +90,18 @@ final class HeldBack {
   }
 
   /**
-   * The longest time from a checkpoint's completion until the reader had all its messages.
+   * Returns the longest time from a checkpoint's completion until the consumer had read all
+   * messages of that checkpoint.
    *
-   * @param completedAtNanos by how many messages the job had written before the checkpoint
+   * @param completedAtNanos each checkpoint's completion time, keyed by the number of messages that
+   *     the job had written before the checkpoint
    */
   double mostMillisAfter(Map<Long, Long> completedAtNanos) {
     long most = 0;
     for (Map.Entry<Long, Long> checkpoint : completedAtNanos.entrySet()) {
       Map.Entry<Long, Long> read = ownAtNanos.ceilingEntry(checkpoint.getKey());
-      // The reader has ended with the job, perhaps a moment before it had the last ones.
+      // The consumer was stopped when the job ended, possibly just before it read the last
+      // messages.
       long until = read == null ? System.nanoTime() : read.getValue();
       most = Math.max(most, until - checkpoint.getValue());
     }

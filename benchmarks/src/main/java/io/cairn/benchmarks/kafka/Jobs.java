@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The same by jobs in this process, with a checkpoint each second. */
+/**
+ * Reads and writes Kafka topics with Cairn jobs. The jobs run in this process and take a checkpoint
+ * every second.
+ */
 final class Jobs {
   private static final double NANOS = 1e9;
 
@@ -26,7 +29,7 @@ final class Jobs {
     this.kafka = Kafka.at(address);
   }
 
-  /** Counts. */
+  /** A sink that counts the messages and measures their rate. */
   private static final class Counting implements Sink<byte[]> {
     private long count;
     private long begunNanos;
@@ -59,7 +62,7 @@ final class Jobs {
     }
   }
 
-  /** Messages a second. */
+  /** Reads a whole topic and returns the rate in messages per second. */
   double read(String topic) throws Exception {
     Counting counting = new Counting();
     Job job =
@@ -72,13 +75,19 @@ final class Jobs {
     return counting.perSecond();
   }
 
-  /** Messages a second, from the first record until all are committed. */
+  /**
+   * Writes messages to a topic and returns the rate in messages per second. The time runs from the
+   * first record until all are committed.
+   */
   double write(String topic, int messages) throws Exception {
     Written source = run(topic, messages, 0);
     return messages * NANOS / (System.nanoTime() - source.begunNanos);
   }
 
-  /** When each checkpoint was complete, by how many messages were before it. */
+  /**
+   * Writes messages at a fixed rate. Returns each checkpoint's completion time, keyed by the number
+   * of messages before the checkpoint.
+   */
   Map<Long, Long> writeSlowly(String topic, int messages, int rate) throws Exception {
     return run(topic, messages, rate).completed;
   }
@@ -94,7 +103,7 @@ final class Jobs {
     return source;
   }
 
-  /** Makes the messages, and hears of their checkpoints. */
+  /** A source that generates the messages and records when each checkpoint completes. */
   private static final class Written implements Source<byte[]> {
     private final byte[] value = new byte[Plain.MESSAGE_BYTES];
     private final Map<Long, Long> completed = new HashMap<>();
@@ -123,7 +132,7 @@ final class Jobs {
       return numbers.poll(out);
     }
 
-    /** It is never restored. */
+    /** Returns an empty snapshot, because this source is never restored. */
     @Override
     public byte[] snapshot() {
       return new byte[0];

@@ -15,7 +15,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code bench kafka}: a job, Kafka's own clients and Apache Flink do the same, in turn. */
+/**
+ * The command {@code bin/bench kafka}. A Cairn job, Kafka's own clients and Apache Flink take turns
+ * reading and writing the same messages.
+ */
 @Command(
     name = "kafka",
     description = "What a job reads from Kafka and writes to it, beside its clients and Flink.",
@@ -95,10 +98,13 @@ public final class KafkaCommand implements Callable<Integer> {
     report.detail("written", written);
   }
 
-  /** Messages a second of each. */
+  /** The rates of one round, in messages per second. */
   private record Turn(double plain, double cairn, double flink) {}
 
-  /** The first turn is for the compilers. */
+  /**
+   * Returns the median ratio of Cairn's rate to the other rate. The first round is a warm-up and is
+   * ignored.
+   */
   private static double over(List<Turn> turns, ToDoubleFunction<Turn> other) {
     return Contender.median(
         turns.stream().skip(1).map(turn -> turn.cairn() / other.applyAsDouble(turn)).toList());

@@ -5,9 +5,14 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A {@link Worker} for the jobs of the Kafka benchmark; its rates are messages a second. The
- * request {@code ADDRESS fill MESSAGES} makes the topic that {@code ADDRESS read} reads, and {@code
- * ADDRESS write MESSAGES} writes to a topic of its own.
+ * The main class of a {@link Worker} that runs the jobs of the Kafka benchmark. It answers each
+ * request with a rate in messages per second.
+ *
+ * <ul>
+ *   <li>{@code ADDRESS fill MESSAGES} creates and fills the input topic.
+ *   <li>{@code ADDRESS read} reads the input topic.
+ *   <li>{@code ADDRESS write MESSAGES} writes to a temporary topic.
+ * </ul>
  */
 public final class KafkaWorker {
   private static final String INPUT = "input";

@@ -15,7 +15,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Kafka's own clients, with the settings that make them fast. */
+/**
+ * Reads and writes topics with Kafka's own clients, tuned for throughput. Their rates are the
+ * baseline of the Kafka benchmark.
+ */
 final class Plain {
   static final int MESSAGE_BYTES = 100;
   private static final int IN_TRANSACTION = 200_000;
@@ -45,7 +48,7 @@ final class Plain {
     return settings;
   }
 
-  /** Messages a second, in transactions. */
+  /** Writes messages in transactions and returns the rate in messages per second. */
   double produce(String topic, int messages) {
     Map<String, Object> settings =
         with(Map.of("transactional.id", topic, "batch.size", 128 << 10, "linger.ms", 5));
@@ -68,7 +71,7 @@ final class Plain {
     }
   }
 
-  /** Messages a second. */
+  /** Reads committed messages and returns the rate in messages per second. */
   double consume(String topic, int messages) {
     Map<String, Object> settings =
         with(Map.of("isolation.level", "read_committed", "max.poll.records", 4_096));

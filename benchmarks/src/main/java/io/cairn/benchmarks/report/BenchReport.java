@@ -12,9 +12,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a suite: {@code figures} by key, and beside them {@code limits} (what the machine
- * or a peer gave in the same run), {@code settings}, {@code details} (distributions, curves) and
- * the machine. Used by one thread.
+ * Collects the results of a benchmark suite, and outputs them as a table or as JSON. This class is
+ * not thread-safe.
+ *
+ * <p>The JSON has these sections:
+ *
+ * <ul>
+ *   <li>{@code figures} holds the measured metrics, and {@code targets} the values that they should
+ *       reach.
+ *   <li>{@code limits} holds what the machine or a competing system achieved in the same run.
+ *   <li>{@code settings} and {@code machine} describe the run.
+ *   <li>{@code details} holds distributions and curves.
+ * </ul>
  */
 public final class BenchReport {
   private final String suite;
@@ -25,15 +34,20 @@ public final class BenchReport {
   private final Map<String, Object> details = new LinkedHashMap<>();
 
   /**
-   * An empty report.
+   * Creates an empty report.
    *
-   * @param suite the name of the suite, as on the command line
+   * @param suite the name of the suite on the command line
    */
   public BenchReport(String suite) {
     this.suite = suite;
   }
 
-  /** Adds a figure; a target of null says that there is none. The unit ends the key. */
+  /**
+   * Adds a metric.
+   *
+   * @param key the metric's name, which ends with its unit
+   * @param target the value that the metric should reach, or null if there is none
+   */
   public void figure(String key, double value, @Nullable Target target) {
     figures.put(key, value);
     if (target != null) {
@@ -41,7 +55,10 @@ public final class BenchReport {
     }
   }
 
-  /** Adds a limit measured in the same run: raw disk, raw library, peer. */
+  /**
+   * Adds a baseline from the same run, such as the speed of the raw disk, a bare library or a
+   * competing system.
+   */
   public void limit(String key, double value) {
     limits.put(key, value);
   }
@@ -51,12 +68,12 @@ public final class BenchReport {
     settings.put(key, value);
   }
 
-  /** Adds something that is no single number: maps, lists and numbers only. */
+  /** Adds a detail, such as a distribution. The value must be serializable as JSON. */
   public void detail(String key, Object value) {
     details.put(key, value);
   }
 
-  /** Prints the figures beside their targets, for 80 columns. */
+  /** Prints the metrics and their targets as a table that fits into 80 columns. */
   public void print(PrintStream out) {
     out.printf(Locale.ROOT, "%nbench %s%n", suite);
     Machine.facts().forEach((key, value) -> out.printf(Locale.ROOT, "  %-18s %s%n", key, value));
@@ -76,9 +93,9 @@ public final class BenchReport {
   }
 
   /**
-   * Writes the JSON file, replacing an older one.
+   * Writes the report as JSON, replacing an existing file.
    *
-   * @throws IOException when it cannot be written
+   * @throws IOException if the file cannot be written
    */
   public void write(Path file) throws IOException {
     Map<String, Object> all = new LinkedHashMap<>();

@@ -5,9 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Commands of the JVMs that are compared: all have the same heap. */
+/**
+ * Builds the command lines of the JVMs that a benchmark compares: this release, an older release
+ * and Apache Flink. All get the same heap size.
+ */
 public final class Contender {
-  /** What Flink asks for on Java 17. */
+  /** The JVM options that Flink needs on Java 17. */
   private static final List<String> OPEN =
       Stream.of("lang", "lang.invoke", "net", "nio", "text", "time", "util", "util.concurrent")
           .map(name -> "--add-opens=java.base/java." + name + "=ALL-UNNAMED")
@@ -15,17 +18,22 @@ public final class Contender {
 
   private Contender() {}
 
-  /** Runs a class of the benchmarks; its temporary files are in {@code work}. */
+  /**
+   * Returns the command that runs a benchmark class on this release. Temporary files go to {@code
+   * work}.
+   */
   public static List<String> cairn(Class<?> main, Path work) {
     return of(List.of(), System.getProperty("java.class.path"), main.getName(), work);
   }
 
-  /** The same with the jars of an older release. */
+  /** Returns the command that runs a benchmark class on the jars of an older release. */
   public static List<String> older(Path jars, Class<?> main, Path work) {
     return of(List.of(), built("").resolve("classes") + ":" + jars + "/*", main.getName(), work);
   }
 
-  /** Runs a class of a module below {@code benchmarks} that has the libraries of Apache Flink. */
+  /**
+   * Returns the command that runs a class from one of the Flink modules below {@code benchmarks}.
+   */
   public static List<String> flink(String module, String main, Path work) {
     String path = built(module).resolve("classes") + ":" + built(module).resolve("lib") + "/*";
     return of(OPEN, path, "io.cairn.benchmarks.flink." + main, work);
@@ -43,7 +51,7 @@ public final class Contender {
         .command(main, List.of());
   }
 
-  /** Of what was measured in turns. */
+  /** Returns the median of the measurements. */
   public static double median(List<Double> values) {
     List<Double> sorted = values.stream().sorted().toList();
     return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What the machine is, and how busy it was. */
+/** Describes the machine's hardware, software and current load for a report. */
 final class Machine {
   private Machine() {}
 
-  /** The facts, in the order to print them. */
+  /** Returns the description as named values, in the order in which they are printed. */
   static Map<String, String> facts() {
     Map<String, String> facts = new LinkedHashMap<>();
     facts.put("cores", Integer.toString(Runtime.getRuntime().availableProcessors()));

@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where a suite's report goes: options that all suites share, as a picocli mixin. One thread. */
+/**
+ * A picocli mixin with the options that select where a suite's report goes. This class is not
+ * thread-safe.
+ */
 public final class ReportOptions {
   @Option(
       names = "--json",
@@ -13,13 +16,13 @@ public final class ReportOptions {
       description = "Also write the report to a file, replacing an older one.")
   private @Nullable Path json;
 
-  /** For picocli. */
+  /** Creates the mixin, whose fields picocli then sets. */
   public ReportOptions() {}
 
   /**
-   * Prints the report, and writes it where that is wanted.
+   * Prints the report. If {@code --json} was given, also writes it to that file.
    *
-   * @throws IOException when the file cannot be written
+   * @throws IOException if the file cannot be written
    */
   public void publish(BenchReport report) throws IOException {
     report.print(System.out);

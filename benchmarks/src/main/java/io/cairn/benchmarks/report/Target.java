@@ -2,25 +2,25 @@ package io.cairn.benchmarks.report;
 
 import java.util.Locale;
 
-/** What a figure should reach. */
+/** A lower or upper bound that a metric should meet. */
 public record Target(Sense sense, double bound) {
-  /** Which side of the bound is good. */
+  /** Whether the bound is a lower or an upper one. */
   public enum Sense {
     AT_LEAST,
     AT_MOST
   }
 
-  /** A figure that should be {@code bound} or more. */
+  /** Returns a target that is reached by {@code bound} or more. */
   public static Target atLeast(double bound) {
     return new Target(Sense.AT_LEAST, bound);
   }
 
-  /** A figure that should be {@code bound} or less. */
+  /** Returns a target that is reached by {@code bound} or less. */
   public static Target atMost(double bound) {
     return new Target(Sense.AT_MOST, bound);
   }
 
-  /** Whether {@code value} reaches it; not a number reaches nothing. */
+  /** Returns whether a value reaches the target. NaN reaches no target. */
   public boolean reachedBy(double value) {
     return sense == Sense.AT_LEAST ? value >= bound : value <= bound;
   }
@@ -31,7 +31,9 @@ public record Target(Sense sense, double bound) {
         Locale.ROOT, "%s %s", sense == Sense.AT_LEAST ? ">=" : "<=", digits(bound));
   }
 
-  /** A number for people: four significant digits, thousands grouped. */
+  /**
+   * Formats a number for display, with about four significant digits and with thousands separators.
+   */
   static String digits(double value) {
     if (!Double.isFinite(value)) {
       return Double.toString(value);

@@ -8,7 +8,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Where a suite puts its data: options as a picocli mixin. One thread. */
+/**
+ * A picocli mixin with the options that select a suite's working directory. This class is not
+ * thread-safe.
+ */
 public final class WorkOptions {
   @Option(
       names = {"--directory", "--dir"},
@@ -19,17 +22,20 @@ public final class WorkOptions {
   @Option(names = "--keep", description = "Leaves the data and the logs.")
   private boolean keep;
 
-  /** For picocli. */
+  /** Creates the mixin, whose fields picocli then sets. */
   public WorkOptions() {}
 
-  /** Work that is done in a directory. */
+  /** An action that needs a working directory. */
   @FunctionalInterface
   public interface Work {
-    /** Does it. */
+    /** Runs the action in this directory. */
     void in(Path directory) throws Exception;
   }
 
-  /** Does the work in a new directory, which is deleted afterwards unless it is to be kept. */
+  /**
+   * Runs the action in a new directory. Deletes the directory afterwards, unless {@code --keep} was
+   * given.
+   */
   public void run(Work work) throws Exception {
     Path parent =
         directory == null
@@ -47,7 +53,7 @@ public final class WorkOptions {
     }
   }
 
-  /** Deletes a directory with all that is in it; one that is not there is fine. */
+  /** Deletes a directory and everything in it. Does nothing if the directory does not exist. */
   public static void delete(Path directory) throws IOException {
     if (!Files.exists(directory)) {
       return;

@@ -12,28 +12,32 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A process that measures on request, so that its code stays compiled from one run to the next. It
- * reads a request from each line of its input, and answers with a line {@code ran RATE}.
+ * A child process that runs measurements on request. The process is reused, so its code stays
+ * JIT-compiled between measurements. It reads one request per line of its standard input, and
+ * answers each with the line {@code ran RATE}.
  */
 public final class Worker implements AutoCloseable {
   private static final String ANSWER = "ran ";
 
-  /** The longest measurements take minutes. */
+  /** The timeout of one request. The longest measurements take several minutes. */
   private static final Duration BOUND = Duration.ofHours(1);
 
   private final ChildProcess process;
 
-  /** Does what a request asks for, and returns the rate that it has measured. */
+  /** Runs the measurement that a request names, and returns the measured rate. */
   public interface Measurement {
     double of(String request) throws Exception;
   }
 
-  /** Starts the process; what it prints goes to the log. */
+  /** Starts the process. Its output goes to the log file. */
   public Worker(List<String> command, Path log) throws IOException {
     this.process = Launch.of(command).start("worker", log);
   }
 
-  /** The main loop of such a process. */
+  /**
+   * Answers requests until the standard input ends. The child process calls this from its main
+   * method.
+   */
   public static void serve(Measurement measurement) throws Exception {
     BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String request = requests.readLine(); request != null; request = requests.readLine()) {
@@ -41,7 +45,7 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /** Sends a request, and waits for its rate. */
+  /** Sends a request, waits for the answer, and returns the measured rate. */
   public double run(String request) throws IOException {
     process.tell(request);
     return Double.parseDouble(process.awaitLine(ANSWER, BOUND));

@@ -1,7 +1,8 @@
 /**
- * What every suite reports: figures, targets, settings and the machine, as a table and as JSON.
+ * The code that all benchmark suites share. It reports metrics, targets, settings and the machine,
+ * as a table and as JSON. It also starts the processes that a suite compares.
  *
- * <p>Knows nothing of what is measured. Begin reading at {@link
+ * <p>The package does not know what a suite measures. Begin reading at {@link
  * io.cairn.benchmarks.report.BenchReport}.
  */
 @NullMarked

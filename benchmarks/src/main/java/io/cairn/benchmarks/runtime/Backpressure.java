@@ -16,9 +16,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** How long checkpoints, a savepoint, a rescale and a drain take while a sink holds all up. */
+/**
+ * Measures how long checkpoints, a savepoint, a rescale and the drain of an agent take while a slow
+ * sink causes backpressure.
+ */
 final class Backpressure {
-  /** Records a second that the sinks take; 0: all. The slowest is the last. */
+  /**
+   * The sink rates to test, in records per second; 0 means no limit. The slowest rate must be last.
+   */
   static final List<Integer> RATES = List.of(0, 20_000, 2_000, 200);
 
   private static final int AGENTS = 2;
@@ -27,7 +32,7 @@ final class Backpressure {
   private static final long BOUND_SECONDS = 300;
   private static final long TIMEOUT_MILLIS = 120_000;
 
-  /** Until every buffer on the way to the sink is full. */
+  /** The time allowed for all buffers upstream of the sink to fill. */
   private static final long FILL_MILLIS = 15_000;
 
   private static final Set<String> KEPT = Set.of("COMPLETED", "SUBSUMED", "DISCARDED");
@@ -36,10 +41,11 @@ final class Backpressure {
   private final RuntimeSettings settings;
 
   /**
-   * What was measured.
+   * The result of the measurement.
    *
-   * @param checkpoints milliseconds of each, ascending, by the rate of the sinks
-   * @param operations milliseconds from the command to the end, at the slowest rate
+   * @param checkpoints for each sink rate, the checkpoints' durations in milliseconds, in ascending
+   *     order
+   * @param operations the duration of each operation in milliseconds, at the slowest rate
    */
   record Taken(Map<Integer, List<Long>> checkpoints, Map<String, Long> operations) {}
 
@@ -110,7 +116,7 @@ final class Backpressure {
     cluster.await(what, POLL_MILLIS, condition, BOUND_SECONDS);
   }
 
-  /** From the trigger to COMPLETED, by the leader's clock. */
+  /** Takes a checkpoint and returns its duration in milliseconds, as the leader measured it. */
   private static long checkpoint(MeasuredCluster cluster, String job)
       throws IOException, InterruptedException {
     String checkpoints = "jobs/" + job + "/checkpoints";

@@ -18,15 +18,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@link KeyedCount} with a checkpoint each second, by this release and by an older one. Each runs
- * in a process of its own, which stands still while the other has its turn.
+ * Compares the throughput of {@link KeyedCount} on this release and on an older one, with a
+ * checkpoint every second. Each release runs in its own process, which is suspended while the other
+ * is being measured.
  *
  * @param older a directory with all jars of the older release
  */
 record CountBesideOlder(RuntimeSettings settings, Path older) {
   /**
-   * The job, until the input of this process ends. Arguments: its keys, and where it notes its
-   * progress.
+   * Runs the job until the standard input ends. The arguments are the number of keys and the
+   * directory for the progress files.
    */
   static final class Main {
     private Main() {}

@@ -18,16 +18,17 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Every record leaves a kilobyte of state behind; half-way, twice as many come. What has come while
- * the job was down is waiting when it is back.
+ * A job whose state keeps growing, for the {@link RecoveryGoal} benchmark. Each record adds a
+ * kilobyte of state, and the input rate doubles halfway through. The input follows the wall clock,
+ * so the job has a backlog after a restart.
  */
 public final class GrowingState implements Job {
   static final String DIRECTORY = "directory";
 
-  /** Records a second of each source at first. */
+  /** The argument that sets the initial rate of each source instance, in records per second. */
   static final String RATE = "rate";
 
-  /** From this number on each source emits twice as many. */
+  /** The argument that sets after how many records a source instance doubles its rate. */
   static final String DOUBLES_AT = "doublesAt";
 
   static final int PARALLELISM = 2;
@@ -56,12 +57,12 @@ public final class GrowingState implements Job {
     private final long doublesAt;
     private long next;
 
-    /** When the first record came. */
+    /** The wall-clock time of the first record. */
     private long begunMillis;
 
     private int instance;
 
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
     private ReplayFile positions;
 
     Numbers(Path directory, long rate, long doublesAt) {
@@ -118,7 +119,7 @@ public final class GrowingState implements Job {
   private static final class Pages implements KeyedOperator<Long, Long, Long> {
     private final byte[] bytes = new byte[PAGE_BYTES];
 
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
     private ValueState<byte[]> page;
 
     @Override

@@ -13,8 +13,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The job that is measured: records with a key of 8 bytes, drawn evenly from so many, and for each
- * key a count of 8 bytes in RocksDB. Every record reads and writes its count.
+ * The job that most runtime benchmarks measure. It counts records by key. Keys and counts have 8
+ * bytes each, and the keys are uniformly distributed. Every record reads and writes its key's count
+ * in RocksDB.
  */
 public final class KeyedCount implements Job {
   static final String KEYS = "keys";
@@ -24,7 +25,7 @@ public final class KeyedCount implements Job {
 
   private static final int MOST = 1_000;
 
-  /** Of the 64-bit finalizer of MurmurHash3 (A. Appleby, public domain). */
+  /** A constant from the 64-bit finalizer of MurmurHash3 (A. Appleby, public domain). */
   private static final long MIX = 0xff51afd7ed558ccdL;
 
   @Override
@@ -48,14 +49,14 @@ public final class KeyedCount implements Job {
     return Math.floorMod(mixed ^ mixed >>> 33, keys);
   }
 
-  /** Counts, and notes in a file when. */
+  /** Counts the records of each key, and reports each record to a {@link ProgressFile}. */
   static final class Count implements KeyedOperator<Long, Long, Long> {
     private final Path directory;
 
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
     private ValueState<Long> count;
 
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
     private ProgressFile progress;
 
     Count(Path directory) {

@@ -4,24 +4,30 @@ import io.cairn.cli.cluster.ClusterPlan;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** How long a kill is felt by the count, which runs at a rate and with a checkpoint each second. */
+/**
+ * Measures how long processing is interrupted when the leader or an agent is killed. The job is
+ * {@link KeyedCount}, at a fixed rate and with a checkpoint every second.
+ */
 final class Kills {
   private static final int SLOTS = 8;
   private static final int PARALLELISM = 2;
   private static final long INTERVAL_MILLIS = 1_000;
 
-  /** An election takes half a second; so much of the time after the kill is looked at. */
+  /**
+   * The period after the kill that is searched for pauses. An election takes only half a second.
+   */
   private static final long LOOKED_AT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final RuntimeSettings settings;
 
   /**
-   * What was measured, in milliseconds.
+   * The result of the measurement, in milliseconds.
    *
-   * @param agentRestart from the start of the new agent to the first record of its last task
-   * @param agentKill the same from the kill on
-   * @param leaderGap longest time between two records of one task around the kill of the leader
-   * @param calmGap the same over as long a time before it
+   * @param agentRestart the time from starting the new agent until each of its tasks has processed
+   *     a record
+   * @param agentKill the time from the kill until each task has processed a record
+   * @param leaderGap the longest pause between two records of a task after the leader was killed
+   * @param calmGap the longest such pause in an equally long period before the kill
    */
   record Felt(double agentRestart, double agentKill, double leaderGap, double calmGap) {}
 

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What an agent with gigabytes of state takes: memory, and uploads for what has changed. See {@link
- * RandomPages}.
+ * Measures an agent with gigabytes of state: how much memory it uses, and how much it uploads
+ * compared with what has changed. The job is {@link RandomPages}.
  */
 final class LargeState {
   private static final String JOB = "random-pages";
@@ -31,12 +31,13 @@ final class LargeState {
   private final int minutes;
 
   /**
-   * What was measured.
+   * The result of the measurement.
    *
-   * @param mostResident of the agent, in bytes
-   * @param allowed heap and state memory
-   * @param uploadedOverWritten of each checkpoint
-   * @param mostHeldOverState what a checkpoint refers to
+   * @param mostResident the agent's peak resident memory in bytes
+   * @param allowed the agent's configured heap plus its state memory, in bytes
+   * @param uploadedOverWritten for each checkpoint, the ratio of uploaded bytes to the bytes that
+   *     the job wrote
+   * @param mostHeldOverState the highest ratio of a checkpoint's size to the size of the live state
    */
   record Taken(
       long mostResident,
@@ -54,11 +55,12 @@ final class LargeState {
     try (MeasuredCluster cluster =
         MeasuredCluster.start(ClusterPlan.Store.FILE, 1, SLOTS, settings)) {
       fill(cluster, stateBytes, Map.of());
-      return watch(cluster, newest(cluster).path("id").asLong() + 2); // the last of the filling
+      // Skip the last checkpoints of the filling phase.
+      return watch(cluster, newest(cluster).path("id").asLong() + 2);
     }
   }
 
-  /** Submits the job and waits until it has its state. */
+  /** Submits the job and waits until its state has nearly reached this size. */
   static void fill(MeasuredCluster cluster, long stateBytes, Map<String, String> more)
       throws IOException, InterruptedException {
     Map<String, String> arguments = new HashMap<>(more);

@@ -24,7 +24,11 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Three coordinators and some agents, each a process, with one job that counts. Of one thread. */
+/**
+ * A cluster for the runtime benchmarks, with three coordinators and some agents as separate
+ * processes. It can submit and control one job, which is {@link KeyedCount} by default. This class
+ * is not thread-safe.
+ */
 final class MeasuredCluster implements Closeable {
   private static final String NAME = "keyed-count";
   private static final Duration BOUND = Duration.ofSeconds(90);
@@ -34,7 +38,10 @@ final class MeasuredCluster implements Closeable {
 
   private final LocalCluster cluster;
 
-  /** One for all calls: each client has threads of its own, on the cores that are measured. */
+  /**
+   * All calls share one client, because each client has its own threads, which would compete with
+   * the measured processes.
+   */
   private final AdminClient admin;
 
   private final List<ProgressFile> progress = new ArrayList<>();
@@ -45,16 +52,16 @@ final class MeasuredCluster implements Closeable {
     this.admin = cluster.admin();
   }
 
-  /** What is waited for. */
+  /** A condition to poll. */
   @FunctionalInterface
   interface Condition {
     boolean holds() throws InterruptedException;
   }
 
   /**
-   * Starts the processes.
+   * Starts the cluster on the loopback address.
    *
-   * @param slots of each agent
+   * @param slots the number of slots of each agent
    */
   static MeasuredCluster start(
       ClusterPlan.Store store, int agents, int slots, RuntimeSettings settings)
@@ -62,7 +69,7 @@ final class MeasuredCluster implements Closeable {
     return start(store, agents, slots, settings, Surroundings.loopback());
   }
 
-  /** The same in other surroundings. */
+  /** Starts the cluster in the given surroundings, for example with an {@link OlderRelease}. */
   static MeasuredCluster start(
       ClusterPlan.Store store,
       int agents,
@@ -89,16 +96,19 @@ final class MeasuredCluster implements Closeable {
   }
 
   /**
-   * Submits the count and waits until each of its tasks has processed a record.
+   * Submits {@link KeyedCount} and waits until each counting task has processed a record.
    *
-   * @param rate of all sources together; 0: as fast as it goes
+   * @param rate the records per second of all sources together, or 0 for no limit
    */
   void submit(int parallelism, long keys, long rate, long intervalMillis)
       throws IOException, InterruptedException {
     submit(KeyedCount.class, parallelism, keys, rate, intervalMillis);
   }
 
-  /** The same with another job that takes the same arguments. */
+  /**
+   * Submits a job that takes the same arguments as {@link KeyedCount}, and waits until it processes
+   * records.
+   */
   void submit(Class<? extends Job> job, int parallelism, long keys, long rate, long intervalMillis)
       throws IOException, InterruptedException {
     Path directory = cluster.directory().resolve("progress");
@@ -121,12 +131,12 @@ final class MeasuredCluster implements Closeable {
     await("every task to process", () -> progress.stream().allMatch(p -> p.records() > 0));
   }
 
-  /** What the tasks have noted, one for each that counts. */
+  /** Returns the progress file of each counting task. */
   List<ProgressFile> progress() {
     return progress;
   }
 
-  /** Records of all tasks together, since the attempt began. */
+  /** Returns how many records all tasks together have processed in the current attempt. */
   long records() {
     return progress.stream().mapToLong(ProgressFile::records).sum();
   }
@@ -138,12 +148,12 @@ final class MeasuredCluster implements Closeable {
     var unused = admin.post("jobs/" + NAME + "/checkpointing/" + (on ? "resume" : "pause"), body);
   }
 
-  /** Changes how often the job is checkpointed. */
+  /** Changes the job's checkpoint interval. */
   void checkpointEvery(long intervalMillis) throws InterruptedException {
     set("intervalMillis", intervalMillis);
   }
 
-  /** Changes a setting of the job's checkpoints. */
+  /** Changes one of the job's settings. */
   void set(String setting, long value) throws InterruptedException {
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");
@@ -151,17 +161,17 @@ final class MeasuredCluster implements Closeable {
     var unused = admin.post("jobs/" + jobId + "/settings", body);
   }
 
-  /** The newest checkpoints, newest first. */
+  /** Returns the most recent checkpoints, newest first. */
   JsonNode checkpoints(int limit) throws InterruptedException {
     return admin.get("jobs/" + NAME + "/checkpoints?limit=" + limit).path("checkpoints");
   }
 
-  /** How many checkpoints are COMPLETED, of all. */
+  /** Returns how many checkpoints the job has completed in total. */
   long completed() throws InterruptedException {
     return admin.get("jobs/" + NAME).path("counts").path("completed").asLong();
   }
 
-  /** Asks for a checkpoint now; its id. */
+  /** Triggers a checkpoint and returns its id. */
   long trigger() throws InterruptedException {
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     body.put("requestId", UUID.randomUUID().toString()).put("mode", "incremental");
@@ -173,7 +183,9 @@ final class MeasuredCluster implements Closeable {
   }
 
   /**
-   * In bytes: {@code VmRSS} is what the first agent has resident, {@code VmHWM} the most it had.
+   * Returns the first agent's memory use in bytes.
+   *
+   * @param kind {@code VmRSS} for the current resident memory, or {@code VmHWM} for its peak
    */
   long memoryOfAgent(String kind) throws IOException {
     Path status = Path.of("/proc/" + cluster.pids().get(cluster.agents().get(0)) + "/status");
@@ -183,7 +195,7 @@ final class MeasuredCluster implements Closeable {
         .sum();
   }
 
-  /** The coordinator that leads. */
+  /** Returns the id of the leader. */
   String leader() throws InterruptedException {
     return admin.get("cluster").path("leader").path("id").asText("");
   }
@@ -200,18 +212,24 @@ final class MeasuredCluster implements Closeable {
     return jobId;
   }
 
-  /** Waits on a condition, which may fail to be read while there is no leader. */
+  /**
+   * Polls until a condition holds. A failed admin request counts as "not yet", because there may be
+   * no leader.
+   */
   void await(String what, Condition condition) throws IOException, InterruptedException {
     await(what, POLL_MILLIS, condition);
   }
 
-  /** The same, asking less often. */
+  /** Polls at the given interval until a condition holds. */
   void await(String what, int pollMillis, Condition condition)
       throws IOException, InterruptedException {
     await(what, pollMillis, condition, BOUND.toSeconds());
   }
 
-  /** The same, for so long at most. */
+  /**
+   * Polls at the given interval until a condition holds, and fails after the given number of
+   * seconds.
+   */
   void await(String what, int pollMillis, Condition condition, long seconds)
       throws IOException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);

@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Loopback, where all processes run an older release. */
+/** Makes all processes of a local cluster run an older release, by replacing their class path. */
 final class OlderRelease extends Loopback {
   private final Path libraries;
 
-  /** {@code libraries}: a directory with all its jars. */
+  /** Takes the directory that contains all jars of the older release. */
   OlderRelease(Path libraries) {
     this.libraries = libraries;
   }

@@ -9,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What millions of open windows cost an agent: memory, and time until it processes after a kill.
+ * Measures an agent with millions of open windows: how much memory it uses, and how soon it
+ * processes records again after a kill.
  */
 record OpenWindows(RuntimeSettings settings) {
   private static final long MANY_KEYS = 10_000_000;

@@ -8,13 +8,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * What one task has processed, in memory that the agent's process and the measuring one share. The
- * task writes, the other reads at any time; times are {@link System#nanoTime}, which on Linux is
- * one clock for all processes.
+ * A memory-mapped file through which a task reports its progress to the benchmark's process. The
+ * task writes the file, and the benchmark may read it at any time. Times come from {@link
+ * System#nanoTime}, which on Linux is the same clock in all processes.
  *
- * <p>All numbers have 8 bytes: records processed since the last {@link #begin}, how often it has
- * begun, time of the first record since, time of the newest one, number of pauses, and for each of
- * the last {@value #PAUSES} pauses its begin and its end.
+ * <p>The file holds these numbers, each of 8 bytes:
+ *
+ * <ol>
+ *   <li>the records processed since the last call of {@link #begin};
+ *   <li>the number of calls of {@code begin};
+ *   <li>the times of the first and of the newest record since that call;
+ *   <li>the number of pauses between records;
+ *   <li>the start and the end of each of the last {@value #PAUSES} pauses.
+ * </ol>
  */
 final class ProgressFile {
   private static final int RECORDS = 0;
@@ -26,7 +32,7 @@ final class ProgressFile {
   private static final int PAUSES = 4_096;
   private static final int PAUSE_BYTES = 16;
 
-  /** A shorter time between two records is no pause. */
+  /** A gap between two records counts as a pause only if it is longer than this. */
   private static final long LEAST_PAUSE_NANOS = 3_000_000;
 
   private final MappedByteBuffer memory;
@@ -50,7 +56,7 @@ final class ProgressFile {
     }
   }
 
-  /** A task begins. */
+  /** Records that a new attempt of the task has started. */
   void begin() {
     memory.putLong(FIRST, 0);
     memory.putLong(RECORDS, 0);
@@ -79,12 +85,14 @@ final class ProgressFile {
     return memory.getLong(RECORDS);
   }
 
-  /** How many attempts of the task have begun. */
+  /** Returns how many attempts of the task have started. */
   long begun() {
     return memory.getLong(BEGUN);
   }
 
-  /** When the attempt processed its first record; 0: it has not yet. */
+  /**
+   * Returns when the current attempt processed its first record, or 0 if it has not done so yet.
+   */
   long firstRecordNanos() {
     return memory.getLong(FIRST);
   }
@@ -93,7 +101,10 @@ final class ProgressFile {
     return memory.getLong(NEWEST);
   }
 
-  /** The longest pause that has a part between two times; one that has not ended is none. */
+  /**
+   * Returns the length of the longest pause that overlaps the given period. A pause that has not
+   * ended yet is ignored.
+   */
   long longestPauseNanos(long from, long until) {
     long count = memory.getLong(PAUSE_COUNT);
     long longest = 0;

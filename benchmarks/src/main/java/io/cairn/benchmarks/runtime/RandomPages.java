@@ -21,17 +21,21 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state of a fixed size, a kilobyte for each key. It is filled first; then keys are read and
- * written anew, at random and at a steady rate. If asked to, it reads others as fast as it goes.
+ * A job with a large state of fixed size. Each key has one value of a kilobyte, called a page. The
+ * job first writes all pages. Then it reads and rewrites random pages at a steady rate. Optionally,
+ * it also reads random pages as fast as it can.
  */
 public final class RandomPages implements Job {
-  /** How many keys there are, in all. */
+  /** The argument that sets the total number of pages. */
   static final String PAGES = "pages";
 
-  /** Pages a second that are read and written, of all sources together. */
+  /** The argument that sets how many pages are rewritten per second, in total. */
   static final String RATE = "rate";
 
-  /** A directory for a {@link ProgressFile} of each task, which counts pages that are only read. */
+  /**
+   * The argument that enables the additional reads. Its value is the directory in which each task
+   * counts these reads in a {@link ProgressFile}.
+   */
   static final String READS = "reads";
 
   static final int PARALLELISM = 2;
@@ -52,7 +56,10 @@ public final class RandomPages implements Job {
             .process("pages", PARALLELISM, () -> new Pages(reads), Serializers.longs());
   }
 
-  /** Numbers of pages to write; the complement of one to read. */
+  /**
+   * Emits the number of each page to write. For a page that is only read, it emits the bitwise
+   * complement of the number.
+   */
   private static final class Numbers implements Source<Long> {
     private static final int MOST = 64;
 
@@ -116,7 +123,7 @@ public final class RandomPages implements Job {
     private final String directory;
     private @Nullable ProgressFile reads;
 
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
     private ValueState<byte[]> page;
 
     Pages(String directory) {

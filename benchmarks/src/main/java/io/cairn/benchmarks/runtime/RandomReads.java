@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How many pages a second are read at random while others are written and checkpoints go on, see
- * {@link RandomPages}: by this release and by an older one in turn, each alone on the machine.
+ * Measures how many random pages per second {@link RandomPages} reads while it also writes pages
+ * and takes checkpoints. This release and an older one take turns, so that each has the machine to
+ * itself.
  */
 final class RandomReads {
   private final RuntimeSettings settings;
@@ -20,10 +21,10 @@ final class RandomReads {
   private final Path olderLibraries;
 
   /**
-   * Reads a second of each round.
+   * The reads per second in each round.
    *
-   * @param older of the older release
-   * @param present of this one
+   * @param older the rates of the older release
+   * @param present the rates of this release
    */
   record Taken(List<Long> older, List<Long> present) {
     double presentOverOlder() {
@@ -35,7 +36,10 @@ final class RandomReads {
     }
   }
 
-  /** {@code olderLibraries}: a directory with all jars of the older release. */
+  /**
+   * Creates the benchmark. {@code olderLibraries} is a directory with all jars of the older
+   * release.
+   */
   RandomReads(RuntimeSettings settings, int gigabytes, int minutes, Path olderLibraries) {
     this.settings = settings;
     this.stateBytes = gigabytes * 1_000_000_000L;

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 
-/** How much input is processed again after kills, by a job that has a goal for that and grows. */
+/**
+ * Tests whether a job with growing state meets its recovery goal. The benchmark kills the agent
+ * repeatedly, and measures how much input the job has to process again.
+ */
 final class RecoveryGoal {
   static final long GOAL_MILLIS = 30_000;
 
@@ -23,7 +26,10 @@ final class RecoveryGoal {
   private static final long TIMEOUT_MILLIS = 600_000;
   private static final long BOUND_SECONDS = 300;
 
-  /** Of each source; with the state of a record, and this many kills, it comes to a gigabyte. */
+  /**
+   * The records per second of each source instance. With the default number of kills, the state
+   * grows to a gigabyte.
+   */
   private static final long RATE = 1_100;
 
   private static final int POLL_MILLIS = 50;
@@ -31,11 +37,12 @@ final class RecoveryGoal {
   private final RuntimeSettings settings;
 
   /**
-   * What was measured.
+   * The result of the measurement.
    *
-   * @param replayMillis of each source after each kill
-   * @param stateBytes of the last checkpoint
-   * @param paces what the job said of its checkpoints before each kill
+   * @param replayMillis how many milliseconds of input each source instance replayed after each
+   *     kill
+   * @param stateBytes the size of the last checkpoint
+   * @param paces the reason that the job gave for its checkpoint interval before each kill
    */
   record Taken(List<Long> replayMillis, long stateBytes, List<String> paces) {}
 
@@ -87,7 +94,7 @@ final class RecoveryGoal {
 
   private void submit(MeasuredCluster cluster, Path directory)
       throws IOException, InterruptedException {
-    long half = RATE * GOAL_MILLIS / 1_000 * settings.kills() / 4; // a kill comes after some 17 s
+    long half = RATE * GOAL_MILLIS / 1_000 * settings.kills() / 4; // Kills are about 17 s apart.
     var unused =
         new JobSubmission(
                 JobJar.of(GrowingState.class, cluster.processes().directory()),
@@ -122,7 +129,7 @@ final class RecoveryGoal {
         BOUND_SECONDS);
   }
 
-  /** How often each source has begun again. */
+  /** Returns how many restarts all source instances have recorded. */
   private static int restored(Path directory) {
     try {
       int least = Integer.MAX_VALUE;

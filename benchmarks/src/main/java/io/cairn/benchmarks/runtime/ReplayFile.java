@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When a source came where, and so how much input its next attempt reads again. The operating
- * system has what was written when the process is killed; times are {@link System#nanoTime}, which
- * on Linux is one clock for all processes.
+ * Logs when a source instance reached each position. From that log, the next attempt computes how
+ * much input it has to read again.
+ *
+ * <p>Writes are unbuffered, so they survive a kill of the process. Times come from {@link
+ * System#nanoTime}, which on Linux is the same clock in all processes.
  */
 final class ReplayFile {
   private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -29,9 +31,10 @@ final class ReplayFile {
   }
 
   /**
-   * An attempt begins there: notes what it reads again, in milliseconds of the last one's time.
+   * Starts the log of a new attempt. If there was a previous attempt, first records for how many
+   * milliseconds it had run beyond {@code position}.
    *
-   * @param position 0: it begins with nothing
+   * @param position the restored position, or 0 if the attempt starts from the beginning
    */
   static ReplayFile open(Path directory, int instance, long position) throws IOException {
     Files.createDirectories(directory);
@@ -78,7 +81,7 @@ final class ReplayFile {
     file.close();
   }
 
-  /** Of each attempt but the first, in milliseconds. */
+  /** Returns how many milliseconds of input were replayed after each restart. */
   static List<Long> replays(Path directory, int instance) throws IOException {
     Path path = directory.resolve(REPLAYS + instance);
     List<Long> replays = new ArrayList<>();

@@ -18,7 +18,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code bin/bench runtime}. */
+/**
+ * The command {@code bin/bench runtime}, which measures jobs on clusters of real processes. It
+ * parses the options, runs the selected benchmarks and reports their results.
+ */
 @Command(
     name = "runtime",
     description = {
@@ -44,7 +47,7 @@ public final class RuntimeCommand implements Callable<Integer> {
           "count");
 
   @Spec
-  @SuppressWarnings("NullAway.Init") // set by picocli
+  @SuppressWarnings("NullAway.Init") // picocli sets this field.
   private CommandSpec spec;
 
   @Mixin private final ReportOptions output = new ReportOptions();

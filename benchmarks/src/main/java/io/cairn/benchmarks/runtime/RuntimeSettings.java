@@ -1,19 +1,21 @@
 package io.cairn.benchmarks.runtime;
 
 /**
- * What the suite is asked to do.
+ * The settings of a run of the runtime suite. A <em>window</em> here is a period in which
+ * throughput is measured.
  *
- * @param rounds pairs of windows, one with checkpoints and one without
- * @param seconds of each window
- * @param warmupSeconds before the first window
- * @param keys how many there are
- * @param agents over which the two tasks of each kind are spread
- * @param rate records per second of the measurements of kills
- * @param shuffleTasks of the job whose checkpoints are timed; half of them read from all others
- * @param kills how many a job with a goal for recovery lives through
- * @param checkpoints how many are timed
- * @param heapMegabytes of each agent
- * @param agentOption one more option for the agents' JVMs; empty: none
+ * @param rounds the number of pairs of windows, one with checkpoints and one without
+ * @param seconds the length of each window
+ * @param warmupSeconds the warm-up before the first window
+ * @param keys the number of distinct keys
+ * @param agents the number of agents for the throughput benchmarks
+ * @param rate the records per second in the kill benchmarks
+ * @param shuffleTasks the number of tasks in the shuffle benchmark; each task of one half reads
+ *     from all tasks of the other half
+ * @param kills the number of kills in the recovery goal benchmark
+ * @param checkpoints the number of checkpoints to time
+ * @param heapMegabytes the heap size of each agent
+ * @param agentOption an additional option for the agents' JVMs, or empty for none
  */
 record RuntimeSettings(
     int rounds,

@@ -6,16 +6,25 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How long a checkpoint of many tasks takes, each of which reads from many others. */
+/**
+ * Measures the duration of checkpoints in a job with a wide shuffle, in which each of many tasks
+ * reads from many others.
+ */
 final class ShuffleCheckpoints {
   private static final int AGENTS = 2;
   private static final int RECORDS_PER_SECOND = 1_000;
   private static final int KEYS = 1_000;
 
-  /** Some 40 s: before that the compilers of five processes are a third of what is measured. */
+  /**
+   * The number of warm-up checkpoints, which take about 40 s. Before that, JIT compilation in the
+   * five processes accounts for a third of the measured time.
+   */
   private static final int WARMUP = 400;
 
-  /** The leader's clock counts, so to ask more often would only take from what is measured. */
+  /**
+   * The leader measures the durations. Polling more often would add no precision, and would take
+   * processor time from the cluster.
+   */
   private static final int POLL_MILLIS = 50;
 
   private final RuntimeSettings settings;
@@ -24,7 +33,10 @@ final class ShuffleCheckpoints {
     this.settings = settings;
   }
 
-  /** From trigger to COMPLETED by the leader's clock, in milliseconds, ascending. */
+  /**
+   * Returns the checkpoints' durations in milliseconds, as the leader measured them, in ascending
+   * order.
+   */
   List<Long> measure() throws IOException, InterruptedException {
     int parallelism = settings.shuffleTasks() / 2;
     List<Long> millis = new ArrayList<>();

@@ -17,11 +17,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sources as fast as they can, a count for each key, and a sink that takes so many records a second
- * and drops them: everything before it waits for it.
+ * A job that is always under backpressure. Its sources emit as fast as they can, and an operator
+ * counts the records by key. The sink accepts records at a limited rate and discards them.
  */
 public final class SlowSink implements Job {
-  /** Of all sinks together; 0: all that comes. */
+  /**
+   * The argument that sets the records per second of all sink instances together, or 0 for no
+   * limit.
+   */
   static final String RATE = "rate";
 
   private static final int PARALLELISM = 2;
@@ -41,7 +44,7 @@ public final class SlowSink implements Job {
   }
 
   private static final class Count implements KeyedOperator<Long, Long, Long> {
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets this field before any use.
     private ValueState<Long> count;
 
     @Override

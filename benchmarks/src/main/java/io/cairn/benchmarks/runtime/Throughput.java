@@ -8,20 +8,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Records per second of the keyed count without checkpoints and with one each second, in windows
- * that alternate within one run of one job: what else the machine does meets both.
+ * Measures how checkpoints affect the throughput of {@link KeyedCount}.
+ *
+ * <p>A <em>window</em> here is a period in which throughput is measured. Windows with and without
+ * the compared feature alternate within one run of the job. Thus any other load on the machine
+ * affects both kinds equally.
  */
 final class Throughput {
   private static final long INTERVAL_MILLIS = 1_000;
 
   /**
-   * Before the first window: what is done once a second would else be interpreted for an hour, in
-   * five processes on the cores that are measured.
+   * The checkpoint interval during the warm-up. At one checkpoint per second, the checkpoint code
+   * of the five processes would stay interpreted for an hour, and distort the measurement.
    */
   private static final long WARMUP_INTERVAL_MILLIS = 100;
 
   /**
-   * A window "with checkpoints" counts only if so many were completed each second. With fewer,
+   * A window with checkpoints counts only if at least this many completed per second. With fewer,
    * checkpoints would look cheaper than they are.
    */
   private static final double LEAST_COMPLETED_PER_SECOND = 0.95;
@@ -37,19 +40,21 @@ final class Throughput {
   private final RuntimeSettings settings;
   private final Compared compared;
 
-  /** What every other window is without. */
+  /** The feature that is switched off in every other window. */
   enum Compared {
     CHECKPOINTS,
-    /** Checkpoints are taken in all windows. */
+    /**
+     * All windows have checkpoints, but only every other window allows them to become unaligned.
+     */
     OVERTAKING_BARRIERS
   }
 
   /**
-   * A window.
+   * The measurements of one window.
    *
-   * @param checkpoints whether it is with what is compared
-   * @param completedPerSecond checkpoints that became COMPLETED in it
-   * @param toldPercent what they cost, as the job tells
+   * @param checkpoints whether the compared feature was switched on
+   * @param completedPerSecond how many checkpoints completed per second
+   * @param toldPercent the cost of checkpoints in percent, as the job itself reports it
    */
   record Window(
       boolean checkpoints, double recordsPerSecond, double completedPerSecond, double toldPercent) {
@@ -77,7 +82,7 @@ final class Throughput {
     try (MeasuredCluster cluster =
         MeasuredCluster.start(store, settings.agents(), SLOTS, settings)) {
       cluster.submit(PARALLELISM, settings.keys(), 0, WARMUP_INTERVAL_MILLIS);
-      // By then nearly every key has a count, as it has in a job that runs for long.
+      // Wait until nearly every key has a count, as in a long-running job.
       cluster.await(
           "each key to be seen",
           () -> cluster.records() > WARMUP_RECORDS_PER_KEY * settings.keys());
@@ -85,7 +90,7 @@ final class Throughput {
       System.err.printf("  %d checkpoints before%n", cluster.completed());
       cluster.checkpointEvery(INTERVAL_MILLIS);
       for (int round = 0; round < settings.rounds(); round++) {
-        // Which comes first changes, since the job grows faster all the time.
+        // Alternate the order within a pair, because the job keeps getting faster.
         boolean withFirst = round % 2 == 1;
         windows.add(next(cluster, withFirst));
         windows.add(next(cluster, !withFirst));
@@ -142,7 +147,9 @@ final class Throughput {
     return window;
   }
 
-  /** What checkpoints cost, as the job tells; NaN without a window that counts. */
+  /**
+   * Returns the mean cost of checkpoints that the job itself reported, or NaN if no window counts.
+   */
   static double toldPercent(List<Window> windows) {
     return windows.stream()
         .filter(w -> w.checkpoints() && w.counts())
@@ -151,7 +158,10 @@ final class Throughput {
         .orElse(Double.NaN);
   }
 
-  /** Of the pairs of windows: with what is compared over without. */
+  /**
+   * Returns the median, over all pairs of windows, of the throughput with the feature divided by
+   * the throughput without it.
+   */
   static double medianRatio(List<Window> windows) {
     double[] ratios = new double[windows.size() / 2];
     for (int pair = 0; pair < ratios.length; pair++) {
@@ -166,7 +176,7 @@ final class Throughput {
     return (ratios[(ratios.length - 1) / 2] + ratios[ratios.length / 2]) / 2;
   }
 
-  /** Mean of the windows of one kind that count; NaN without one. */
+  /** Returns the mean throughput of the windows of one kind, or NaN if none of them counts. */
   static double mean(List<Window> windows, boolean checkpoints) {
     return windows.stream()
         .filter(w -> w.checkpoints() == checkpoints && w.counts())

@@ -15,7 +15,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * As {@link KeyedCount}, in one task, and in windows of a day that never ends. Keys come in turn.
+ * A variant of {@link KeyedCount} for the {@link OpenWindows} benchmark. One task counts records in
+ * tumbling windows of a day, which never close during a run. The records cycle through the keys.
  */
 public final class WindowedCount implements Job {
   @Override
@@ -33,7 +34,7 @@ public final class WindowedCount implements Job {
                 "count", 1, Aggregates.sum(one), (key, window, sum) -> sum, Serializers.longs());
   }
 
-  /** Each record counts 1, and is noted in a file. */
+  /** Maps each record to 1 for the sum, and reports the record to a {@link ProgressFile}. */
   private static final class Noted implements ToLongFunction<Long> {
     private final Path directory;
     private @Nullable ProgressFile progress;

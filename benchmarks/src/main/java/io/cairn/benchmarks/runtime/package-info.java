@@ -1,6 +1,7 @@
 /**
- * The suite {@code runtime}: how fast a keyed count is with and without checkpoints, how quick a
- * checkpoint of many tasks, and how long a kill is felt, in clusters of real processes.
+ * The benchmark suite {@code runtime}, which runs jobs on clusters of real processes. It measures
+ * throughput with and without checkpoints, the duration of checkpoints, the cost of large state,
+ * and recovery after kills.
  *
  * <p>Begin reading at {@link io.cairn.benchmarks.runtime.RuntimeCommand}.
  */

@@ -9,33 +9,39 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /**
- * What the parts of the suite share.
+ * The resources and timing methods that the benchmarks of the storage suite share.
  *
- * @param hdfs the root of the file system
- * @param work a directory on the local disk
- * @param rounds of each comparison
+ * @param hdfs the root URI of HDFS
+ * @param work a working directory on the local disk
+ * @param rounds how often each comparison is repeated
  */
 record Bench(
     URI hdfs, Path work, HostMemory memory, BenchTasks tasks, int rounds, BenchReport report) {
-  /** Before those that count: code is compiled, and the machine has its memory. */
+  /**
+   * The number of rounds before those that count. They let the JIT compiler run, and let a virtual
+   * machine get its memory from the host.
+   */
   static final int ROUNDS_OF_WARMUP = 3;
 
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double MIB = 1 << 20;
 
-  /** Something that takes time. */
+  /** An action to time. */
   @FunctionalInterface
   interface Work {
     void run() throws Exception;
   }
 
-  /** Seconds that it takes. What is dirty in the page cache is written before. */
+  /** Flushes the page cache to the disk, and then returns how many seconds the action takes. */
   static double seconds(Work work) throws Exception {
     settle();
     return timed(work);
   }
 
-  /** The same for work that writes so many bytes to the local disk; see {@link HostMemory}. */
+  /**
+   * Times an action that writes this many bytes to the local disk. First secures enough memory for
+   * the page cache; {@link HostMemory} explains why.
+   */
   double secondsOfWriting(long bytes, Work work) throws Exception {
     settle();
     memory.fetch(bytes);
@@ -52,7 +58,7 @@ record Bench(
     return bytes / MIB / seconds;
   }
 
-  /** The value that so much of all is below or at: 0.5 is the median. */
+  /** Returns a quantile by the nearest-rank method. A share of 0.5 gives the median. */
   static double quantile(double[] values, double share) {
     double[] sorted = values.clone();
     Arrays.sort(sorted);
@@ -64,14 +70,16 @@ record Bench(
     return quantile(values, 0.5);
   }
 
-  /** Seconds until all that is dirty in the page cache is on the disk. */
+  /** Flushes the page cache to the disk, and returns how many seconds that took. */
   static double secondsOfSync() throws IOException, InterruptedException {
     long begun = System.nanoTime();
     settle();
     return (System.nanoTime() - begun) / NANOS_PER_SECOND;
   }
 
-  /** Lets no measurement pay for what the one before it left dirty. */
+  /**
+   * Flushes the page cache, so that a measurement does not pay for the writes of the previous one.
+   */
   private static void settle() throws IOException, InterruptedException {
     Launch.of("sync").run(Duration.ofMinutes(30)).requireSuccess();
   }

@@ -17,12 +17,15 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One task with values of 1,000 bytes that do not compress. Of one thread at a time. */
+/**
+ * The keyed state of one simulated task. Each value is 1,000 bytes of incompressible data. This
+ * class is not thread-safe.
+ */
 final class BenchTask implements AutoCloseable {
   private static final int KEY_GROUPS = 128;
   private static final int VALUE_BYTES = 1000;
 
-  /** Key, key group and RocksDB's own bytes beside a value. */
+  /** The size of an entry: its value, plus the key, the key group and RocksDB's overhead. */
   private static final int ROW_BYTES = VALUE_BYTES + 30;
 
   private static final long BETWEEN_UPDATES_NANOS = 500_000;
@@ -55,7 +58,10 @@ final class BenchTask implements AutoCloseable {
     return "bench/" + index;
   }
 
-  /** What the next snapshot may refer to. */
+  /**
+   * Returns the uploaded snapshot on which the next incremental snapshot builds, or null if there
+   * is none.
+   */
   @Nullable StoredSnapshot base() {
     return base;
   }
@@ -64,7 +70,7 @@ final class BenchTask implements AutoCloseable {
     base = now;
   }
 
-  /** Writes new keys of so many bytes together. */
+  /** Adds keys until the state has about this many bytes. */
   void fill(long bytes) {
     long rows = bytes / ROW_BYTES;
     for (long i = 0; i < rows; i++) {
@@ -73,7 +79,10 @@ final class BenchTask implements AutoCloseable {
     keys = rows;
   }
 
-  /** Gives keys new values until it was a share of them since the last barrier. */
+  /**
+   * Updates random keys until the number of updates since the last barrier is this share of all
+   * keys.
+   */
   void update(double share) {
     long rows = (long) (keys * share);
     for (; updatedSinceBarrier < rows; updatedSinceBarrier++) {
@@ -91,9 +100,10 @@ final class BenchTask implements AutoCloseable {
   }
 
   /**
-   * Goes on giving keys new values, so great a share of them each second, until something is done.
+   * Updates random keys at a steady rate until {@code done} returns true.
    *
-   * @return how long the writes that took longer than a millisecond took, in milliseconds
+   * @param sharePerSecond the share of all keys to update each second
+   * @return the total duration, in milliseconds, of the writes that took longer than a millisecond
    */
   double updateUntil(BooleanSupplier done, double sharePerSecond) {
     long begun = System.nanoTime();
@@ -117,18 +127,21 @@ final class BenchTask implements AutoCloseable {
     return held;
   }
 
-  /** How long its writes have waited for snapshots so far, in milliseconds. */
+  /** Returns how many milliseconds the task's writes have waited for snapshots so far. */
   double waitedMillis() {
     return store.waitedForSnapshotsNanos() / 1e6;
   }
 
-  /** The same as {@link #updateUntil} for so many milliseconds. */
+  /** Works like {@link #updateUntil}, but runs for a fixed time. */
   double updateFor(double millis, double sharePerSecond) {
     long until = System.nanoTime() + (long) (millis * 1e6);
     return updateUntil(() -> System.nanoTime() - until >= 0, sharePerSecond);
   }
 
-  /** Keys are numbers of this task's own; those of foreign key groups are left out. */
+  /**
+   * Writes a random value for the key with this number. Each key is salted so that it falls into
+   * one of this task's key groups.
+   */
   private void put(long number) {
     byte[] key = ownKey(number);
     byte[] value = new byte[VALUE_BYTES];

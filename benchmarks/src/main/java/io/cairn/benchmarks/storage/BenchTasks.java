@@ -25,7 +25,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** The tasks of one agent, with keyed state, the agent's uploader and its blob store. */
+/**
+ * Simulates one agent for the storage benchmarks. It has tasks with keyed state, an uploader and a
+ * blob store.
+ */
 final class BenchTasks implements AutoCloseable {
   static final int COUNT = 2;
   static final String AGENT = "a1";
@@ -45,7 +48,7 @@ final class BenchTasks implements AutoCloseable {
     this.uploader = new SegmentUploader(blobs, UploadSettings.ofBytesPerSecond(0));
   }
 
-  /** Opens the tasks and gives them so much state together. */
+  /** Opens the tasks and fills them with {@code mib} MiB of state in total. */
   static BenchTasks fill(Path directory, int mib, URI hdfs) throws Exception {
     Files.createDirectories(directory);
     BlobStore blobs = BlobStores.open(hdfs.resolve("/cairn"), Map.of("dfs.replication", "1"));
@@ -71,7 +74,7 @@ final class BenchTasks implements AutoCloseable {
     return tasks;
   }
 
-  /** A local snapshot of each task. */
+  /** Takes a local snapshot of each task. */
   List<Taken> snapshot() throws Exception {
     checkpoint++;
     long id = checkpoint;
@@ -79,12 +82,14 @@ final class BenchTasks implements AutoCloseable {
         task -> new Taken(task, task.snapshot(directory.resolve("c" + id + "-" + task.index()))));
   }
 
-  /** A snapshot of one task. */
+  /** A task and its local snapshot. */
   record Taken(BenchTask task, LocalSnapshot local) {}
 
   /**
-   * Takes a local snapshot of each task and uploads it; each upload begins when its task's snapshot
-   * is complete on this disk. Until then the task goes on updating this share of its keys a second.
+   * Takes a local snapshot of each task and uploads it. Each upload starts as soon as its snapshot
+   * is complete on the local disk. Until then, the task keeps updating its keys.
+   *
+   * @param sharePerSecond the share of its keys that a task updates each second
    */
   List<Uploaded> checkpoint(String jobRoot, double sharePerSecond) throws Exception {
     checkpoint++;
@@ -124,13 +129,14 @@ final class BenchTasks implements AutoCloseable {
   }
 
   /**
-   * What a local stage costs a task, in milliseconds.
+   * How much a task is delayed by the local stage of a checkpoint, which writes the snapshot to the
+   * local disk. All values are in milliseconds.
    *
-   * @param barrier its thread was held up at the barrier
-   * @param waits of its writes for the stage
-   * @param slow writes that it made until the stage was over took, those longer than one: waits for
-   *     the stage, for RocksDB, and for a processor
-   * @param stage from the barrier until the snapshot was durable
+   * @param barrier how long the task's thread was blocked at the barrier
+   * @param waits how long the task's writes waited for the local stage
+   * @param slow the total duration of the writes during the stage that took over a millisecond. It
+   *     includes waiting for the stage, for RocksDB and for a processor.
+   * @param stage the time from the barrier until the local snapshot was durable
    */
   record Pause(double barrier, double waits, double slow, double stage) {
     double held() {
@@ -141,11 +147,11 @@ final class BenchTasks implements AutoCloseable {
   /**
    * An uploaded snapshot of one task.
    *
-   * @param millis from the barrier until it was durable in the blob store
+   * @param millis the time from the barrier until the snapshot was durable in the blob store
    */
   record Uploaded(Taken taken, StoredSnapshot stored, Pause pause, double millis) {}
 
-  /** Uploads under the newest checkpoint's id. */
+  /** Uploads a local snapshot under the id of the newest checkpoint. */
   CompletableFuture<StoredSnapshot> upload(
       String jobRoot, BenchTask task, LocalSnapshot local, @Nullable StoredSnapshot base) {
     return uploader.upload(
@@ -153,7 +159,7 @@ final class BenchTasks implements AutoCloseable {
             jobRoot, checkpoint, 1, AGENT, task.name(), local, base, UploadListener.NONE));
   }
 
-  /** The same for each task, on a thread each. */
+  /** Runs an action for all tasks in parallel, and returns the results. */
   <T> List<T> each(PerTask<T> what) throws Exception {
     List<Callable<T>> calls = new ArrayList<>();
     for (BenchTask task : tasks) {
@@ -166,7 +172,7 @@ final class BenchTasks implements AutoCloseable {
     return results;
   }
 
-  /** What is done for a task. */
+  /** An action on one task. */
   @FunctionalInterface
   interface PerTask<T> {
     T of(BenchTask task) throws Exception;

@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The bytes of the snapshots in as many large files as the shell has streams: it spends its time on
- * bytes then, not on names, which is in its favour.
+ * The input for the comparison with Hadoop's shell: the snapshots' bytes, concatenated into one
+ * large file for each of the shell's streams. This favours the shell, which then spends its time on
+ * copying bytes and not on creating files.
  */
 record CopiedFiles(Path directory, List<Path> list) {
   private static final int FILES = 4;
@@ -37,7 +38,10 @@ record CopiedFiles(Path directory, List<Path> list) {
     return new CopiedFiles(directory, files);
   }
 
-  /** Writes all of them again, one after the other, with an fsync each. */
+  /**
+   * Copies each file on the local disk and syncs the copy, one file after another. This measures
+   * the raw disk.
+   */
   void rawWrite() throws IOException {
     for (Path file : list) {
       Path copy = directory.resolve("raw");

@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** Restores of the full snapshot, from HDFS beside {@code -get}, and from the local copy. */
+/**
+ * Measures how fast a full snapshot is restored from HDFS, compared with {@code hdfs dfs -get}.
+ * Also measures a restore from the local copy.
+ */
 final class FullRestores {
   static final String JOB = "jobs/1000";
 
@@ -32,7 +35,7 @@ final class FullRestores {
             .mapToLong(t -> Objects.requireNonNull(t.base()).stateBytes())
             .sum();
     for (int turn = -Bench.ROUNDS_OF_WARMUP; turn < rounds; turn++) {
-      int round = Math.max(turn, 0); // what young code was measured at is replaced
+      int round = Math.max(turn, 0); // The first real round overwrites the results of the warm-up.
       one[round] =
           Bench.mibPerSecond(bytes, bench.secondsOfWriting(bytes, () -> shell.get(got, 1)));
       WorkOptions.delete(got);
@@ -63,7 +66,10 @@ final class FullRestores {
     bench.report().detail("localRestoreMs", local);
   }
 
-  /** Both tasks at once, as an agent does. */
+  /**
+   * Restores both tasks in parallel, as an agent does. If {@code copies} is not null, the state
+   * must come from these local copies.
+   */
   private static void restore(
       Bench bench, Path target, @org.jspecify.annotations.Nullable Path copies) throws Exception {
     SnapshotRestore restore = new SnapshotRestore(bench.tasks().blobs());

@@ -6,11 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The first full snapshot, beside {@code -put} and the raw disk, in turn. */
+/**
+ * Measures how fast a full snapshot is uploaded to HDFS. The upload takes turns with {@code hdfs
+ * dfs -put} and with a raw write to the disk.
+ */
 final class FullUploads {
   private FullUploads() {}
 
-  /** Measures, if that is wanted, and leaves a snapshot and its copies to be restored. */
+  /**
+   * Runs the measurement if {@code measured} is true. In either case, leaves a snapshot and a plain
+   * copy of its bytes in HDFS for {@link FullRestores}.
+   */
   static void run(Bench bench, boolean measured) throws Exception {
     List<BenchTasks.Taken> taken = bench.tasks().snapshot();
     long bytes = taken.stream().mapToLong(t -> t.local().stateBytes()).sum();
@@ -34,7 +40,7 @@ final class FullUploads {
     Puts four = new Puts(4, rounds);
     double[] raw = new double[rounds];
     for (int turn = -Bench.ROUNDS_OF_WARMUP; turn < rounds; turn++) {
-      int round = Math.max(turn, 0); // what young code was measured at is replaced
+      int round = Math.max(turn, 0); // The first real round overwrites the results of the warm-up.
       String job = "jobs/" + (turn + Bench.ROUNDS_OF_WARMUP + 1);
       one.measure(bench, shell, files, bytes, round);
       speeds[round] =
@@ -60,7 +66,10 @@ final class FullUploads {
     bench.report().detail(name, values);
   }
 
-  /** MiB/s of {@code -put}, until it returns and until its bytes are on the disk. */
+  /**
+   * The speeds of {@code hdfs dfs -put} in MiB/s. {@code plain} counts the time until the command
+   * returns, and {@code durable} the time until the bytes are on the disk.
+   */
   private static final class Puts {
     final int streams;
     final double[] plain;

@@ -9,7 +9,10 @@ import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FsShell;
 import org.apache.hadoop.util.ToolRunner;
 
-/** Hadoop's own {@code hdfs dfs}, in this process: without the start of a JVM. */
+/**
+ * Runs Hadoop's {@code hdfs dfs} commands in this process, so that their times do not include the
+ * start of a JVM.
+ */
 final class HadoopShell {
   private static final String COPIES = "/copies";
 
@@ -28,7 +31,7 @@ final class HadoopShell {
     run(command.toArray(String[]::new));
   }
 
-  /** Copies what {@link #put} copied into a local directory. */
+  /** Downloads the files that {@link #put} has uploaded into a local directory. */
   void get(Path directory, int streams) throws Exception {
     run("-get", "-t", Integer.toString(streams), COPIES, directory.toUri().toString());
   }

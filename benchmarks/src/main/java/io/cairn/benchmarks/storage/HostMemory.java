@@ -6,27 +6,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Memory for the page cache that a virtual machine need not fetch from its host first. A host may
- * take back what is free within a second, and to write a gibibyte then takes five to ten times as
- * long: more than the transfer that is measured. Of one thread.
+ * Makes a virtual machine fetch memory for the page cache from its host before a measurement.
+ *
+ * <p>A host may reclaim a guest's free memory within a second. Writing a gibibyte then takes five
+ * to ten times as long, which is more than the transfer that is being measured. This class is not
+ * thread-safe.
  */
 final class HostMemory {
   private static final int PIECE_BYTES = 1 << 20;
 
-  /** A pass is fast when it takes at most so much of the fastest one. */
+  /** A pass counts as fast if it takes at most this multiple of the fastest pass. */
   private static final double NEARLY = 1.3;
 
   private static final int FAST_PASSES = 3;
   private static final int MOST_PASSES = 20;
 
   private final Path file;
-  private double fastest = Double.MAX_VALUE; // nanoseconds for a byte
+  private double fastest = Double.MAX_VALUE; // in nanoseconds per byte
 
   HostMemory(Path directory) {
     this.file = directory.resolve("memory");
   }
 
-  /** Writes and deletes so many bytes until that is as fast as ever, three times in a row. */
+  /** Repeatedly writes and deletes a file of this size, until three passes in a row are fast. */
   void fetch(long bytes) throws IOException {
     int fast = 0;
     for (int pass = 0; pass < MOST_PASSES && fast < FAST_PASSES; pass++) {

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 
-/** Checkpoints after 5 % of the keys have new values. */
+/**
+ * Measures incremental checkpoints, with 5 % of the keys updated between two of them. It reports
+ * the uploaded bytes, the duration, and how long the tasks are blocked.
+ */
 final class Incrementals {
   private static final double SHARE = 0.05;
 

@@ -19,7 +19,10 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** How many files a checkpoint of 100 tasks with 8 KiB each on two agents leaves in HDFS. */
+/**
+ * Counts the files that a checkpoint of many small tasks creates in HDFS. There are 100 tasks on
+ * two agents, each with 8 KiB of state.
+ */
 final class SmallStates {
   private static final int TASKS = 100;
   private static final int AGENTS = 2;

@@ -13,7 +13,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The suite {@code storage}. */
+/**
+ * The command {@code bin/bench storage}, which measures uploads and restores of snapshots on a real
+ * HDFS.
+ */
 @Command(
     name = "storage",
     description = {
@@ -55,7 +58,7 @@ public final class StorageCommand implements Callable<Integer> {
       description = "Of: ${COMPLETION-CANDIDATES} (default: all).")
   private Set<Part> parts = EnumSet.allOf(Part.class);
 
-  /** What can be measured alone. */
+  /** The benchmarks that {@code --only} can select. */
   enum Part {
     FULL,
     RESTORE,
@@ -82,7 +85,8 @@ public final class StorageCommand implements Callable<Integer> {
         BenchTasks tasks = BenchTasks.fill(work.resolve("tasks"), sizeMib, hdfs.uri())) {
       Bench bench = new Bench(hdfs.uri(), work, new HostMemory(work), tasks, rounds, report);
       if (parts.contains(Part.FULL) || parts.contains(Part.RESTORE)) {
-        FullUploads.run(bench, parts.contains(Part.FULL)); // what is restored is what it uploads
+        // The restore benchmark reads what this call uploads.
+        FullUploads.run(bench, parts.contains(Part.FULL));
       }
       if (parts.contains(Part.RESTORE)) {
         FullRestores.measure(bench);

@@ -1,6 +1,6 @@
 /**
- * {@code bin/bench storage}: uploads, restores and the local stage, on a real HDFS, beside Hadoop's
- * own shell and the raw disk.
+ * The benchmark suite {@code storage}, which measures local snapshots, uploads and restores. It
+ * uses a real HDFS, and compares with Hadoop's own shell and with the raw disk.
  *
  * <p>Begin reading at {@link io.cairn.benchmarks.storage.StorageCommand}.
  */

@@ -18,15 +18,20 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Runs a job for each line of its input, with a checkpoint each second: {@code read TOPIC
- * MESSAGES}, or {@code write TOPIC MESSAGES PER-SECOND}. It answers {@code ran MESSAGES-A-SECOND},
- * from the first record to the last one, so neither the start of the job nor its last commit
- * counts.
+ * Runs the Flink side of {@code bin/bench kafka}. For each line of its standard input, it runs a
+ * Flink job that takes a checkpoint every second. A line is either {@code read TOPIC MESSAGES} or
+ * {@code write TOPIC MESSAGES PER-SECOND}.
+ *
+ * <p>The answer is the line {@code ran RATE}, in messages per second. The time runs from the first
+ * record to the last, so it includes neither the job's start nor its last commit.
  */
 public final class FlinkKafka {
   private static final byte[] VALUE = new byte[100];
 
-  /** Of the job's one task; read when it has ended. */
+  /**
+   * The job's only task writes these three fields, and the main thread reads them after the job has
+   * ended.
+   */
   private static long seen;
 
   private static long firstNanos;
@@ -35,7 +40,7 @@ public final class FlinkKafka {
   private FlinkKafka() {}
 
   /**
-   * Runs them.
+   * Runs the requested jobs until the standard input ends.
    *
    * @param args the broker's address
    */
@@ -76,7 +81,10 @@ public final class FlinkKafka {
     System.exit(0);
   }
 
-  /** Notes the first and the last of all records; waits if there is a rate. */
+  /**
+   * Counts a record and notes the times of the first and the last one. If {@code rate} is positive,
+   * waits as long as needed to keep that rate.
+   */
   private static byte[] next(long all, long rate) {
     if (seen++ == 0) {
       firstNanos = System.nanoTime();

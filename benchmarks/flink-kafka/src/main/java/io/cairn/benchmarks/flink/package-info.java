@@ -1,4 +1,7 @@
-/** What {@code bin/bench kafka} compares with. It knows nothing of Cairn. */
+/**
+ * The Apache Flink jobs with which {@code bin/bench kafka} compares Cairn. The package does not
+ * depend on Cairn.
+ */
 @NullMarked
 package io.cairn.benchmarks.flink;
 

@@ -2,7 +2,7 @@ package io.cairn.benchmarks.flink;
 
 import org.apache.flink.api.common.functions.AggregateFunction;
 
-/** How many records there are. */
+/** A Flink aggregate function that counts records. */
 final class Count implements AggregateFunction<Long, Long, Long> {
   private static final long serialVersionUID = 1L;
 

@@ -17,7 +17,10 @@ import org.apache.flink.streaming.api.functions.co.KeyedCoProcessFunction;
 import org.apache.flink.streaming.api.windowing.assigners.TumblingEventTimeWindows;
 import org.apache.flink.util.Collector;
 
-/** The same steps as in {@code io.cairn.examples.nexmark.JoinQueries}. */
+/**
+ * The Nexmark queries 8 and 20, which are joins, on Flink. They have the same steps as those in
+ * {@code io.cairn.examples.nexmark.JoinQueries}.
+ */
 final class FlinkJoins {
   private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
   private static final long CATEGORY = 10;

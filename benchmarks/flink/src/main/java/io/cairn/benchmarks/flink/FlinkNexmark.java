@@ -17,7 +17,7 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
 
 /**
- * Runs a query on Apache Flink in this process, several times, and prints what each time took: a
+ * Runs a Nexmark query several times on Apache Flink in this process. After each run, it prints the
  * line {@code ran RESULTS WALL-NANOS PROCESSOR-NANOS}.
  */
 public final class FlinkNexmark {
@@ -27,10 +27,11 @@ public final class FlinkNexmark {
   private FlinkNexmark() {}
 
   /**
-   * Runs them.
+   * Runs the query.
    *
-   * @param args query; how many events happen in a second of their own time; a directory; and for
-   *     each run its events, and whether there is a checkpoint each second
+   * @param args the query's number, the number of events per second of event time, and the
+   *     checkpoint directory. Two more arguments follow for each run: the number of events, and
+   *     whether to take a checkpoint every second.
    */
   public static void main(String[] args) throws Exception {
     int query = Integer.parseInt(args[0]);
@@ -69,7 +70,8 @@ public final class FlinkNexmark {
     StreamExecutionEnvironment flink =
         StreamExecutionEnvironment.createLocalEnvironment(PARALLELISM, settings);
     long half = count / 2;
-    // Each of the two readers gets one half of the numbers: so both go through the same time.
+    // Flink gives each of the two readers one half of the numbers. Map the halves to even and odd
+    // event numbers, so that both readers cover the same range of event time.
     DataStream<Event> events =
         flink
             .fromSource(
@@ -108,7 +110,10 @@ public final class FlinkNexmark {
         .sinkTo(new DiscardingSink<>());
   }
 
-  /** Events are made from a number alone: one maker is enough, and need not travel. */
+  /**
+   * Holds the event generator. An event depends only on its number, so all tasks can share one
+   * static generator, and Flink need not serialize it.
+   */
   private static final class Made {
     private static volatile Events events = new Events(1);
     private static volatile long of = 1;

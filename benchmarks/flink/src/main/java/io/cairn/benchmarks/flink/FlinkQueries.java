@@ -14,7 +14,10 @@ import org.apache.flink.streaming.api.windowing.assigners.SlidingEventTimeWindow
 import org.apache.flink.streaming.api.windowing.assigners.TumblingEventTimeWindows;
 import org.apache.flink.streaming.api.windowing.windows.TimeWindow;
 
-/** The same steps as in {@code io.cairn.examples.nexmark.Queries}. */
+/**
+ * The Nexmark queries 0, 5, 7 and 11 on Flink. They have the same steps as those in {@code
+ * io.cairn.examples.nexmark.Queries}.
+ */
 final class FlinkQueries {
   private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
   private static final Duration TWO_SECONDS = Duration.ofSeconds(2);

@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 import org.apache.flink.api.common.functions.AggregateFunction;
 
-/** Those records that have the greatest number of all; mostly one. */
+/**
+ * A Flink aggregate function that keeps the record with the highest value, or all such records if
+ * there is a tie.
+ */
 final class Greatest<T> implements AggregateFunction<T, List<T>, List<T>> {
   private static final long serialVersionUID = 1L;
   private final Measure<T> number;
 
-  /** What is compared. */
+  /** Extracts the value by which records are compared. */
   interface Measure<T> extends ToLongFunction<T>, Serializable {}
 
   Greatest(Measure<T> number) {

@@ -2,7 +2,10 @@ package io.cairn.benchmarks.flink;
 
 import io.cairn.examples.nexmark.Bid;
 
-/** A bid as Flink writes objects fastest: with public fields and a constructor without any. */
+/**
+ * A Nexmark bid as a Flink POJO. Flink serializes objects fastest if they have public fields and a
+ * constructor without parameters.
+ */
 public final class Offer {
   public long auction;
   public long bidder;
@@ -12,7 +15,7 @@ public final class Offer {
   public long at;
   public String extra = "";
 
-  /** For Flink. */
+  /** Creates an empty bid, for Flink's deserializer. */
   public Offer() {}
 
   Offer(Bid bid) {

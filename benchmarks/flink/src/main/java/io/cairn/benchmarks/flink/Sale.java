@@ -2,7 +2,7 @@ package io.cairn.benchmarks.flink;
 
 import io.cairn.examples.nexmark.Auction;
 
-/** An auction, written as {@link Offer}. */
+/** A Nexmark auction as a Flink POJO. {@link Offer} explains why it has this form. */
 public final class Sale {
   public long id;
   public String item = "";
@@ -14,7 +14,7 @@ public final class Sale {
   public long seller;
   public long category;
 
-  /** For Flink. */
+  /** Creates an empty auction, for Flink's deserializer. */
   public Sale() {}
 
   Sale(Auction auction) {

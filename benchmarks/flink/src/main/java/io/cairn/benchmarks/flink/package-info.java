@@ -1,7 +1,7 @@
 /**
- * Queries of Nexmark on Apache Flink's DataStream API. It knows the events of {@code
- * io.cairn.examples.nexmark} and nothing else of ours. Begin with {@link
- * io.cairn.benchmarks.flink.FlinkNexmark}.
+ * Implements Nexmark queries with Apache Flink's DataStream API, for comparison with Cairn. From
+ * Cairn, the package uses only the events in {@code io.cairn.examples.nexmark}. Begin reading at
+ * {@link io.cairn.benchmarks.flink.FlinkNexmark}.
  */
 @NullMarked
 package io.cairn.benchmarks.flink;
