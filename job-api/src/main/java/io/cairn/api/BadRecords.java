@@ -3,11 +3,17 @@ package io.cairn.api;
 import io.cairn.api.BadRecordPolicy.Action;
 
 /**
- * Applies the {@link BadRecordPolicy} of one task: the one that the job chose, unless a person has
- * set another with {@code cairn job bad-records}. Connectors use it so that all of them count alike
- * and fail with the same advice. One thread uses it at a time.
+ * Applies the {@link BadRecordPolicy} of one task. That is the policy which the job's code chose,
+ * unless somebody has set another with {@code cairn job bad-records}. Connectors use this class so
+ * that all of them count bad records in the same way and fail with the same advice. Only one thread
+ * may use it at a time.
  */
 public final class BadRecords {
+  /** Limits the reason in a dead letter, because a parser or a store may quote a huge record. */
+  private static final int MAX_REASON_CHARACTERS = 2_000;
+
+  private static final int REPLACEMENT_CHARACTER = 0xFFFD;
+
   private final BadRecordPolicy policy;
   private final boolean hasDeadLetters;
   private final String command;
@@ -15,10 +21,10 @@ public final class BadRecords {
   private long inARow;
 
   /**
-   * Call it in {@code open}.
+   * Creates the instance for a task. Call this in {@code open}.
    *
-   * @param chosen by the job's code
-   * @param hasDeadLetters whether this task has a place to write dead letters to
+   * @param chosen the policy that the job's code chose
+   * @param hasDeadLetters whether this task has a destination for dead letters
    */
   public BadRecords(TaskContext context, BadRecordPolicy chosen, boolean hasDeadLetters) {
     this.policy = context.badRecordPolicy().orElse(chosen);
@@ -27,24 +33,60 @@ public final class BadRecords {
     this.counter = context.metrics().counter("bad_records");
   }
 
-  /** What is done with bad records in this attempt. */
+  /**
+   * Returns the policy of a source or sink for which the job has chosen none. Any number of bad
+   * records go to the job's dead-letter sink. Without such a sink, the first one fails the task.
+   */
+  public static BadRecordPolicy defaultPolicy(boolean hasDeadLetterSink) {
+    return hasDeadLetterSink
+        ? BadRecordPolicy.deadLetter().upTo(Long.MAX_VALUE)
+        : BadRecordPolicy.fail();
+  }
+
+  /**
+   * Returns a dead letter that any store accepts as text. A record is often bad because it is
+   * binary, and PostgreSQL refuses text with a NUL character. So NUL characters and unpaired
+   * surrogates are replaced by U+FFFD, and the reason is cut off after 2,000 characters.
+   */
+  public static DeadLetter deadLetter(
+      DeadLetter.Kind kind, String operator, String position, String text, String reason) {
+    return new DeadLetter(
+        kind,
+        operator,
+        position,
+        storable(text, DeadLetter.MAX_CHARACTERS),
+        storable(reason, MAX_REASON_CHARACTERS));
+  }
+
+  private static String storable(String text, int maxCharacters) {
+    StringBuilder result = new StringBuilder();
+    text.codePoints()
+        .limit(maxCharacters)
+        .map(c -> c == 0 || Character.getType(c) == Character.SURROGATE ? REPLACEMENT_CHARACTER : c)
+        .forEach(result::appendCodePoint);
+    return result.toString();
+  }
+
+  /** Returns what is done with bad records in this attempt. */
   public Action action() {
     return policy.action();
   }
 
-  /** Notes a good record, which ends a run of bad ones. */
+  /** Records a good record, which ends a run of bad ones. */
   public void good() {
     inARow = 0;
   }
 
   /**
-   * Notes and counts a bad record. If this returns, the caller skips the record or writes it as a
-   * dead letter, as {@link #action} says.
+   * Checks and counts a bad record. If this method returns, the caller skips the record or writes
+   * it as a dead letter, as {@link #action} says.
+   *
+   * <p>Every viewer of the cluster may see the position and the reason, so neither may contain
+   * values from the record.
    *
    * @param position where the record is, such as its topic, partition and offset
-   * @param reason what is wrong with it. Every viewer of the cluster may see this and the position,
-   *     so neither may hold the record's values.
-   * @throws IllegalStateException if the policy does not let the task go past this record
+   * @param reason what is wrong with the record
+   * @throws IllegalStateException if the policy does not let the task continue past this record
    */
   public void bad(String position, String reason) {
     check(position, reason, inARow + 1);
@@ -53,9 +95,10 @@ public final class BadRecords {
   }
 
   /**
-   * Like {@link #bad}, for a caller that keeps track of runs itself and calls {@link #count} later.
+   * Checks a bad record as {@link #bad} does, but does not count it. Use this method if you track
+   * runs of bad records yourself, and call {@link #count} later.
    *
-   * @param run how many bad records in a row end with this one
+   * @param run the number of consecutive bad records, including this one
    */
   public void check(String position, String reason, long run) {
     String found = "bad record at " + position + ": " + reason;
@@ -74,14 +117,16 @@ public final class BadRecords {
     }
   }
 
-  /** Whether {@link #check} lets the task go past the last of so many bad records in a row. */
+  /**
+   * Returns whether {@link #check} would accept a run of consecutive bad records of this length.
+   */
   public boolean allows(long run) {
     return run <= policy.limit()
         && (policy.action() == Action.SKIP
             || (policy.action() == Action.DEAD_LETTER && hasDeadLetters));
   }
 
-  /** Counts records that were skipped or written as dead letters. */
+  /** Adds to the metric of records that were skipped or written as dead letters. */
   public void count(long records) {
     counter.add(records);
   }

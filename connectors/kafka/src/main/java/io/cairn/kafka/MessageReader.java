@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.BadRecords;
+import io.cairn.api.DeadLetter;
 import io.cairn.api.Output;
 import io.cairn.api.TaskContext;
 import io.cairn.api.TaskMetrics;
@@ -23,24 +24,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a record of each message and emits it, or applies the policy for bad records. Only the
- * task's thread uses it.
+ * Turns each message into a record and emits it, or applies the policy for bad records. Only the
+ * task's thread may use this class.
  *
- * <p>Parsers quote their input. So their words go into dead letters only, and failures and logs get
- * the words of a {@link BadRecordException} or the name of the exception's class.
+ * <p>The error messages of parsers quote their input, so they appear only in dead letters. Failures
+ * and logs show the message of a {@link BadRecordException}, or else the exception's class name.
  */
 final class MessageReader<T> {
   private static final Logger log = LoggerFactory.getLogger(MessageReader.class);
-  private static final int MAX_CHARACTERS = 10_000;
 
-  /** A chain of causes may be a circle. */
+  /** A character takes at most three bytes in UTF-8, so this is enough for any dead letter. */
+  private static final int MAX_TEXT_BYTES = 3 * DeadLetter.MAX_CHARACTERS;
+
+  /** Limits the walk along the causes of an exception, which may form a cycle. */
   private static final int MAX_CAUSES = 10;
 
-  /** Fetching a schema from a registry that is well takes less than this. */
+  /** Fetching a schema from a healthy registry takes less time than this. */
   private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final TopicInput<T> input;
   private final TopicInput.Reading<T> form;
+  private final String operator;
   private final boolean refusesTombstones;
   private final BadRecords badRecords;
   private final TaskMetrics.Counter broken;
@@ -52,17 +56,28 @@ final class MessageReader<T> {
     this.input = input;
     this.form = form;
     this.refusesTombstones = form instanceof ValueReading && input.refusesTombstones();
-    this.badRecords = new BadRecords(context, input.policy(), input.side().isPresent());
+    this.operator = context.operatorId();
+    BadRecordPolicy chosen = input.policy(context.hasDeadLetterSink());
+    boolean hasDestination = input.side().isPresent() || context.hasDeadLetterSink();
+    if (chosen.action() == BadRecordPolicy.Action.DEAD_LETTER && !hasDestination) {
+      throw new IllegalArgumentException(
+          "source '%s' has no destination for its dead letters; add job.deadLetters(…)"
+              .formatted(operator));
+    }
+    this.badRecords = new BadRecords(context, chosen, hasDestination);
     this.broken = context.metrics().counter("kafka_broken_messages");
     this.leftOut = context.metrics().counter("kafka_ignored_messages");
   }
 
-  /** Returns false if the message has to wait for a schema registry, and must be offered again. */
+  /**
+   * Processes one message. Returns false if the message has to wait for a schema registry, in which
+   * case the caller must offer it again.
+   */
   boolean emit(ConsumerRecord<byte[], byte[]> message, Output<T> out) throws Exception {
     T record;
     try {
       record = form.read(known(message));
-    } catch (Exception e) { // each form has its own way to refuse
+    } catch (Exception e) { // Each form throws its own type of exception.
       return unread(message, e, out);
     }
     awaited = null;
@@ -86,7 +101,7 @@ final class MessageReader<T> {
 
   private boolean unread(ConsumerRecord<byte[], byte[]> message, Exception why, Output<T> out)
       throws Exception {
-    // With these the message may be in order, so no policy may skip it.
+    // After these errors the message itself may be good, so no policy may skip it.
     for (Throwable cause : causes(why)) {
       if (cause instanceof RegistryException registry) {
         if (!registry.isTransient()) {
@@ -116,12 +131,27 @@ final class MessageReader<T> {
     broken.increment();
     if (badRecords.action() == BadRecordPolicy.Action.DEAD_LETTER) {
       byte[] value = message.value() == null ? new byte[0] : message.value();
-      String text = new String(value, 0, Math.min(value.length, MAX_CHARACTERS), UTF_8);
+      String text = textOf(value);
       String whole = why.getMessage() == null ? why.toString() : why.getMessage();
-      out.emit(input.side().orElseThrow(), new BrokenLine(place, message.offset(), text, whole));
+      if (input.side().isPresent()) {
+        out.emit(input.side().get(), new BrokenLine(place, message.offset(), text, whole));
+      } else {
+        String position =
+            "topic %s, partition %d, offset %d"
+                .formatted(message.topic(), message.partition(), message.offset());
+        out.emit(
+            DeadLetter.OUTPUT,
+            BadRecords.deadLetter(DeadLetter.Kind.BROKEN, operator, position, text, whole));
+      }
     } else {
       log.debug("{}: {}; it is skipped", place, reason);
     }
+  }
+
+  /** Decodes as much of a key or value as a dead letter can hold. */
+  static String textOf(byte[] bytes) {
+    String text = new String(bytes, 0, Math.min(bytes.length, MAX_TEXT_BYTES), UTF_8);
+    return DeadLetter.of(DeadLetter.Kind.BROKEN, "", text, "").text();
   }
 
   private static String withoutValues(Exception why) {
@@ -163,7 +193,7 @@ final class MessageReader<T> {
         headers);
   }
 
-  /** Why a message has been waiting for a schema registry, if one has. */
+  /** Returns why a message has been waiting for a schema registry, if one has waited for long. */
   Optional<String> trouble() {
     return Optional.ofNullable(awaited)
         .filter(unused -> System.nanoTime() - awaitedSinceNanos > SLOW_NANOS)

@@ -5,45 +5,55 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * How a source makes records, and what it does where it cannot. It takes the place of the {@code
- * form} of a {@link TopicInput}, because further components would change that record's public
- * constructor, which compiled jobs may call. Immutable.
+ * Holds the options of a {@link TopicInput} that are not among its components. An instance takes
+ * the place of the component {@code form}. Further components would change that record's public
+ * constructor, which compiled jobs may call. This class is immutable.
  *
- * @param badRecords the policy for bad messages; if there is one, it replaces {@link
- *     TopicInput#broken}
- * @param ignoresTombstones whether messages without a value are left out whatever the policy is
+ * @param badRecords the policy for bad messages, which replaces {@link TopicInput#broken} if
+ *     present
+ * @param brokenIsChosen whether the job has set {@link TopicInput#broken} itself, so that a value
+ *     of {@code FAIL} is not just the default
+ * @param ignoresTombstones whether messages without a value are skipped whatever the policy is
  * @param failsOnDataLoss whether the task fails if Kafka has lost what the job's offsets refer to
  */
 record ReadingOptions<T>(
     Supplier<? extends TopicInput.Reading<T>> form,
     Optional<BadRecordPolicy> badRecords,
+    boolean brokenIsChosen,
     boolean ignoresTombstones,
     boolean failsOnDataLoss)
     implements Supplier<TopicInput.Reading<T>> {
 
-  /** The options that this form carries, or the defaults. */
-  @SuppressWarnings("unchecked") // options supply readings of their own record type
+  /** Returns the options that this form carries, or the defaults if it carries none. */
+  @SuppressWarnings("unchecked") // Options supply readings of their own record type.
   static <T> ReadingOptions<T> of(Supplier<? extends TopicInput.Reading<T>> form) {
     Object given = form;
     return given instanceof ReadingOptions<?>
         ? (ReadingOptions<T>) given
-        : new ReadingOptions<>(form, Optional.empty(), false, true);
+        : new ReadingOptions<>(form, Optional.empty(), false, false, true);
   }
 
   <R> ReadingOptions<R> reading(Supplier<? extends TopicInput.Reading<R>> other) {
-    return new ReadingOptions<>(other, badRecords, ignoresTombstones, failsOnDataLoss);
+    return new ReadingOptions<>(
+        other, badRecords, brokenIsChosen, ignoresTombstones, failsOnDataLoss);
   }
 
-  ReadingOptions<T> onBadRecord(Optional<BadRecordPolicy> policy) {
-    return new ReadingOptions<>(form, policy, ignoresTombstones, failsOnDataLoss);
+  ReadingOptions<T> onBadRecord(BadRecordPolicy policy) {
+    return new ReadingOptions<>(
+        form, Optional.of(policy), brokenIsChosen, ignoresTombstones, failsOnDataLoss);
+  }
+
+  /** Returns options in which {@link TopicInput#broken} decides about bad messages. */
+  ReadingOptions<T> onBrokenMessage() {
+    return new ReadingOptions<>(form, Optional.empty(), true, ignoresTombstones, failsOnDataLoss);
   }
 
   ReadingOptions<T> ignoreTombstones() {
-    return new ReadingOptions<>(form, badRecords, true, failsOnDataLoss);
+    return new ReadingOptions<>(form, badRecords, brokenIsChosen, true, failsOnDataLoss);
   }
 
   ReadingOptions<T> failOnDataLoss(boolean fails) {
-    return new ReadingOptions<>(form, badRecords, ignoresTombstones, fails);
+    return new ReadingOptions<>(form, badRecords, brokenIsChosen, ignoresTombstones, fails);
   }
 
   @Override

@@ -1,8 +1,11 @@
 package io.cairn.kafka;
 
 import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.BadRecords;
+import io.cairn.api.Serializer;
 import io.cairn.api.SideOutput;
 import io.cairn.api.Source;
+import io.cairn.api.TypedInput;
 import io.cairn.api.files.BrokenLine;
 import io.cairn.api.files.BrokenLines;
 import io.cairn.formats.MessageForm;
@@ -13,21 +16,28 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Topics that a job reads, and how. Immutable: each method returns one with one thing changed.
+ * Describes a source that reads Kafka topics. Get one from {@link Kafka#source}, adjust it with the
+ * methods below, and give it to the job. This class is immutable: each method returns a changed
+ * copy.
  *
- * <p>Each partition is read by one instance, and is a split with a watermark of its own. New
- * partitions are found within five seconds. Offsets are part of each checkpoint. Of transactions
- * only those are read that are committed, if {@code isolation.level} is not set otherwise.
+ * <p>Each partition is read by one instance, and is a split with its own watermark. New partitions
+ * are found within five seconds. The offsets are stored in each checkpoint. Messages of
+ * transactions are read only if they are committed, unless you set the property {@code
+ * isolation.level}.
  *
- * @param topics matches the names of topics
- * @param named those that must exist, if they are named one by one
- * @param form makes a record of each message
- * @param start for a job that starts from nothing
- * @param group under which offsets are told to Kafka when their checkpoint is complete, for the
- *     tools that people watch; empty: under none
- * @param ends whether the input ends with what is there when the job starts
- * @param broken what becomes of a message that cannot be read
- * @param side gets those that are left out, if anybody does
+ * <p>A bad message is one that cannot be parsed, names an unknown schema or has no timestamp. It
+ * goes to the job's {@linkplain io.cairn.api.JobBuilder#deadLetters dead-letter sink}. If the job
+ * has none, the task fails. {@link #onBadRecord} chooses something else.
+ *
+ * @param topics the pattern that the names of the topics match
+ * @param named the topics that must exist, or an empty list if the source reads a pattern
+ * @param form supplies the function that turns a message into a record, one for each instance
+ * @param start where a job without a checkpoint begins to read
+ * @param group the consumer group to which the offsets of complete checkpoints are committed, or an
+ *     empty string for none
+ * @param ends whether the input ends with the messages that exist when the job starts
+ * @param broken what {@link #onBrokenMessage} has chosen for bad messages
+ * @param side the side output that {@link #brokenMessagesTo} has chosen for bad messages, if any
  * @param <T> the record type
  */
 public record TopicInput<T>(
@@ -40,20 +50,21 @@ public record TopicInput<T>(
     boolean ends,
     BrokenLines broken,
     Optional<SideOutput<BrokenLine>> side)
-    implements Supplier<Source<T>> {
+    implements Supplier<Source<T>>, TypedInput<T> {
 
   /**
-   * Makes a record of a message, with its key, time and headers. Of one instance.
+   * Turns a whole message, with its key, timestamp and headers, into a record. Each instance of the
+   * source has its own.
    *
    * @param <T> the record type
    */
   @FunctionalInterface
   public interface Reading<T> {
     /**
-     * Returns null to leave it out.
+     * Returns the record for a message, or null to skip the message.
      *
-     * @throws Exception if it is a bad message. Failures show only the class of the exception,
-     *     unless it is an {@link io.cairn.api.BadRecordException}.
+     * @throws Exception if the message is bad. A failure report shows only the class of the
+     *     exception, unless it is an {@link io.cairn.api.BadRecordException}.
      */
     @Nullable T read(Message message) throws Exception;
   }
@@ -71,7 +82,7 @@ public record TopicInput<T>(
         kafka,
         topics,
         List.of(),
-        () -> new ValueReading<>(form.get().nonBlocking()),
+        new ValueReading.Factory<>(form),
         Start.earliest(),
         "",
         false,
@@ -92,38 +103,45 @@ public record TopicInput<T>(
         kafka, topics, List.copyOf(names), form, start, group, ends, broken, side);
   }
 
-  /** Makes records of whole messages, and not of their values alone. */
+  /**
+   * Returns a copy that makes its records from whole messages instead of their values alone. The
+   * job must then name the record type, unless the supplier implements {@link TypedInput}.
+   */
   public <R> TopicInput<R> reading(Supplier<? extends Reading<R>> reading) {
     return with(options().reading(reading));
   }
 
-  /** Where a job that starts from nothing begins; if nothing is said, with the oldest message. */
+  /** Sets where a job without a checkpoint begins to read. The default is the oldest message. */
   public TopicInput<T> from(Start begin) {
     return new TopicInput<>(kafka, topics, named, form, begin, group, ends, broken, side);
   }
 
-  /** Tells Kafka under this name how far the job is: for tools that show it. */
+  /**
+   * Commits the offsets of complete checkpoints to this consumer group, so that Kafka's tools can
+   * show the job's lag.
+   */
   public TopicInput<T> group(String name) {
     return new TopicInput<>(kafka, topics, named, form, start, name, ends, broken, side);
   }
 
-  /** Ends with what is there when the job starts. */
+  /** Makes the input bounded: it ends with the messages that exist when the job starts. */
   public TopicInput<T> untilNow() {
     return new TopicInput<>(kafka, topics, named, form, start, group, true, broken, side);
   }
 
   /**
-   * What becomes of a bad message; if nothing is said, the task fails. Any number of them may be
-   * skipped; {@link #onBadRecord} sets a limit.
+   * Chooses whether a bad message fails the task or is skipped. Any number of messages may be
+   * skipped. Prefer {@link #onBadRecord}, which can also set a limit.
    */
   public TopicInput<T> onBrokenMessage(BrokenLines policy) {
-    ReadingOptions<T> options = options().onBadRecord(Optional.empty());
+    ReadingOptions<T> options = options().onBrokenMessage();
     return new TopicInput<>(kafka, topics, named, options, start, group, ends, policy, side);
   }
 
   /**
-   * Bad messages go this way as dead letters: any number of them, unless {@link #onBadRecord} says
-   * otherwise. Topic and partition stand in the place of the file, the offset in that of the byte.
+   * Sends bad messages to a side output instead of the job's dead-letter sink. There is no limit on
+   * their number unless {@link #onBadRecord} sets one. In each {@link BrokenLine}, the file is the
+   * topic and partition, and the position is the offset.
    */
   public TopicInput<T> brokenMessagesTo(SideOutput<BrokenLine> output) {
     return new TopicInput<>(
@@ -131,32 +149,33 @@ public record TopicInput<T>(
   }
 
   /**
-   * What becomes of a bad message: one that cannot be parsed, has no value, names an unknown schema
-   * or has no timestamp. Dead letters need {@link #brokenMessagesTo}.
+   * Chooses what happens to a bad message. Once a policy is chosen, a tombstone (a message without
+   * a value) is a bad message too, unless you call {@link #ignoreTombstones}. The policy {@link
+   * BadRecordPolicy#deadLetter} needs the job's dead-letter sink or {@link #brokenMessagesTo}.
    */
   public TopicInput<T> onBadRecord(BadRecordPolicy policy) {
-    return with(options().onBadRecord(Optional.of(policy)));
+    return with(options().onBadRecord(policy));
   }
 
   /**
-   * Leaves out messages without a value, as a compacted topic has them. Without this they are bad
-   * messages, if the job has chosen what becomes of those.
+   * Skips tombstones, the messages without a value that a compacted topic contains. This is the
+   * default as long as nothing is chosen for the bad messages of this source.
    */
   public TopicInput<T> ignoreTombstones() {
     return with(options().ignoreTombstones());
   }
 
   /**
-   * Whether the task fails if retention has deleted unread messages, a log was truncated, or a
-   * topic was deleted and created again; by default it does. Otherwise the source logs a warning,
-   * counts the loss, and goes on with the first message that it has not read and that Kafka still
-   * has.
+   * Chooses whether the task fails when Kafka has lost data, which is the default. Data is lost if
+   * retention has deleted unread messages, if a log was truncated, or if a topic was deleted and
+   * created again. With {@code false}, the source logs a warning, counts the loss, and continues
+   * with the first unread message that Kafka still has.
    */
   public TopicInput<T> failOnDataLoss(boolean fails) {
     return with(options().failOnDataLoss(fails));
   }
 
-  /** Whether the source reads a topic of this name. */
+  /** Returns whether the source reads the topic with this name. */
   boolean reads(String topic) {
     return named.isEmpty()
         ? !topic.equals(Marks.TOPIC) && topics.matcher(topic).matches()
@@ -167,29 +186,44 @@ public record TopicInput<T>(
     return options().failsOnDataLoss();
   }
 
-  /** The policy that the job's code has chosen. */
-  BadRecordPolicy policy() {
-    BadRecordPolicy unlimited =
-        (side.isPresent() ? BadRecordPolicy.deadLetter() : BadRecordPolicy.skip())
-            .upTo(Long.MAX_VALUE);
-    return options()
-        .badRecords()
-        .orElse(broken == BrokenLines.FAIL ? BadRecordPolicy.fail() : unlimited);
+  /** Returns the policy that the job's code has chosen, or the default if it has chosen none. */
+  BadRecordPolicy policy(boolean hasDeadLetterSink) {
+    if (options().badRecords().isPresent()) {
+      return options().badRecords().get();
+    }
+    if (broken == BrokenLines.FAIL) {
+      return BadRecords.defaultPolicy(hasDeadLetterSink && !options().brokenIsChosen());
+    }
+    return (side.isPresent() ? BadRecordPolicy.deadLetter() : BadRecordPolicy.skip())
+        .upTo(Long.MAX_VALUE);
   }
 
-  /** A job that has chosen nothing must be able to read a compacted topic. */
+  /**
+   * Returns whether a tombstone is a bad message. It is not by default, so that a job which has
+   * chosen nothing can read a compacted topic.
+   */
   boolean refusesTombstones() {
     return !options().ignoresTombstones()
         && (options().badRecords().isPresent() || broken == BrokenLines.SKIP);
   }
 
-  /** A source of its own for one instance. */
+  /** Creates the source for one instance. */
   @Override
   public Source<T> get() {
-    if (policy().action() == BadRecordPolicy.Action.DEAD_LETTER && side.isEmpty()) {
-      throw new IllegalArgumentException(
-          "dead letters of a Kafka source need a side output: name it with brokenMessagesTo(…)");
-    }
     return new TopicSource<>(this);
+  }
+
+  /** Returns the serializer of the records, if the message form knows their type. */
+  @Override
+  public Optional<Serializer<T>> recordSerializer() {
+    return serializerOf(options().form());
+  }
+
+  /** Asks a supplier of forms or readings for the serializer of their records. */
+  @SuppressWarnings("unchecked") // Such a supplier describes the type of its own records.
+  static <T> Optional<Serializer<T>> serializerOf(Supplier<?> supplier) {
+    return supplier instanceof TypedInput<?> typed
+        ? ((TypedInput<T>) typed).recordSerializer()
+        : Optional.empty();
   }
 }

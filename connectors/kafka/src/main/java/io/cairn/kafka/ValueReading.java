@@ -1,11 +1,29 @@
 package io.cairn.kafka;
 
 import io.cairn.api.BadRecordException;
+import io.cairn.api.Serializer;
+import io.cairn.api.TypedInput;
 import io.cairn.formats.MessageForm;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a record of a message's value. It returns null for a tombstone, and for nothing else. */
+/** Turns the value of a message into a record. It returns null only for a tombstone. */
 record ValueReading<T>(MessageForm<T> form) implements TopicInput.Reading<T> {
+
+  /** Creates the reading for each instance, and passes on the type that the forms declare. */
+  record Factory<T>(Supplier<MessageForm<T>> forms)
+      implements Supplier<TopicInput.Reading<T>>, TypedInput<T> {
+    @Override
+    public TopicInput.Reading<T> get() {
+      return new ValueReading<>(forms.get().nonBlocking());
+    }
+
+    @Override
+    public Optional<Serializer<T>> recordSerializer() {
+      return TopicInput.serializerOf(forms);
+    }
+  }
 
   @Override
   public @Nullable T read(Message message) throws Exception {

@@ -161,7 +161,8 @@ class KafkaIT {
                   "text",
                   1,
                   () ->
-                      (line, out) -> out.emit(line.file() + " " + line.octet() + " " + line.text()),
+                      (line, out) ->
+                          out.emit(line.file() + " " + line.position() + " " + line.text()),
                   Serializers.string())
               .sink("bad", 1, kafka.sink("bad", Messages.text()));
         },

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.DeadLetter;
 import io.cairn.api.Serializers;
 import io.cairn.api.SideOutput;
 import io.cairn.api.files.BrokenLine;
@@ -117,8 +118,63 @@ class MessageReaderTest {
 
   @Test
   void deadLettersWithoutAPlaceAreRefused() {
-    assertThrows(
-        IllegalArgumentException.class, ORDERS.onBadRecord(BadRecordPolicy.deadLetter())::get);
+    var input = ORDERS.onBadRecord(BadRecordPolicy.deadLetter());
+
+    Exception failure = assertThrows(IllegalArgumentException.class, () -> run(input).open());
+
+    assertTrue(failure.getMessage().endsWith("add job.deadLetters(…)"), failure.getMessage());
+  }
+
+  private static <T> SourceRun<T> readInJobWithSink(TopicInput<T> input, String... values)
+      throws Exception {
+    return read(input, run(input).withDeadLetterSink(), values);
+  }
+
+  @Test
+  void badMessagesGoToTheJobsDeadLetterSinkWithTheirPositions() throws Exception {
+    var run = readInJobWithSink(ORDERS, "{\"id\":1}", "", "a\0b", "{\"id\":2}");
+
+    assertEquals(List.of(new Order(1), new Order(2)), run.read);
+    assertEquals(1, run.deadLetters.size(), "a tombstone is no dead letter");
+    DeadLetter letter = (DeadLetter) run.deadLetters.get(0);
+    assertEquals(DeadLetter.Kind.BROKEN, letter.kind());
+    assertEquals("topic t, partition 3, offset 2", letter.position());
+    assertEquals("a\uFFFDb", letter.text());
+    assertEquals(-1, letter.reason().indexOf(0));
+    String[] many = SourceTopics.rows("bad", 0, 500).toArray(String[]::new);
+    assertEquals(500, readInJobWithSink(ORDERS, many).deadLetters.size());
+  }
+
+  @Test
+  void aChoiceForTheSourceComesBeforeTheJobsDeadLetterSink() throws Exception {
+    for (var strict :
+        List.of(
+            ORDERS.onBadRecord(BadRecordPolicy.fail()), ORDERS.onBrokenMessage(BrokenLines.FAIL))) {
+      assertThrows(IllegalStateException.class, () -> readInJobWithSink(strict, "bad"));
+    }
+    for (var skipping :
+        List.of(
+            ORDERS.onBadRecord(BadRecordPolicy.skip()), ORDERS.onBrokenMessage(BrokenLines.SKIP))) {
+      assertEquals(List.of(), readInJobWithSink(skipping, "bad").deadLetters);
+    }
+    assertTrue(
+        readInJobWithSink(ORDERS.brokenMessagesTo(DEAD), "bad").deadLetters.get(0)
+            instanceof BrokenLine);
+    var limited = ORDERS.onBadRecord(BadRecordPolicy.deadLetter().upTo(2));
+    assertEquals(2, readInJobWithSink(limited, "a", "b").deadLetters.size());
+    assertThrows(IllegalStateException.class, () -> readInJobWithSink(limited, "a", "b", "c"));
+  }
+
+  @Test
+  void aSourceKnowsItsRecordTypeIfItsMessageFormDoes() {
+    var adjusted = ORDERS.group("g").ignoreTombstones().onBadRecord(BadRecordPolicy.skip());
+
+    assertEquals(
+        Serializers.records(Order.class).schema(),
+        adjusted.recordSerializer().orElseThrow().schema());
+    assertTrue(adjusted.<String>reading(() -> Message::keyText).recordSerializer().isEmpty());
+    var own = Messages.of(bytes -> bytes.length, length -> new byte[length]);
+    assertTrue(KAFKA.source("t", own).recordSerializer().isEmpty());
   }
 
   @Test

@@ -1,9 +1,11 @@
 package io.cairn.kafka;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.DeadLetter;
 import io.cairn.api.InputSplit;
 import io.cairn.api.JobArguments;
 import io.cairn.api.KeyGroupRange;
@@ -45,6 +47,7 @@ final class SourceRun<T> implements TaskContext, Output<T>, AutoCloseable {
   private final Source<T> source;
   private int formatLevel = Integer.MAX_VALUE;
   private Optional<BadRecordPolicy> command = Optional.empty();
+  private boolean hasDeadLetterSink;
   private boolean ended;
 
   /** Does not open the source yet. */
@@ -71,6 +74,16 @@ final class SourceRun<T> implements TaskContext, Output<T>, AutoCloseable {
   SourceRun<T> commanded(BadRecordPolicy policy) {
     command = Optional.of(policy);
     return this;
+  }
+
+  SourceRun<T> withDeadLetterSink() {
+    hasDeadLetterSink = true;
+    return this;
+  }
+
+  @Override
+  public boolean hasDeadLetterSink() {
+    return hasDeadLetterSink;
   }
 
   SourceRun<T> open() throws Exception {
@@ -152,6 +165,7 @@ final class SourceRun<T> implements TaskContext, Output<T>, AutoCloseable {
 
   @Override
   public <S> void emit(SideOutput<S> side, S record) {
+    assertEquals(record instanceof DeadLetter, side.equals(DeadLetter.OUTPUT));
     deadLetters.add(record);
   }
 

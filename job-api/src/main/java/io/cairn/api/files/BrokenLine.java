@@ -1,12 +1,19 @@
 package io.cairn.api.files;
 
 /**
- * A record of a file that a {@link FileSource} has left out.
+ * A bad record that a source has sent to a side output, as {@link FileReading#brokenRecordsTo}
+ * requests. New jobs use {@link io.cairn.api.DeadLetter} instead.
  *
- * @param octet of the file at which it begins
- * @param text as it stands there, or as much as is known of it; at most 10,000 characters
- * @param reason what is wrong with it
+ * @param file the file that contains the record
+ * @param octet the byte offset at which the record begins; {@link #position} returns the same
+ * @param text the record as it is in the file, as far as that is known, up to 10,000 characters
+ * @param reason what is wrong with the record
  */
 public record BrokenLine(String file, long octet, String text, String reason) {
   static final int MAX_CHARACTERS = 10_000;
+
+  /** Returns the byte offset at which the record begins, or the offset of a Kafka message. */
+  public long position() {
+    return octet;
+  }
 }

@@ -3,6 +3,7 @@ package io.cairn.api.files;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.BadRecords;
+import io.cairn.api.DeadLetter;
 import io.cairn.api.Output;
 import io.cairn.api.SideOutput;
 import io.cairn.api.TaskContext;
@@ -13,32 +14,50 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the policy for bad records to the lines and the files of a source. Of the task's thread.
+ * Applies the policy for bad records to the records and the files of a source. Only the task's
+ * thread may use this class.
  *
- * <p>What the job's code chooses holds for lines only. A whole file is left out only if a person
- * has said so with {@code cairn job bad-records}.
+ * <p>The job's choice applies only to single records. An unreadable file is skipped only if a
+ * policy has been set with {@code cairn job bad-records}.
  */
 final class BrokenRecords {
   private static final Logger log = LoggerFactory.getLogger(BrokenRecords.class);
 
+  private final String operator;
   private final Optional<SideOutput<BrokenLine>> side;
   private final BadRecords lines;
   private final BadRecords files;
   private long count;
 
-  BrokenRecords(FileReading<?> settings, TaskContext context) {
-    this.side = settings.side();
-    BadRecordPolicy lenient =
-        side.isPresent() ? BadRecordPolicy.deadLetter() : BadRecordPolicy.skip();
-    BadRecordPolicy chosen =
-        settings.brokenRecords() == BrokenLines.FAIL
-            ? BadRecordPolicy.fail()
-            : lenient.upTo(Long.MAX_VALUE);
-    this.lines = new BadRecords(context, chosen, side.isPresent());
-    this.files = new BadRecords(context, BadRecordPolicy.fail(), side.isPresent());
+  /**
+   * Where a record is.
+   *
+   * @param file the file as messages name it
+   * @param offset the byte offset at which the record begins
+   * @param index the record's {@link RecordReader#index}, which is 0 in uncompressed text
+   */
+  record Position(String file, long offset, long index) {
+    @Override
+    public String toString() {
+      return file + ", byte " + offset + (index == 0 ? "" : ", index " + index);
+    }
   }
 
-  /** So many lines were left out. */
+  BrokenRecords(FileReading<?> settings, TaskContext context) {
+    this.operator = context.operatorId();
+    this.side = settings.badRecords().side();
+    BadRecordPolicy chosen = settings.badRecords().resolve(context.hasDeadLetterSink());
+    boolean hasDestination = side.isPresent() || context.hasDeadLetterSink();
+    if (chosen.action() == BadRecordPolicy.Action.DEAD_LETTER && !hasDestination) {
+      throw new IllegalArgumentException(
+          "source '%s' has no destination for its dead letters; add job.deadLetters(…)"
+              .formatted(operator));
+    }
+    this.lines = new BadRecords(context, chosen, hasDestination);
+    this.files = new BadRecords(context, BadRecordPolicy.fail(), hasDestination);
+  }
+
+  /** Returns how many bad records the source has met. */
   long count() {
     return count;
   }
@@ -46,7 +65,8 @@ final class BrokenRecords {
   /**
    * Emits a record that was read.
    *
-   * @throws BrokenRecordException if it cannot enter the job, as when it has no timestamp
+   * @throws BrokenRecordException if the record cannot enter the job, for example because it has no
+   *     timestamp
    */
   <T> void emit(T record, Output<T> out) throws Exception {
     try {
@@ -59,24 +79,19 @@ final class BrokenRecords {
   }
 
   /**
-   * Leaves a line out.
+   * Skips a bad record or emits it as a dead letter.
    *
-   * @param called the file, in messages
-   * @param file counts its lines; null if it cannot be read as records here
-   * @throws BrokenLineException if the policy does not allow it
+   * @param file the file in which to count lines, or null if it is not open as records
+   * @throws BrokenLineException if the policy does not let the task continue
    */
-  void add(
-      String called,
-      @Nullable RecordFile<?> file,
-      long octet,
-      BrokenRecordException broken,
-      Output<?> out)
+  void add(Position at, @Nullable RecordFile<?> file, BrokenRecordException broken, Output<?> out)
       throws Exception {
     count++;
     Optional<String> refusal = refusal(lines);
     if (refusal.isPresent() || (count == 1 && !isDeadLetter(lines))) {
-      long line = file == null ? 0 : file.lineOf(octet); // it reads the file up to there
-      String where = called + (line == 0 ? " at byte " + octet : ":" + line) + ": broken line";
+      long line = file == null ? 0 : file.lineOf(at.offset()); // This reads the file up to there.
+      String where =
+          at.file() + (line == 0 ? " at byte " + at.offset() : ":" + line) + ": broken line";
       String why = where + ": " + broken.getMessage();
       if (refusal.isPresent()) {
         Throwable cause = broken.getCause() == null ? broken : broken.getCause();
@@ -86,27 +101,37 @@ final class BrokenRecords {
       log.warn("{}; it is left out, and further ones are only counted", why);
     }
     if (isDeadLetter(lines)) {
-      String why = String.valueOf(broken.getMessage());
-      out.emit(side.orElseThrow(), new BrokenLine(called, octet, broken.text(), why));
+      emitDeadLetter(at, broken.text(), String.valueOf(broken.getMessage()), out);
     }
   }
 
   /**
-   * Leaves out the rest of a file.
+   * Skips the rest of a file.
    *
-   * @param octet from which on it is not read
-   * @throws IOException if the policy does not allow it
+   * @param offset the byte offset from which the file stays unread
+   * @throws IOException if the policy does not let the task continue
    */
-  void addFile(String called, long octet, UnreadableFileException unreadable, Output<?> out)
+  void addFile(String file, long offset, UnreadableFileException unreadable, Output<?> out)
       throws Exception {
     String why = String.valueOf(unreadable.getMessage());
     Optional<String> refusal = refusal(files);
     if (refusal.isPresent()) {
       throw new IOException(why + refusal.get(), unreadable.getCause());
     }
-    log.warn("{}; it is left out from byte {} on", why, octet);
+    log.warn("{}; it is left out from byte {} on", why, offset);
     if (isDeadLetter(files)) {
-      out.emit(side.orElseThrow(), new BrokenLine(called, octet, "", why));
+      emitDeadLetter(new Position(file, offset, 0), "", why, out);
+    }
+  }
+
+  private void emitDeadLetter(Position at, String text, String reason, Output<?> out)
+      throws Exception {
+    if (side.isPresent()) {
+      out.emit(side.get(), new BrokenLine(at.file(), at.offset(), text, reason));
+    } else {
+      out.emit(
+          DeadLetter.OUTPUT,
+          BadRecords.deadLetter(DeadLetter.Kind.BROKEN, operator, at.toString(), text, reason));
     }
   }
 
@@ -115,9 +140,9 @@ final class BrokenRecords {
   }
 
   /**
-   * Counts a bad record, if the policy lets the task go past it.
+   * Counts a bad record if the policy lets the task continue past it.
    *
-   * @return otherwise the end of the failure's message, which names the way out
+   * @return nothing if it does, or else the end of the failure's message, which names the remedy
    */
   private static Optional<String> refusal(BadRecords policy) {
     try {

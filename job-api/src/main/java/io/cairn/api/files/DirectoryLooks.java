@@ -25,7 +25,7 @@ final class DirectoryLooks {
 
   private final String called;
   private final Listing listing;
-  private final Looking looking;
+  private final ListingEnvironment environment;
   private final Outage outage;
   private @Nullable CompletableFuture<Look> question;
   private long askedNanos;
@@ -47,8 +47,8 @@ final class DirectoryLooks {
    */
   record Look(List<ForeignFile> files, long nanos) {}
 
-  DirectoryLooks(String called, Listing listing, Looking looking) {
-    this.looking = looking;
+  DirectoryLooks(String called, Listing listing, ListingEnvironment environment) {
+    this.environment = environment;
     this.called = called;
     this.listing = listing;
     this.outage = new Outage(called);
@@ -124,12 +124,12 @@ final class DirectoryLooks {
 
   private CompletableFuture<Look> ask() {
     CompletableFuture<Look> answer = new CompletableFuture<>();
-    looking
+    environment
         .executor()
         .execute(
             () -> {
               try {
-                answer.complete(new Look(listing.now(), looking.now()));
+                answer.complete(new Look(listing.now(), environment.now()));
               } catch (Throwable e) { // whatever it is, the task's thread hears of it
                 answer.completeExceptionally(e);
               }

@@ -1,38 +1,51 @@
 package io.cairn.api.files;
 
+import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.Serializer;
 import io.cairn.api.SideOutput;
+import io.cairn.api.Source;
+import io.cairn.api.TypedInput;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * What a {@link FileSource} reads, and how. Immutable: each method returns one with one thing
- * changed.
+ * Describes what a {@link FileSource} reads, and how. Get one from {@link FileSource#records},
+ * adjust it with the methods below, and give it to the job. This class is immutable: each method
+ * returns a changed copy.
+ *
+ * <p>A bad record is one that cannot be parsed or has no timestamp. It goes to the job's
+ * {@linkplain io.cairn.api.JobBuilder#deadLetters dead-letter sink}. If the job has none, the task
+ * fails. {@link #onBadRecord} chooses something else.
  *
  * @param <T> the record type
  */
-public final class FileReading<T> {
+public final class FileReading<T> implements Supplier<Source<T>>, TypedInput<T> {
   private final URI file;
   private final ReadFormat<T> format;
   private final Options options;
 
   /**
-   * What need not be said.
+   * The settings that have defaults.
    *
-   * @param watch empty: the input ends with the files that are there at the start
+   * @param watch how the directory is watched, or empty if the input ends with the files that exist
+   *     at the start
    */
   private record Options(
       long repeat,
       double ratePerSecond,
-      BrokenLines brokenRecords,
-      Optional<SideOutput<BrokenLine>> side,
+      BadRecordChoice badRecords,
       Optional<DirectoryWatch> watch) {
     Options {
       if (repeat < 1 || !(ratePerSecond >= 0)) {
-        throw new IllegalArgumentException("repeat " + repeat + ", rate " + ratePerSecond);
+        throw new IllegalArgumentException(
+            "repeat %d, rate %s: repeat must be at least 1, and the rate at least 0"
+                .formatted(repeat, ratePerSecond));
       }
       if (repeat > 1 && watch.isPresent()) {
-        throw new IllegalArgumentException("a directory that is watched is read once, not again");
+        throw new IllegalArgumentException(
+            "a directory that is watched is read once, so repeat() cannot be used with watch()");
       }
     }
   }
@@ -49,102 +62,125 @@ public final class FileReading<T> {
   }
 
   FileReading(URI file, ReadFormat<T> format) {
-    this(file, format, new Options(1, 0, BrokenLines.FAIL, Optional.empty(), Optional.empty()));
+    this(file, format, new Options(1, 0, BadRecordChoice.NONE, Optional.empty()));
   }
 
   private FileReading<T> with(Options changed) {
     return new FileReading<>(file, format, changed);
   }
 
-  /** How often the file is read; once, if nothing is said. */
-  public FileReading<T> repeat(long times) {
-    return with(new Options(times, ratePerSecond(), brokenRecords(), options.side, options.watch));
+  private FileReading<T> with(BadRecordChoice choice) {
+    return with(new Options(repeat(), ratePerSecond(), choice, watched()));
   }
 
-  /** Records of each instance, about; 0: as fast as possible, as if nothing is said. */
+  private FileReading<T> with(DirectoryWatch watch) {
+    return with(new Options(repeat(), ratePerSecond(), badRecords(), Optional.of(watch)));
+  }
+
+  /** Sets how many times the input is read. The default is once. */
+  public FileReading<T> repeat(long times) {
+    return with(new Options(times, ratePerSecond(), badRecords(), watched()));
+  }
+
+  /** Limits each instance to about this many records per second. The default, 0, is no limit. */
   public FileReading<T> ratePerSecond(double records) {
-    return with(new Options(repeat(), records, brokenRecords(), options.side, options.watch));
+    return with(new Options(repeat(), records, badRecords(), watched()));
   }
 
   /**
-   * What to do about records that cannot be understood or have no timestamp; if nothing is said,
-   * the task fails. {@code cairn job bad-records} replaces this choice.
+   * Chooses what happens to a bad record. The policy {@link BadRecordPolicy#deadLetter} needs the
+   * job's dead-letter sink or {@link #brokenRecordsTo}. The command {@code cairn job bad-records}
+   * overrides this choice.
+   */
+  public FileReading<T> onBadRecord(BadRecordPolicy policy) {
+    return with(badRecords().withPolicy(policy));
+  }
+
+  /**
+   * Chooses whether a bad record fails the task or is skipped. Any number of records may be
+   * skipped. Prefer {@link #onBadRecord}, which can also set a limit.
    */
   public FileReading<T> onBrokenRecord(BrokenLines policy) {
-    return with(new Options(repeat(), ratePerSecond(), policy, options.side, options.watch));
+    return with(badRecords().withBrokenLines(policy));
   }
 
   /**
-   * Leaves out the records that cannot be understood, and emits each to a side output: see {@link
-   * io.cairn.api.Stream#side}.
+   * Sends bad records to a side output instead of the job's dead-letter sink. Read them with {@link
+   * io.cairn.api.Stream#side}. There is no limit on their number unless {@link #onBadRecord} sets
+   * one.
    */
   public FileReading<T> brokenRecordsTo(SideOutput<BrokenLine> output) {
-    return with(
-        new Options(
-            repeat(), ratePerSecond(), BrokenLines.SKIP, Optional.of(output), options.watch));
+    return with(badRecords().withSideOutput(output));
   }
 
   /**
-   * Goes on with files that come into the directory while the job runs, and never ends. Each file
-   * is read once, when it has not changed for five seconds and, in HDFS, is closed. Names of files
-   * that are being written are left out until they get their own: {@code .x}, {@code _x}, {@code
-   * x.part}, {@code x.tmp} and the like. A file with other content under a known name is a new one.
+   * Also reads the files that arrive in the directory while the job runs, so the input never ends.
+   * Each file is read once, after it has not changed for five seconds. In HDFS it must also be
+   * closed. Files with temporary names, such as {@code .x}, {@code _x}, {@code x.part} and {@code
+   * x.tmp}, are ignored until they are renamed. A file that has a known name but other content
+   * counts as a new file.
    *
-   * <p>A file may be deleted or moved away once a checkpoint has completed after it was read.
-   * Before that, a restart needs it again.
+   * <p>You may delete or move a file once it has been read and a later checkpoint has completed.
+   * Until then, a restart needs the file.
    *
-   * <p>The time of the stream waits for the next file, whose records may be as old as the last
-   * ones, unless {@link #timeGoesOn} is said.
+   * <p>The watermark waits for the next file, because its records may be as old as the last ones.
+   * {@link #timeGoesOn} changes that.
    */
   public FileReading<T> watch() {
     return watch(DirectoryWatch.SETTLED);
   }
 
   /**
-   * As {@link #watch()}.
+   * Watches the directory as {@link #watch()} does, with another waiting time.
    *
-   * @param settled a file that has not grown for so long is complete; zero, if programs write
-   *     elsewhere and move each file here
+   * @param settled how long a file must stay unchanged to count as complete. Use zero if files are
+   *     written elsewhere and then moved into the directory.
    */
   public FileReading<T> watch(Duration settled) {
-    return with(
-        new Options(
-            repeat(),
-            ratePerSecond(),
-            brokenRecords(),
-            options.side,
-            Optional.of(new DirectoryWatch(settled, true))));
-  }
-
-  /** While there is no file to read, time goes on by the clock: what comes later may be late. */
-  public FileReading<T> timeGoesOn() {
-    DirectoryWatch watch =
-        options.watch.orElseThrow(
-            () -> new IllegalStateException("say watch() first: only then does a file come later"));
-    return with(
-        new Options(
-            repeat(),
-            ratePerSecond(),
-            brokenRecords(),
-            options.side,
-            Optional.of(new DirectoryWatch(watch.settled(), false))));
+    return with(new DirectoryWatch(settled, true));
   }
 
   /**
-   * Goes on with what is written to the files while the job runs, as to logs, also when they are
-   * renamed, packed or cut off. For formats whose records are lines.
+   * Marks a watched directory as idle while there is no file to read, so that it does not hold the
+   * watermark back. The records of a later file may then be late.
+   */
+  public FileReading<T> timeGoesOn() {
+    DirectoryWatch watch =
+        watched()
+            .orElseThrow(
+                () -> new IllegalStateException("timeGoesOn() needs watch(); call that first"));
+    return with(new DirectoryWatch(watch.settled(), false));
+  }
+
+  /**
+   * Follows the files while they are written, as {@code tail -F} follows a log, even when they are
+   * renamed, compressed or truncated. The format must have one record per line.
    */
   public FileTail<T> tail() {
-    if (options.watch.isPresent() || repeat() > 1) {
+    if (watched().isPresent() || repeat() > 1) {
       throw new IllegalStateException(
-          "tail() reads files that come later, too, and each line once");
+          "tail() finds new files itself and reads each line once; leave out watch() and repeat()");
     }
     return new FileTail<>(this, false);
   }
 
-  /** A source of its own for one task. */
+  /** Creates the source for one task. */
   public FileSource<T> build() {
-    return new FileSource<>(this, Looking.BESIDE);
+    return new FileSource<>(this, ListingEnvironment.BACKGROUND);
+  }
+
+  @Override
+  public Source<T> get() {
+    return build();
+  }
+
+  /** Returns the serializer of the format's records, if the format knows their type. */
+  @Override
+  @SuppressWarnings("unchecked") // A format describes the type of its own records.
+  public Optional<Serializer<T>> recordSerializer() {
+    return format instanceof TypedInput<?> typed
+        ? ((TypedInput<T>) typed).recordSerializer()
+        : Optional.empty();
   }
 
   URI file() {
@@ -163,12 +199,8 @@ public final class FileReading<T> {
     return options.ratePerSecond;
   }
 
-  BrokenLines brokenRecords() {
-    return options.brokenRecords;
-  }
-
-  Optional<SideOutput<BrokenLine>> side() {
-    return options.side;
+  BadRecordChoice badRecords() {
+    return options.badRecords;
   }
 
   Optional<DirectoryWatch> watched() {

@@ -15,42 +15,44 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the records of a file, or of all files in a directory, or of those that fit a pattern such
- * as {@code file:///data/part-*.csv}. Each record is read by exactly one of the parallel instances:
- * they share a file by ranges of bytes, and a directory by whole files. Its position is the ranges
- * that are left, so it goes on exactly where a checkpoint was taken, at another parallelism too.
- *
- * <p>What is there when the job starts must stay as it is. What comes later is not read, unless the
- * source {@linkplain FileReading#watch() watches} the directory for new files, or follows those
- * that {@linkplain FileReading#tail grow}. Empty lines are left out. When the store goes away, the
- * source waits for ten minutes, and for a missing directory without a limit.
+ * A source that reads the records of a file, of all files in a directory, or of the files that
+ * match a pattern such as {@code file:///data/part-*.csv}. Describe the input with {@link #records}
+ * or {@link #lines}, and give the description to the job:
  *
  * <pre>{@code
- * FileSource.records(URI.create("file:///data/flights.csv"), Csv.of(Flight.class))
- *     .repeat(3).ratePerSecond(2_000).onBrokenRecord(BrokenLines.SKIP)
- *     .build()
+ * job.source("flights", FileSource.records(file, Csv.of(Flight.class)))
  * }</pre>
  *
- * <p>Of the task's thread only.
+ * <p>Each record is read by exactly one of the parallel instances. The instances share a single
+ * file by byte ranges, and a directory by whole files. A checkpoint holds the ranges that are still
+ * unread, so the source resumes exactly where the checkpoint was taken, even with another
+ * parallelism.
+ *
+ * <p>The files that exist when the job starts must not change. Later files are not read, unless the
+ * source {@linkplain FileReading#watch() watches} the directory or {@linkplain FileReading#tail
+ * tails} growing files. Empty lines are skipped. If the file store becomes unavailable, the source
+ * waits for ten minutes before it fails. It waits without a limit for a missing directory.
+ *
+ * <p>Only the task's thread may use this class.
  *
  * @param <T> the record type
  */
 public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
 
-  /** Bounds one poll to a fraction of a millisecond's work or so: a barrier waits for it. */
+  /** Limits one poll to less than about a millisecond of work, because a barrier waits for it. */
   private static final int RECORDS_PER_POLL = 256;
 
   private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
 
-  /** While there is no file to read. */
+  /** The pause between polls while there is no file to read. */
   private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
   private final FileReading<T> settings;
-  private final Looking looking;
+  private final ListingEnvironment environment;
   private final Pace pace;
   private final FileSplits splits;
 
-  /** Keeps track of a store that does not give the current file. */
+  /** Tracks for how long the store has failed to return the current file. */
   private final Outage outage;
 
   private @Nullable BrokenRecords broken;
@@ -58,37 +60,50 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
   private @Nullable SplitReader<T> input;
   private int formatLevel;
 
-  /** What this instance reads of the file in all passes, in bytes; after a rescale about that. */
+  /**
+   * The bytes that this instance reads in all passes together. After a rescale it is an estimate.
+   */
   private long share;
 
-  /** Null: no file comes later. */
+  /** The state of the watched directory, or null if the source does not watch one. */
   private @Nullable Watched watched;
 
   private record Watched(NewFiles files, DirectoryLooks looks) {}
 
-  FileSource(FileReading<T> settings, Looking looking) {
+  FileSource(FileReading<T> settings, ListingEnvironment environment) {
     this.settings = settings;
-    this.looking = looking;
+    this.environment = environment;
     this.splits = new FileSplits(settings.repeat());
     this.pace = new Pace(settings.ratePerSecond());
     this.outage = new Outage(settings.file().toString());
   }
 
   /**
-   * Begins to describe a source of files in some format.
+   * Returns the description of a source that reads files in the given format.
    *
-   * @param file {@code file:///…} or {@code hdfs://…}: a file, a directory, or a pattern
-   * @param format such as {@code Csv} of the artifact {@code cairn-formats}
+   * @param file a file, a directory or a pattern, as {@code file:///…} or {@code hdfs://…}
+   * @param format the file format, such as {@code Csv} from the artifact {@code cairn-formats}
    */
   public static <T> FileReading<T> records(URI file, ReadFormat<T> format) {
     return new FileReading<>(file, format);
   }
 
   /**
-   * Begins to describe a source of lines in UTF-8, also of files that gzip or zstd has packed.
+   * Returns the description of a source whose records are the lines of UTF-8 text, as strings. The
+   * files may be compressed with gzip or zstd.
    *
-   * @param file {@code file:///…} or {@code hdfs://…}: a file, a directory, or a pattern
-   * @param parser makes a record of each line
+   * @param file a file, a directory or a pattern, as {@code file:///…} or {@code hdfs://…}
+   */
+  public static FileSourceSettings<String> lines(URI file) {
+    return lines(file, TextLines.AS_STRINGS);
+  }
+
+  /**
+   * Returns the description of a source that parses each line of UTF-8 text into a record. The
+   * files may be compressed with gzip or zstd.
+   *
+   * @param file a file, a directory or a pattern, as {@code file:///…} or {@code hdfs://…}
+   * @param parser the function that turns a line into a record
    */
   public static <T> FileSourceSettings<T> lines(URI file, LineParser<T> parser) {
     return new FileSourceSettings<>(file, parser);
@@ -144,10 +159,10 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
       throw e;
     }
     input = new SplitReader<>(all, settings.format(), later);
-    DirectoryLooks looks = new DirectoryLooks(settings.file().toString(), all::now, looking);
+    DirectoryLooks looks = new DirectoryLooks(settings.file().toString(), all::now, environment);
     watched = new Watched(later, looks);
     context.restoredSplits().orElse(List.of()).forEach(part -> add(FileSplit.decode(part)));
-    take(later, looks.first(looking.now()));
+    take(later, looks.first(environment.now()));
   }
 
   private void take(NewFiles later, Optional<DirectoryLooks.Look> look) throws IOException {
@@ -165,7 +180,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
   public Poll poll(Output<T> out) throws Exception {
     Watched directory = watched;
     if (directory != null) {
-      long now = looking.now();
+      long now = environment.now();
       take(directory.files(), directory.looks().next(now));
       current = current == null ? splits.take() : current;
       if (current == null) {
@@ -187,7 +202,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
       return next;
     } catch (StoreAwayException e) {
       input().abandon(e);
-      outage.failed(e.why(), looking.now());
+      outage.failed(e.why(), environment.now());
       return Poll.idle(ASK_AGAIN);
     } catch (UnreadableFileException e) {
       input().abandon(e);
@@ -208,7 +223,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
       if (split == null) {
         return watched == null ? Poll.end() : Poll.more();
       }
-      if (split.left() == 0) { // without opening the file, which may be deleted by now
+      if (split.left() == 0) { // The file is not opened, because it may have been deleted by now.
         passed(split);
         continue;
       }
@@ -234,7 +249,10 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     return Poll.more();
   }
 
-  /** What is left of the file for this instance, in up to {@value FileSplits#PARTS} parts. */
+  /**
+   * Returns this instance's unread input, divided so that there are at least {@value
+   * FileSplits#SPLITS} splits if the input is large enough.
+   */
   @Override
   public List<byte[]> splits() {
     Watched directory = watched;
@@ -244,7 +262,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     return splits.divided(current).stream().map(one -> one.ofLevel(formatLevel).encode()).toList();
   }
 
-  /** In bytes, of all passes. */
+  /** Returns the progress in bytes, over all passes. */
   @Override
   public Optional<InputProgress> inputProgress() {
     long left = splits.left(current);
@@ -253,7 +271,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
 
   @Override
   public Optional<String> inputTrouble() {
-    long now = looking.now();
+    long now = environment.now();
     Watched directory = watched;
     Optional<String> trouble = outage.trouble(now);
     return directory == null
@@ -261,14 +279,15 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
         : trouble.or(() -> directory.looks().trouble(now)).or(() -> directory.files().trouble(now));
   }
 
-  /** Broken lines left out by this instance since it was opened. */
+  /** Returns how many bad records this instance has met since it was opened. */
   public long brokenLines() {
     return broken == null ? 0 : broken.count();
   }
 
   private boolean readOne(FileSplit split, RecordReader<T> records, Output<T> out)
       throws Exception {
-    long octet = records.position();
+    long offset = records.position();
+    long index = records.index();
     boolean emitted = false;
     try {
       T record;
@@ -283,17 +302,19 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
       }
     } catch (BrokenRecordException e) {
       OpenInput<T> file = input().fileOf(split);
-      if (file.bytes().isAway()) { // the format has taken the store's error for the record's
+      // The format has mistaken an error of the store for a bad record.
+      if (file.bytes().isAway()) {
         throw new StoreAwayException(file.called(), e);
       }
-      broken().add(file.called(), file.records(), octet, e, out);
+      broken()
+          .add(new BrokenRecords.Position(file.called(), offset, index), file.records(), e, out);
     }
-    // Only once the record is out: a failure between must not lose it.
+    // The position advances only after the record is emitted, so a failure cannot lose it.
     current = split.readTo(records.position(), records.index());
     return emitted;
   }
 
-  /** It has a fingerprint from now on, by which it is known again if it grows. */
+  /** Returns the split with a fingerprint, by which its file is recognized even after it grows. */
   private FileSplit known(FileSplit split) throws IOException {
     if (Fingerprint.isTaken(split.print())) {
       return split;
@@ -312,7 +333,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     if (next == null
         || !next.file().equals(split.file())
         || next.fileLength() != split.fileLength()) {
-      input().closeFile(); // A later split of this name may be of another file.
+      input().closeFile(); // A later split with this name may belong to another file.
     }
   }
 

@@ -1,17 +1,24 @@
 package io.cairn.api.files;
 
+import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.Serializer;
+import io.cairn.api.Source;
+import io.cairn.api.TypedInput;
 import java.net.URI;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
- * What a {@link FileSource} reads, and how. Immutable: each method returns settings with one thing
- * changed.
+ * Describes a {@link FileSource} that reads lines of text. Get one from {@link FileSource#lines},
+ * adjust it with the methods below, and give it to the job. This class is immutable: each method
+ * returns a changed copy. Bad lines are handled as {@link FileReading} describes.
  *
- * @param file {@code file:///…} or {@code hdfs://…}
- * @param parser makes a record of each line
- * @param headerLines at the top of the file, left out in each pass
- * @param repeat how often the file is read, at least 1
- * @param ratePerSecond records of each instance, about; 0: as fast as possible
- * @param brokenLines what to do about lines that the parser refuses
+ * @param file a file, a directory or a pattern, as {@code file:///…} or {@code hdfs://…}
+ * @param parser the function that turns a line into a record
+ * @param headerLines how many lines to skip at the top of each file, in each pass
+ * @param repeat how many times the input is read, at least 1
+ * @param ratePerSecond about how many records each instance emits per second, or 0 for no limit
+ * @param brokenLines what {@link #onBrokenLine} has chosen for lines that the parser refuses
  * @param <T> the record type
  */
 public record FileSourceSettings<T>(
@@ -20,7 +27,20 @@ public record FileSourceSettings<T>(
     int headerLines,
     long repeat,
     double ratePerSecond,
-    BrokenLines brokenLines) {
+    BrokenLines brokenLines)
+    implements Supplier<Source<T>>, TypedInput<T> {
+
+  /**
+   * Carries the job's policy for bad records in the component {@code parser}. A further component
+   * would change the public constructor, which compiled jobs may call.
+   */
+  private record WithPolicy<T>(LineParser<T> parser, BadRecordPolicy policy)
+      implements LineParser<T> {
+    @Override
+    public T parse(String line) throws Exception {
+      return parser.parse(line);
+    }
+  }
 
   public FileSourceSettings {
     String path = file.getPath();
@@ -30,7 +50,8 @@ public record FileSourceSettings<T>(
     }
     if (headerLines < 0 || repeat < 1 || !(ratePerSecond >= 0)) {
       throw new IllegalArgumentException(
-          "header lines " + headerLines + ", repeat " + repeat + ", rate " + ratePerSecond);
+          "header lines %d, repeat %d, rate %s: repeat must be 1 or more, the others 0 or more"
+              .formatted(headerLines, repeat, ratePerSecond));
     }
   }
 
@@ -38,41 +59,76 @@ public record FileSourceSettings<T>(
     this(file, parser, 0, 1, 0, BrokenLines.FAIL);
   }
 
+  /** Sets how many lines are skipped at the top of each file. The default is none. */
   public FileSourceSettings<T> headerLines(int lines) {
     return new FileSourceSettings<>(file, parser, lines, repeat, ratePerSecond, brokenLines);
   }
 
+  /** Sets how many times the input is read. The default is once. */
   public FileSourceSettings<T> repeat(long times) {
     return new FileSourceSettings<>(file, parser, headerLines, times, ratePerSecond, brokenLines);
   }
 
+  /** Limits each instance to about this many records per second. The default, 0, is no limit. */
   public FileSourceSettings<T> ratePerSecond(double records) {
     return new FileSourceSettings<>(file, parser, headerLines, repeat, records, brokenLines);
   }
 
-  public FileSourceSettings<T> onBrokenLine(BrokenLines policy) {
-    return new FileSourceSettings<>(file, parser, headerLines, repeat, ratePerSecond, policy);
+  /** Chooses what happens to a bad line. See {@link FileReading#onBadRecord}. */
+  public FileSourceSettings<T> onBadRecord(BadRecordPolicy policy) {
+    LineParser<T> carrier = new WithPolicy<>(plainParser(), policy);
+    return new FileSourceSettings<>(file, carrier, headerLines, repeat, ratePerSecond, brokenLines);
   }
 
-  /** Goes on with files that come later: see {@link FileReading#watch()}. */
+  /**
+   * Chooses whether a bad line fails the task or is skipped. Any number of lines may be skipped.
+   * Prefer {@link #onBadRecord}, which can also set a limit.
+   */
+  public FileSourceSettings<T> onBrokenLine(BrokenLines policy) {
+    // FAIL is also the component's default, so the component alone cannot show that it was chosen.
+    FileSourceSettings<T> changed =
+        new FileSourceSettings<>(file, plainParser(), headerLines, repeat, ratePerSecond, policy);
+    return policy == BrokenLines.FAIL ? changed.onBadRecord(BadRecordPolicy.fail()) : changed;
+  }
+
+  /** Also reads the files that arrive later. See {@link FileReading#watch()}. */
   public FileReading<T> watch() {
     return reading().watch();
   }
 
-  /** Goes on with what is written later: see {@link FileReading#tail}. */
+  /** Follows the files while they are written. See {@link FileReading#tail}. */
   public FileTail<T> tail() {
     return reading().tail();
   }
 
-  private FileReading<T> reading() {
-    return new FileReading<>(file, new TextLines<>(parser, headerLines))
-        .repeat(repeat)
-        .ratePerSecond(ratePerSecond)
-        .onBrokenRecord(brokenLines);
-  }
-
-  /** A source of its own for one task. */
+  /** Creates the source for one task. */
   public FileSource<T> build() {
     return reading().build();
+  }
+
+  @Override
+  public Source<T> get() {
+    return build();
+  }
+
+  /** Returns the serializer of the records, if they are plain lines or the parser knows them. */
+  @Override
+  public Optional<Serializer<T>> recordSerializer() {
+    return reading().recordSerializer();
+  }
+
+  private LineParser<T> plainParser() {
+    return parser instanceof WithPolicy<T> carrier ? carrier.parser() : parser;
+  }
+
+  FileReading<T> reading() {
+    FileReading<T> reading =
+        new FileReading<>(file, new TextLines<>(plainParser(), headerLines))
+            .repeat(repeat)
+            .ratePerSecond(ratePerSecond);
+    if (parser instanceof WithPolicy<T> carrier) {
+      return reading.onBadRecord(carrier.policy());
+    }
+    return brokenLines == BrokenLines.SKIP ? reading.onBrokenRecord(brokenLines) : reading;
   }
 }

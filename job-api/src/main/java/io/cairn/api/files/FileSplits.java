@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class FileSplits {
 
   /** Into so many parts, of 41 bytes each, a checkpoint divides what an instance has left. */
-  static final int PARTS = 8;
+  static final int SPLITS = 8;
 
   /** What is shorter than twice this is not divided: opening a part costs more than reading it. */
   private static final long LEAST_BYTES = 1 << 10;
@@ -66,7 +66,7 @@ final class FileSplits {
     if (current != null) {
       parts.add(current);
     }
-    while (!parts.isEmpty() && parts.size() < PARTS) {
+    while (!parts.isEmpty() && parts.size() < SPLITS) {
       FileSplit largest = Collections.max(parts, Comparator.comparingLong(this::divisible));
       if (divisible(largest) < 2 * LEAST_BYTES) {
         break;

@@ -1,23 +1,28 @@
 package io.cairn.api.files;
 
+import io.cairn.api.Serializer;
 import io.cairn.api.Source;
+import io.cairn.api.TypedInput;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Files that are written while the job runs, as logs are. Immutable.
+ * Describes a source that follows files while they are written, as {@code tail -F} follows a log.
+ * Get one from {@link FileReading#tail}. This class is immutable.
  *
- * <p>Each line is read once, as soon as its end is written, whatever becomes of the file: it may be
- * renamed while another one begins in its place, copied and cut off, and packed later. A file is
- * known by what is in it. Older files beside it, such as {@code app.log.1} and {@code
- * app-2026-12-01.log.gz}, belong to {@code app.log} and are read first.
+ * <p>The source reads each line once, as soon as the line is complete. This holds through log
+ * rotation: the file may be renamed while a new one takes its place, it may be copied and
+ * truncated, and it may be compressed later. The source recognizes a file by its content. Rotated
+ * files such as {@code app.log.1} and {@code app-2026-12-01.log.gz} belong to {@code app.log} and
+ * are read before it.
  *
- * <p>A record ends with its line. The last line of a file that is written no more is read without
- * an end, after a minute. What is cut off or deleted before it was read is lost, and a warning
- * names the file. Files compressed with other programs than gzip and zstd are left out.
+ * <p>A record cannot span lines. If the last line of a rotated file has no newline, that line is
+ * read after a minute. Lines that are truncated or deleted before they are read are lost, and a
+ * warning names the file. Files that are compressed with anything but gzip or zstd are skipped.
  *
  * @param <T> the record type
  */
-public final class FileTail<T> implements Supplier<Source<T>> {
+public final class FileTail<T> implements Supplier<Source<T>>, TypedInput<T> {
   private final FileReading<T> reading;
   private final boolean fromNow;
 
@@ -26,18 +31,23 @@ public final class FileTail<T> implements Supplier<Source<T>> {
     this.fromNow = fromNow;
   }
 
-  /** Begins with what is written after the job's start. */
+  /** Returns a copy that skips the lines which exist when the job starts for the first time. */
   public FileTail<T> fromNow() {
     return new FileTail<>(reading, true);
   }
 
-  /** A source of its own for one task; each log is read by one. */
+  /** Creates the source for one task. Each log is read by exactly one task. */
   public Source<T> build() {
-    return new TailSource<>(reading, fromNow, Looking.BESIDE);
+    return new TailSource<>(reading, fromNow, ListingEnvironment.BACKGROUND);
   }
 
   @Override
   public Source<T> get() {
     return build();
+  }
+
+  @Override
+  public Optional<Serializer<T>> recordSerializer() {
+    return reading.recordSerializer();
   }
 }

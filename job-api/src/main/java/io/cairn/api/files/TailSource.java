@@ -11,19 +11,22 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the {@linkplain FileTail logs} of one instance. Of the task's thread. */
+/**
+ * The source behind {@link FileTail}. It follows the logs that belong to one instance. Only the
+ * task's thread may use this class.
+ */
 final class TailSource<T> implements Source<T> {
-  /** Bounds one poll to a fraction of a millisecond's work or so: a barrier waits for it. */
+  /** Limits one poll to less than about a millisecond of work, because a barrier waits for it. */
   private static final int RECORDS_PER_POLL = 256;
 
   private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
   private final FileReading<T> settings;
   private final boolean fromNow;
-  private final Looking looking;
+  private final ListingEnvironment environment;
   private final Pace pace;
 
-  /** Keeps track of files that are listed and cannot be read. */
+  /** Tracks for how long a listed file has been unreadable. */
   private final Outage outage;
 
   private @Nullable WatchedLogs directory;
@@ -31,14 +34,14 @@ final class TailSource<T> implements Source<T> {
   private @Nullable TailedLines<T> lines;
   private long read;
 
-  /** Whether the last listing could not be taken in, so that the positions may be out of date. */
+  /** Whether applying the last listing has failed, so that the positions may be out of date. */
   private boolean stale;
 
   private record Opened(
       InputFiles files, DirectoryLooks looks, TailedLogs logs, BrokenRecords broken) {}
 
-  TailSource(FileReading<T> settings, boolean fromNow, Looking looking) {
-    this.looking = looking;
+  TailSource(FileReading<T> settings, boolean fromNow, ListingEnvironment environment) {
+    this.environment = environment;
     this.settings = settings;
     this.fromNow = fromNow;
     this.pace = new Pace(settings.ratePerSecond());
@@ -49,10 +52,10 @@ final class TailSource<T> implements Source<T> {
   public void open(TaskContext context) throws IOException {
     WatchedLogs files = WatchedLogs.open(settings.file(), context);
     directory = files;
-    DirectoryLooks looks = new DirectoryLooks(settings.file().toString(), files::now, looking);
+    DirectoryLooks looks = new DirectoryLooks(settings.file().toString(), files::now, environment);
     TailedLogs logs = new TailedLogs(context, files);
     opened = new Opened(files.files(), looks, logs, new BrokenRecords(settings, context));
-    Optional<DirectoryLooks.Look> first = looks.first(looking.now());
+    Optional<DirectoryLooks.Look> first = looks.first(environment.now());
     if (first.isPresent()) {
       logs.begin(first.get(), fromNow);
     }
@@ -69,7 +72,7 @@ final class TailSource<T> implements Source<T> {
   @Override
   public Poll poll(Output<T> out) throws Exception {
     Opened open = opened();
-    long now = looking.now();
+    long now = environment.now();
     load(open, now);
     TailedLines<T> next = lines;
     Poll result = next == null ? Poll.idle(LOOK_AGAIN) : emit(next, open, out, now);
@@ -77,7 +80,7 @@ final class TailSource<T> implements Source<T> {
     return result;
   }
 
-  /** Takes in a new listing, and loads the next lines unless some are being read. */
+  /** Applies a new listing if there is one, and loads the next lines if none are loaded. */
   private void load(Opened open, long now) throws IOException {
     Optional<DirectoryLooks.Look> look = open.looks().next(now);
     try {
@@ -100,7 +103,8 @@ final class TailSource<T> implements Source<T> {
   private Poll emit(TailedLines<T> next, Opened open, Output<T> out, long now) throws Exception {
     String called = open.files().called(next.name());
     if (next.isTooLong()) {
-      open.broken().add(called, null, next.readTo(), WholeLines.tooLong(), out);
+      var at = new BrokenRecords.Position(called, next.readTo(), 0);
+      open.broken().add(at, null, WholeLines.tooLong(), out);
       return skip(next);
     }
     next.log().part().begin();
@@ -108,7 +112,7 @@ final class TailSource<T> implements Source<T> {
       for (int i = 0; i < RECORDS_PER_POLL && (i == 0 || out.takesMore()); i++) {
         RecordReader<T> reader = readerOf(next, called);
         if (next.areOver(reader)) {
-          next.emitted(reader); // perhaps there was only a header
+          next.emitted(reader); // The reader may have passed a header and nothing else.
           closeLines();
           break;
         }
@@ -144,7 +148,8 @@ final class TailSource<T> implements Source<T> {
   private void emitOne(TailedLines<T> next, RecordReader<T> reader, String called, Output<T> out)
       throws Exception {
     BrokenRecords broken = opened().broken();
-    long octet = reader.position();
+    long offset = reader.position();
+    long index = reader.index();
     try {
       T record;
       try {
@@ -157,9 +162,9 @@ final class TailSource<T> implements Source<T> {
         read++;
       }
     } catch (BrokenRecordException e) {
-      broken.add(called, next.records(), octet, e, out);
+      broken.add(new BrokenRecords.Position(called, offset, index), next.records(), e, out);
     }
-    // Only once the record is out: a failure between must not lose it.
+    // The position advances only after the record is emitted, so a failure cannot lose it.
     next.emitted(reader);
   }
 
@@ -199,7 +204,7 @@ final class TailSource<T> implements Source<T> {
 
   @Override
   public Optional<String> inputTrouble() {
-    long now = looking.now();
+    long now = environment.now();
     return opened().looks().trouble(now).or(() -> outage.trouble(now));
   }
 

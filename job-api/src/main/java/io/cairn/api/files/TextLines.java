@@ -1,25 +1,51 @@
 package io.cairn.api.files;
 
+import io.cairn.api.Serializer;
+import io.cairn.api.Serializers;
+import io.cairn.api.TypedInput;
 import io.cairn.storage.blob.BlobInput;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
 import java.util.HexFormat;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lines of text in UTF-8, each of which a parser makes a record of.
+ * The format of UTF-8 text in which a parser turns each line into a record.
  *
- * @param headerLines at the top of the file, left out
+ * @param headerLines how many lines to skip at the top of each file
  */
-record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat<T> {
+record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat<T>, TypedInput<T> {
+  /** The parser whose records are the lines themselves. */
+  static final LineParser<String> AS_STRINGS = new Unparsed();
 
   private static final int MARK_BYTES = 3;
 
   @Override
   public RecordFile<T> open(BlobInput bytes) throws IOException {
     return CompressedFile.open(bytes, this::openText);
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // A parser describes the type of its own records.
+  public Optional<Serializer<T>> recordSerializer() {
+    return parser instanceof TypedInput<?> typed
+        ? ((TypedInput<T>) typed).recordSerializer()
+        : Optional.empty();
+  }
+
+  private record Unparsed() implements LineParser<String>, TypedInput<String> {
+    @Override
+    public String parse(String line) {
+      return line;
+    }
+
+    @Override
+    public Optional<Serializer<String>> recordSerializer() {
+      return Optional.of(Serializers.string());
+    }
   }
 
   private RecordFile<T> openText(BlobInput bytes) throws IOException {
@@ -32,7 +58,7 @@ record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat
     }
   }
 
-  /** Where the text begins: a byte-order mark is no part of the first line. */
+  /** Returns the offset at which the text begins, which is after the byte-order mark if any. */
   private static long afterMark(BlobInput bytes) throws IOException {
     byte[] head;
     try (InputStream in = bytes.stream(0)) {
@@ -53,7 +79,7 @@ record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat
       if (octet <= begin) {
         return at(begin, 0);
       }
-      // From one byte before: if that one ends a line, the next begins exactly here.
+      // Starts one byte early. If that byte is a newline, the next line begins exactly here.
       try (LineReader lines = new LineReader(bytes.stream(octet - 1), octet - 1)) {
         var unused = lines.skipLine();
         return at(lines.position(), 0);

@@ -11,18 +11,19 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Emits a record for each number from 0 on, at a rate or as fast as its receivers take them.
+ * A source that emits one record for each number from 0 on, either at a fixed rate or as fast as
+ * the job takes them. {@link Generator} is the shorter way to give one to a job.
  *
- * <p>Instance i of p emits the records of the numbers i, i + p, i + 2p and so on, in this order.
- * With a function that depends on the number only, a job that restarts emits the same records again
- * from the restored position. At another parallelism the numbers that are left are shared out anew,
- * and their order within an instance changes.
+ * <p>With a parallelism of p, instance i emits the records for the numbers i, i + p, i + 2p and so
+ * on, in this order. If the function depends only on the number, a restarted job emits the same
+ * records again from the restored position. After a rescale the remaining numbers are
+ * redistributed, and their order within an instance changes.
  *
  * @param <T> the record type
  */
 public final class GeneratorSource<T> implements SplitSource<T> {
 
-  /** Emitted in one poll at most; a barrier waits for it. */
+  /** Limits the work of one poll, because a barrier waits for it. */
   private static final int RECORDS_PER_POLL = 256;
 
   private final LongFunction<? extends T> records;
@@ -34,19 +35,25 @@ public final class GeneratorSource<T> implements SplitSource<T> {
   private int parallelism = 1;
 
   /**
-   * @param records makes the record of a number; a pure function
-   * @param count how many numbers there are, over all instances; 0: no end
-   * @param perSecond how many records all instances emit together; 0: as many as are taken
+   * Creates the source for one task.
+   *
+   * @param records a function without side effects that makes the record for a number
+   * @param count how many records all instances emit together, or 0 for no end
+   * @param perSecond how many records all instances emit together per second, or 0 for no limit
    */
   public GeneratorSource(LongFunction<? extends T> records, long count, double perSecond) {
-    if (count < 0 || !(perSecond >= 0) || perSecond > Rate.MAX_PER_SECOND) {
-      throw new IllegalArgumentException(
-          "count " + count + " and " + perSecond + " records per second: give numbers from 0");
-    }
+    checkLimits(count, perSecond);
     this.records = records;
     this.count = count == 0 ? Long.MAX_VALUE : count;
     this.perSecond = perSecond;
     this.rate = new Rate(perSecond);
+  }
+
+  static void checkLimits(long count, double perSecond) {
+    if (count < 0 || !(perSecond >= 0) || perSecond > Rate.MAX_PER_SECOND) {
+      throw new IllegalArgumentException(
+          "count " + count + " and " + perSecond + " records per second: give numbers from 0");
+    }
   }
 
   @Override
@@ -87,7 +94,7 @@ public final class GeneratorSource<T> implements SplitSource<T> {
     return due > 0 ? Poll.more() : Poll.idleNanos(rate.waitNanos(System.nanoTime()));
   }
 
-  /** In records. */
+  /** Returns the progress in records, or nothing if the input has no end. */
   @Override
   public Optional<InputProgress> inputProgress() {
     if (count == Long.MAX_VALUE) {
@@ -97,7 +104,10 @@ public final class GeneratorSource<T> implements SplitSource<T> {
     return Optional.of(new InputProgress(Math.max(0, count / parallelism - left), left));
   }
 
-  /** The numbers that are left, in up to {@value NumberSplit#PARTS} parts of 16 bytes. */
+  /**
+   * Returns the remaining numbers as splits of 16 bytes each. A single split is divided into
+   * {@value NumberSplit#SPLITS}.
+   */
   @Override
   public List<byte[]> splits() {
     return NumberSplit.divided(parts).stream().map(NumberSplit::encode).toList();

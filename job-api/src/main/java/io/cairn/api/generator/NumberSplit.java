@@ -10,7 +10,7 @@ import java.util.List;
 final class NumberSplit {
 
   /** Into so many parts a checkpoint divides what an instance has left. */
-  static final int PARTS = 8;
+  static final int SPLITS = 8;
 
   private final long step;
   private long next;
@@ -68,14 +68,14 @@ final class NumberSplit {
 
   /** One part as several, which together have the same numbers; several parts stay as they are. */
   static List<NumberSplit> divided(List<NumberSplit> parts) {
-    if (parts.size() != 1 || parts.get(0).step > Long.MAX_VALUE / PARTS) {
+    if (parts.size() != 1 || parts.get(0).step > Long.MAX_VALUE / SPLITS) {
       return parts;
     }
     NumberSplit whole = parts.get(0);
     List<NumberSplit> divided = new ArrayList<>();
     NumberSplit first = new NumberSplit(whole.next, whole.step);
-    for (int i = 0; i < PARTS; i++) {
-      divided.add(new NumberSplit(first.next, whole.step * PARTS));
+    for (int i = 0; i < SPLITS; i++) {
+      divided.add(new NumberSplit(first.next, whole.step * SPLITS));
       first.advance();
     }
     return divided;
@@ -84,12 +84,12 @@ final class NumberSplit {
   /** The reverse, when all parts of one are there again: then the numbers come in order. */
   static void join(List<NumberSplit> parts) {
     parts.sort(Comparator.comparingLong(NumberSplit::next));
-    if (parts.size() != PARTS || parts.get(0).step % PARTS != 0) {
+    if (parts.size() != SPLITS || parts.get(0).step % SPLITS != 0) {
       return;
     }
     NumberSplit first = parts.get(0);
-    long step = first.step / PARTS;
-    for (int i = 0; i < PARTS; i++) {
+    long step = first.step / SPLITS;
+    for (int i = 0; i < SPLITS; i++) {
       NumberSplit part = parts.get(i);
       if (part.step != first.step || part.next != first.next + i * step) {
         return;

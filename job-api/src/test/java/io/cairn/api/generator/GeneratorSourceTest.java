@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.api.InputProgress;
 import io.cairn.api.InputSplit;
 import io.cairn.api.Poll;
+import io.cairn.api.Serializers;
+import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -17,6 +19,20 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class GeneratorSourceTest {
+
+  @Test
+  void aGeneratorKnowsItsRecordTypeAndEndsAtItsCount() throws Exception {
+    Generator<String> names = Generator.of(number -> "n" + number, String.class).count(3);
+    Source<String> source = names.get();
+    source.open(context(0, 1, Optional.empty()));
+    List<String> emitted = new ArrayList<>();
+
+    assertEquals(Poll.State.END, source.poll(emitted::add).state());
+    assertEquals(List.of("n0", "n1", "n2"), emitted);
+    assertEquals(Optional.of(Serializers.string()), names.recordSerializer());
+    assertEquals(Optional.of(Serializers.longs()), Generator.numbers().recordSerializer());
+    assertThrows(IllegalArgumentException.class, () -> names.ratePerSecond(-1));
+  }
 
   @Test
   void theInstancesEmitEachNumberOnceWhereverTheyAreRestored() throws Exception {

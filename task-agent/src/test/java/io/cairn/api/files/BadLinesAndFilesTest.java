@@ -78,8 +78,8 @@ class BadLinesAndFilesTest {
     SideOutput<BrokenLine> side = new SideOutput<>("broken", Serializers.records(BrokenLine.class));
     try (SourceRun run = SourceRun.of(reading(root).brokenRecordsTo(side))) {
       assertEquals(List.of("1"), run.start(1).run(1).read);
-      assertEquals(501, run.deadLetters.size());
-      assertEquals(SourceRun.UNTIMED, run.deadLetters.get(500).text());
+      assertEquals(501, run.brokenLines.size());
+      assertEquals(SourceRun.UNTIMED, run.brokenLines.get(500).text());
     }
     try (SourceRun run = SourceRun.of(reading(root).onBrokenRecord(BrokenLines.SKIP))) {
       assertEquals(List.of("1"), run.start(1).run(1).read);

@@ -232,7 +232,7 @@ class FileSourceTest {
     try (FileSource<String> source = source(file).build()) {
       source.open(TestContext.of(0, 1));
       source.poll(record -> {});
-      assertEquals(FileSplits.PARTS, source.splits().size());
+      assertEquals(FileSplits.SPLITS, source.splits().size());
     }
   }
 

@@ -165,7 +165,7 @@ class FileTailTest {
       for (int instance = 0; instance < parallelism; instance++) {
         ListsContext own = ListsContext.restored(checkpoint, instance, parallelism);
         Source<String> source =
-            new TailSource<>(settings, fromNow, new Looking(clock::get, Runnable::run));
+            new TailSource<>(settings, fromNow, new ListingEnvironment(clock::get, Runnable::run));
         source.open(own.of(TestContext.of(instance, parallelism), !checkpoint.isEmpty()));
         lists.add(own);
         sources.add(source);

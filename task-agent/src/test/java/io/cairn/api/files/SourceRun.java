@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.cairn.api.BadRecordException;
 import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.DeadLetter;
 import io.cairn.api.InputSplit;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
@@ -33,7 +34,8 @@ final class SourceRun implements AutoCloseable {
   static final String UNTIMED = "no timestamp";
 
   final List<String> read = new ArrayList<>();
-  final List<BrokenLine> deadLetters = new ArrayList<>();
+  final List<BrokenLine> brokenLines = new ArrayList<>();
+  final List<DeadLetter> deadLetters = new ArrayList<>();
 
   /** What was last said of each split: {@code idle}, {@code holds} or {@code paused}. */
   final Map<String, String> said = new TreeMap<>();
@@ -42,9 +44,10 @@ final class SourceRun implements AutoCloseable {
   Optional<BadRecordPolicy> policy = Optional.empty();
 
   int formatLevel = FormatLevel.NEWEST;
+  boolean hasDeadLetterSink;
 
   private final AtomicLong clock = new AtomicLong(1);
-  private final Function<Looking, Source<String>> code;
+  private final Function<ListingEnvironment, Source<String>> code;
   private final List<Source<String>> sources = new ArrayList<>();
   private final List<ListsContext> lists = new ArrayList<>();
   private final Logger logger = (Logger) LoggerFactory.getLogger("io.cairn.api.files");
@@ -53,7 +56,7 @@ final class SourceRun implements AutoCloseable {
   private List<byte[]> splits = List.of();
   private int valid;
 
-  private SourceRun(Function<Looking, Source<String>> code) {
+  private SourceRun(Function<ListingEnvironment, Source<String>> code) {
     this.code = code;
     logged.start();
     logger.setLevel(Level.WARN);
@@ -61,11 +64,11 @@ final class SourceRun implements AutoCloseable {
   }
 
   static SourceRun of(FileReading<String> settings) {
-    return new SourceRun(looking -> new FileSource<>(settings, looking));
+    return new SourceRun(environment -> new FileSource<>(settings, environment));
   }
 
   static SourceRun tailing(FileReading<String> settings, boolean fromNow) {
-    return new SourceRun(looking -> new TailSource<>(settings, fromNow, looking));
+    return new SourceRun(environment -> new TailSource<>(settings, fromNow, environment));
   }
 
   /** Starts from the last checkpoint, if there is one. */
@@ -79,7 +82,7 @@ final class SourceRun implements AutoCloseable {
       }
       TestContext plain = TestContext.of(instance, parallelism).atLevel(formatLevel);
       ListsContext all = ListsContext.restored(kept, instance, parallelism);
-      Source<String> source = code.apply(new Looking(clock::get, Runnable::run));
+      Source<String> source = code.apply(new ListingEnvironment(clock::get, Runnable::run));
       sources.add(source);
       lists.add(all);
       source.open(
@@ -97,6 +100,7 @@ final class SourceRun implements AutoCloseable {
             (proxy, method, arguments) ->
                 switch (method.getName()) {
                   case "badRecordPolicy" -> set;
+                  case "hasDeadLetterSink" -> hasDeadLetterSink;
                   case "inputSplit" -> new Part((String) arguments[0]);
                   default -> method.invoke(context, arguments);
                 });
@@ -175,7 +179,11 @@ final class SourceRun implements AutoCloseable {
 
     @Override
     public <S> void emit(SideOutput<S> side, S record) {
-      deadLetters.add((BrokenLine) record);
+      if (side.equals(DeadLetter.OUTPUT)) {
+        deadLetters.add((DeadLetter) record);
+      } else {
+        brokenLines.add((BrokenLine) record);
+      }
     }
   }
 

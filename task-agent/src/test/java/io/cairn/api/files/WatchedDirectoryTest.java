@@ -53,7 +53,7 @@ class WatchedDirectoryTest {
       TestContext context = TestContext.of(instance, parallelism);
       ListsContext all = ListsContext.restored(kept, instance, parallelism);
       FileSource<String> source =
-          new FileSource<>(settings, new Looking(clock::get, Runnable::run));
+          new FileSource<>(settings, new ListingEnvironment(clock::get, Runnable::run));
       source.open(all.of(kept.isEmpty() ? context : context.goingOnWith(own), !kept.isEmpty()));
       lists.add(all);
       sources.add(source);

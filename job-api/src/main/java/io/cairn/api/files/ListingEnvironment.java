@@ -8,11 +8,11 @@ import java.util.function.LongSupplier;
  *
  * @param nanos as {@link System#nanoTime}
  */
-record Looking(LongSupplier nanos, Executor executor) {
+record ListingEnvironment(LongSupplier nanos, Executor executor) {
 
   /** Each look has a thread of its own, once a second. */
-  static final Looking BESIDE =
-      new Looking(
+  static final ListingEnvironment BACKGROUND =
+      new ListingEnvironment(
           System::nanoTime,
           look -> {
             Thread thread = new Thread(look, "look-into-directory");
