@@ -1,4 +1,7 @@
-/** The replicated coordinator. */
+/**
+ * The replicated coordinator. Begin with the state machine in {@code checkpoint}, or with the
+ * wiring of the process in {@code app}.
+ */
 @NullMarked
 package io.cairn.coordinator;
 

@@ -4,13 +4,16 @@ import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RegionAttempt;
 
 /**
- * Which attempts of a job go on, as its view says: parts of a job that exchange no records begin
- * anew apart from each other, so there may be several. Pure.
+ * Reads from a job's view which of its attempts are still running. There may be several, because
+ * failover regions restart independently. This class has no side effects.
  */
 public final class JobAttempts {
   private JobAttempts() {}
 
-  /** Whether nothing that tasks of this attempt say or keep counts any more. */
+  /**
+   * Returns whether the attempt is over, so that the reports and files of its tasks no longer
+   * count.
+   */
   public static boolean isOver(JobView view, long attempt) {
     return view.getEnded()
         || (attempt < view.getAttempt()
@@ -20,12 +23,12 @@ public final class JobAttempts {
                         .noneMatch(part -> part.getAttempt() == attempt))));
   }
 
-  /** All before this one are over. */
+  /** Returns the oldest attempt that may still be running. */
   public static long oldest(JobView view) {
     return view.getWholeAttempt() == 0 ? view.getAttempt() : view.getWholeAttempt();
   }
 
-  /** Whether the tasks of a part may run that began with this attempt. */
+  /** Returns whether the tasks of a failover region that started with this attempt may run. */
   public static boolean mayRun(JobView view, int part, long attempt) {
     if (view.getEnded() || attempt > view.getAttempt()) {
       return !view.getEnded();

@@ -4,8 +4,9 @@ import io.cairn.process.ShortLine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was thrown, in one line for people: Hadoop puts whole stack traces of its servers into the
- * messages of its exceptions. Whatever a job's code has thrown, this returns; see {@link Thrown}.
+ * Describes an exception in one line for people. This is needed because Hadoop puts whole stack
+ * traces of its servers into its messages. The methods return even if a job's exception misbehaves;
+ * see {@link Thrown}.
  */
 public final class OneLine {
 
@@ -15,8 +16,8 @@ public final class OneLine {
   private OneLine() {}
 
   /**
-   * The class, and the first line of the message: {@code IllegalStateException: no more}. Without a
-   * message the place says more than the class alone.
+   * Returns the class name and the first line of the message, such as {@code IllegalStateException:
+   * no more}. If there is no message, it gives the place where the exception was thrown.
    */
   public static String of(Throwable thrown) {
     String name = Thrown.nameOf(thrown);
@@ -34,13 +35,13 @@ public final class OneLine {
     if (frames.length == 0) {
       return "";
     }
-    StackTraceElement at = frames[0]; // without its class loader, which is always the same
+    StackTraceElement at = frames[0]; // the class loader's name is left out, as it never varies
     return " at "
         + new StackTraceElement(
             at.getClassName(), at.getMethodName(), at.getFileName(), at.getLineNumber());
   }
 
-  /** The first line of a text that is not blank. */
+  /** Returns the first line of the text that is not blank. */
   public static String of(String text) {
     return ShortLine.cut(ShortLine.first(text), MAX_CHARS);
   }

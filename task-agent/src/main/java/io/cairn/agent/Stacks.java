@@ -1,13 +1,16 @@
 package io.cairn.agent;
 
-/** What a thread is doing, for people. */
+/** Formats the stack of a thread for people. */
 public final class Stacks {
-  /** With about 80 characters each they fit into a reason of 512 bytes. */
+  /**
+   * The frames in a short description. At about 80 characters each, they fit into a reason of 512
+   * bytes.
+   */
   private static final int SHORT_FRAMES = 4;
 
   private Stacks() {}
 
-  /** The innermost frames in one line; empty when the thread has ended. */
+  /** Returns the innermost frames in one line, or an empty string if the thread has ended. */
   public static String inShort(Thread thread) {
     StackTraceElement[] frames = thread.getStackTrace();
     StringBuilder line = new StringBuilder();
@@ -17,7 +20,7 @@ public final class Stacks {
     return line.toString();
   }
 
-  /** All of it, a frame per line. */
+  /** Returns the whole stack, with one frame per line. */
   public static String inFull(Thread thread) {
     StringBuilder lines = new StringBuilder(thread.getName()).append(' ').append(thread.getState());
     for (StackTraceElement frame : thread.getStackTrace()) {

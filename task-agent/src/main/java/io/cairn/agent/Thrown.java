@@ -10,9 +10,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the code of a job has thrown. Its exceptions are its code too: to ask one for its message or
- * its cause may throw, go round in circles or never return, on a thread whose end somebody has to
- * be told of. So it is asked on a thread of its own, for a second at most. Any thread.
+ * Safely inspects an exception that a job's code has thrown. The exception's class is user code
+ * too, so asking for its message or cause may throw, loop or never return. That must not keep the
+ * agent from reporting the failure. So the exception is queried on a separate thread, for at most
+ * one second. Any thread may call this class.
  */
 public final class Thrown {
   private static final long ANSWER_MILLIS = 1_000;
@@ -21,7 +22,9 @@ public final class Thrown {
 
   private Thrown() {}
 
-  /** A copy for the log, which shows this name: bounded, and without any code of the job. */
+  /**
+   * A copy of a job's exception for the log. It has a bounded size and contains no code of the job.
+   */
   public static final class ByJob extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -31,7 +34,7 @@ public final class Thrown {
     }
   }
 
-  /** The exception with its causes, as far as they can be had. */
+  /** Returns a copy of the exception and of as many of its causes as can be obtained. */
   public static ByJob copyOf(Throwable thrown) {
     List<Throwable> chain = chainOf(thrown);
     ByJob copy = null;
@@ -41,12 +44,15 @@ public final class Thrown {
     return copy == null ? new ByJob(OneLine.of(thrown), null, framesOf(thrown)) : copy;
   }
 
-  /** Whether it is of this kind, or was thrown because of one that is. */
+  /** Returns whether the exception or one of its causes is of this class. */
   public static boolean isCausedBy(Throwable thrown, Class<? extends Throwable> kind) {
     return chainOf(thrown).stream().anyMatch(kind::isInstance);
   }
 
-  /** From the outermost on; at least the one that is given. */
+  /**
+   * Returns the exception and its causes, outermost first. The list always contains the exception
+   * itself.
+   */
   private static List<Throwable> chainOf(Throwable thrown) {
     Callable<List<Throwable>> follow =
         () -> {
@@ -64,7 +70,10 @@ public final class Thrown {
     }
   }
 
-  /** Where it was made, innermost first; empty if it does not say. */
+  /**
+   * Returns the exception's stack frames, innermost first, or an empty array if they cannot be
+   * obtained.
+   */
   static StackTraceElement[] framesOf(Throwable thrown) {
     try {
       StackTraceElement[] frames = ask(thrown::getStackTrace);
@@ -75,26 +84,29 @@ public final class Thrown {
   }
 
   /**
-   * Its message.
+   * Returns the exception's message.
    *
-   * @throws Unanswered if the exception cannot say it; with the reason
+   * @throws Unanswered if the message cannot be obtained
    */
   static @Nullable String messageOf(Throwable thrown) throws Unanswered {
     return saysWhatItWasGiven(thrown) ? thrown.getMessage() : ask(thrown::getMessage);
   }
 
-  /** As nearly all do: then no code of a job is asked, and no thread is needed. */
+  /**
+   * Returns whether {@code getMessage} is the JDK's implementation, as it nearly always is. Then no
+   * user code runs, and no extra thread is needed.
+   */
   private static boolean saysWhatItWasGiven(Throwable thrown) {
     try {
       ClassLoader by =
           thrown.getClass().getMethod("getMessage").getDeclaringClass().getClassLoader();
       return by == null || by.equals(ClassLoader.getPlatformClassLoader());
-    } catch (ReflectiveOperationException | LinkageError e) { // its class is not whole
+    } catch (ReflectiveOperationException | LinkageError e) { // its class cannot be fully loaded
       return false;
     }
   }
 
-  /** The exception did not answer. */
+  /** Thrown if a method of the job's exception fails or does not return in time. */
   static final class Unanswered extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -103,7 +115,10 @@ public final class Thrown {
     }
   }
 
-  /** What came of a question; no future, as these ask an exception for its text themselves. */
+  /**
+   * One call of a method of the exception. A future cannot be used, because it would itself ask a
+   * thrown exception for its message.
+   */
   private static final class Question<T> implements Runnable {
     private final Callable<T> question;
     private final CountDownLatch over = new CountDownLatch(1);
@@ -118,7 +133,7 @@ public final class Thrown {
     public void run() {
       try {
         answer = question.call();
-      } catch (Throwable e) { // whatever it is, it was only asked for a text
+      } catch (Throwable e) { // user code may throw anything
         trouble = nameOf(e);
       } finally {
         over.countDown();
@@ -129,7 +144,7 @@ public final class Thrown {
   private static <T> @Nullable T ask(Callable<T> call) throws Unanswered {
     Question<T> question = new Question<>(call);
     Thread thread = Daemons.of("thrown-by-job", question);
-    // What interrupts this thread, or has before, is no reason not to know why it ends.
+    // An interrupt of this thread must not prevent finding out why the task failed.
     boolean interrupted = Thread.interrupted();
     try {
       thread.start();
@@ -140,7 +155,7 @@ public final class Thrown {
     } catch (InterruptedException e) {
       interrupted = true;
       throw new Unanswered("interrupted");
-    } catch (OutOfMemoryError e) { // there is no thread for it
+    } catch (OutOfMemoryError e) { // no thread can be created
       throw new Unanswered("no thread is left");
     } finally {
       if (interrupted) {
@@ -153,7 +168,10 @@ public final class Thrown {
     return question.answer;
   }
 
-  /** Its class without the package: {@code IllegalStateException}, {@code MyJob.BadRecord}. */
+  /**
+   * Returns the class name without its package, such as {@code IllegalStateException} or {@code
+   * MyJob.BadRecord}.
+   */
   static String nameOf(Throwable thrown) {
     String name = thrown.getClass().getName();
     return name.substring(name.lastIndexOf('.') + 1).replace('$', '.');

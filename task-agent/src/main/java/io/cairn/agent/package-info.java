@@ -1,4 +1,8 @@
-/** The task API and its runtime. */
+/**
+ * Small classes that several packages of the agent share: descriptions of exceptions and threads,
+ * the JSON of a job's graph, and the rules for which attempts are still running. The agent process
+ * itself begins in {@code app}.
+ */
 @NullMarked
 package io.cairn.agent;
 

@@ -1,33 +1,43 @@
 package io.cairn.protocol;
 
 /**
- * What is written to the log, to snapshots, to messages and to channels grows from release to
- * release. A cluster has one format level, and writes nothing of a higher one: so members and
- * agents can be upgraded one at a time, and be set back as long as the level was not raised.
+ * The format levels of the log, of snapshots, of messages and of channels. Each release may add to
+ * these formats. A cluster has one format level, and writes nothing that needs a higher one. So
+ * coordinators and agents can be upgraded one at a time, and can be downgraded as long as the level
+ * has not been raised.
  *
- * <p>Whoever adds an event, a field that must not be lost, or a rule of the state machine raises
- * {@link #NEWEST} with the release, and uses it only where the cluster's level has reached it; what
- * is before the entry that raises the level is applied by the older rules.
+ * <p>A new event, a new field that must not be lost, or a new rule of the state machine needs a new
+ * level. Raise {@link #NEWEST} for it, and use it only once the cluster has reached that level. Log
+ * entries before the one that raises the level are applied by the older rules.
  */
 public final class FormatLevel {
-  /** Of commit 80786f0, release 0.1.0. */
+  /** The level of release 0.1.0 (commit 80786f0). */
   public static final int FIRST = 1;
 
   /**
-   * The newest that this release knows. 2: the level itself is in the log. 3: each job keeps its
-   * last ended checkpoints, and one that FAILED can be cancelled. 4: snapshots hold the records
-   * that barriers have overtaken. 5: jobs may have goals for their checkpoints, and operators that
-   * keep their parallelism; parts of a job restart alone. 6: new code must declare the states that
-   * it finds, unless they are dropped by name; timers are rows by time; streams have a time, and
-   * records may come in pieces. 7: a person can set an operator's policy for bad records; sources
-   * and sinks keep the identity of what they read and write.
+   * The newest level that this release knows. The levels added these features:
+   *
+   * <ul>
+   *   <li>2: The level itself is in the log.
+   *   <li>3: Each job keeps its last ended checkpoints, and a FAILED job can be cancelled.
+   *   <li>4: Snapshots may hold the in-flight records of unaligned checkpoints.
+   *   <li>5: Jobs may have goals for their checkpoints, and operators with a fixed parallelism.
+   *       Failover regions restart independently.
+   *   <li>6: New code must declare the states that it restores, unless they are dropped by name.
+   *       Timers are stored as rows ordered by time. Streams have watermarks, and a record may be
+   *       sent in pieces.
+   *   <li>7: A user can override an operator's policy for bad records. Sources and sinks store the
+   *       identity of what they read and write.
+   *   <li>8: An operator chain takes one slot. An edge says whether it is unchained, and at which
+   *       side output it begins.
+   * </ul>
    */
   public static final int NEWEST = 8;
 
-  /** From which snapshots may hold records that barriers have overtaken. */
+  /** The level from which snapshots may hold the in-flight records of unaligned checkpoints. */
   public static final int OVERTAKING = 4;
 
-  /** From which the timers of tasks are rows by time, and may have names. */
+  /** The level from which timers are stored as rows ordered by time, and may have names. */
   public static final int TIMED_ROWS = 6;
 
   /** The level from which an operator chain takes one slot, instead of one slot for each task. */
@@ -35,7 +45,10 @@ public final class FormatLevel {
 
   private FormatLevel() {}
 
-  /** As it is told; whoever does not know levels says 0. */
+  /**
+   * Returns the level that a received value stands for. A release that knows no levels sends 0,
+   * which means the first level.
+   */
   public static int told(int level) {
     return Math.max(FIRST, level);
   }

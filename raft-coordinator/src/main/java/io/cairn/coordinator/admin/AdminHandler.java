@@ -26,8 +26,8 @@ import org.eclipse.jetty.util.Fields;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Between Jetty and {@link Routes}: reads bodies within their bounds, writes replies and problems.
- * Never blocks one of Jetty's threads.
+ * Connects Jetty with {@link Routes}. It reads request bodies up to their size limits, and writes
+ * replies and errors. It never blocks one of Jetty's threads.
  */
 final class AdminHandler extends Handler.Abstract {
   private static final String API = "/api/";
@@ -41,12 +41,12 @@ final class AdminHandler extends Handler.Abstract {
   private final AccessControl access;
   private final Dashboard dashboard = new Dashboard();
 
-  /** What is served beside the routes, and who is told of each request. */
+  /** The text pages that are served in addition to the routes, and the recorders of requests. */
   record Pages(TextPages texts, HttpMeters meters, AuditLog audit) {}
 
   AdminHandler(
       Routes routes, JarReceiver jars, EventStream events, Pages pages, AccessControl access) {
-    super(InvocationType.NON_BLOCKING); // so the thread that reads a request answers it
+    super(InvocationType.NON_BLOCKING); // the thread that reads a request also handles it
     this.routes = routes;
     this.jars = jars;
     this.events = events;
@@ -61,7 +61,7 @@ final class AdminHandler extends Handler.Abstract {
       if (answersItself(request, response, callback)) {
         return true;
       }
-      // Jetty would end a request on which nothing moves, also while it waits for a store here.
+      // Jetty would end a request that transfers no data, even while it waits for a blob store.
       request.addIdleTimeoutListener(late -> false);
       reply = answer(request);
     } catch (ProblemException refused) {
@@ -82,7 +82,10 @@ final class AdminHandler extends Handler.Abstract {
             Failures.problemOf(failure != null ? failure : new IllegalStateException("no reply")));
   }
 
-  /** What is no JSON: the dashboard's files, and the stream of events. */
+  /**
+   * Serves the dashboard's files and the event stream, which are not JSON. Returns whether the
+   * request was for one of them.
+   */
   private boolean answersItself(Request request, Response response, Callback callback) {
     String path = Request.getPathInContext(request);
     if (!path.startsWith(API) && !path.equals(TextPages.METRICS)) {
@@ -163,8 +166,8 @@ final class AdminHandler extends Handler.Abstract {
   }
 
   /**
-   * A body that nobody wants is taken first, if it is small: who is still sending might miss the
-   * answer, and the connection would be closed under the next request.
+   * Reads and discards a small body before the reply is sent. Otherwise a client that is still
+   * sending might miss the reply, and the connection would be closed during its next request.
    */
   private static CompletableFuture<Reply> afterBody(
       Request request, CompletableFuture<Reply> reply) {
@@ -205,7 +208,8 @@ final class AdminHandler extends Handler.Abstract {
       for (Fields.Field field : Request.extractQueryParameters(request)) {
         query.put(field.getName(), String.valueOf(field.getValue()));
       }
-    } catch (IllegalArgumentException | IllegalStateException bad) { // not UTF-8, or too many
+      // not UTF-8, or too many fields
+    } catch (IllegalArgumentException | IllegalStateException bad) {
       throw ProblemException.of(400, "malformed", "the query cannot be read: " + bad.getMessage());
     }
     return query;

@@ -54,18 +54,20 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP server of a coordinator. Started and closed once, by its owner.
+ * The HTTP server of a coordinator. Its owner starts it once and closes it once.
  *
- * <p>It is Jetty's core without servlets. Its handlers are asynchronous, so that a request that
- * waits for consensus holds no thread; in the JDK's own server it would.
+ * <p>It uses Jetty's core without servlets. The handlers are asynchronous, so a request that waits
+ * for consensus holds no thread. In the JDK's own HTTP server it would hold one.
  */
 public final class AdminServer implements AutoCloseable {
   private static final int ROUTE_THREADS = 2;
 
-  /** They make answers of what was read: so much of a machine readers may take. */
+  /**
+   * The number of threads that build the answers to queries. It limits the load that queries cause.
+   */
   private static final int READ_THREADS = 2;
 
-  /** Whoever comes beyond these is told to come again later. */
+  /** The most queries that wait for a thread. Further clients are asked to try again later. */
   private static final int READ_QUEUE = 500;
 
   private final Server server;
@@ -87,28 +89,29 @@ public final class AdminServer implements AutoCloseable {
   private final List<Repeated.Running> repeated = new ArrayList<>();
 
   /**
-   * Where things are stored.
+   * The storage that the server uses.
    *
    * @param own the cluster's blob store
-   * @param others opens those of other clusters
-   * @param directory of this coordinator, whose disk is watched; empty: none is
+   * @param others opens the blob stores of other clusters
+   * @param directory this coordinator's data directory, whose disk is monitored; empty if no disk
+   *     is monitored
    */
   public record Stores(BlobStore own, StoreOpener others, Optional<Path> directory) {
-    /** Without a disk. */
+    /** Creates stores without a monitored disk. */
     public Stores(BlobStore own, StoreOpener others) {
       this(own, others, Optional.empty());
     }
   }
 
   /**
-   * Where it listens, how, and to whom.
+   * The server's address and security settings.
    *
-   * @param address port 0 takes a free one
-   * @param tls if given, only HTTPS is spoken, here and to the other coordinators
+   * @param address the address to bind; port 0 means any free port
+   * @param tls if present, the server and its requests to other coordinators use only HTTPS
    */
   public record Entrance(HostPort address, Optional<Tls> tls, AdminAccess access) {}
 
-  /** Makes a server that is not started. */
+  /** Creates a server that is not started yet. */
   public AdminServer(
       Entrance entrance,
       Cluster cluster,
@@ -182,7 +185,7 @@ public final class AdminServer implements AutoCloseable {
   }
 
   /**
-   * Listens and serves.
+   * Binds the port and starts serving.
    *
    * @throws IOException when the address cannot be bound
    */
@@ -196,16 +199,17 @@ public final class AdminServer implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
-    } catch (Exception e) { // the signature of Jetty's life cycle
+    } catch (Exception e) { // Jetty's life cycle declares Exception
       close();
       throw new IOException("the HTTP server does not start: " + e.getMessage(), e);
     }
   }
 
   /**
-   * Asks itself something as it asks the others: the first request of a young process takes a
-   * quarter of a second, and the next one may be a command that waits for a new leader. Only a
-   * leader reads commands, so that is tried out too.
+   * Warms up the HTTP client and the JSON parser. The first request of a new process takes a
+   * quarter of a second, which would delay a command that waits for a new leader. So the server
+   * sends itself one request. It also parses a sample command, because otherwise only a leader
+   * would run that code.
    */
   private void rehearse() {
     HostPort own = cluster.members().self().admin();
@@ -214,8 +218,9 @@ public final class AdminServer implements AutoCloseable {
   }
 
   /**
-   * Has every other coordinator judge the cluster now: each asks this one, and remembers what it
-   * says of its disk. Blocks as long as that disk does.
+   * Makes every other coordinator run a health check now. Each of them then asks this coordinator
+   * for its status, and remembers that its disk has failed. This method blocks for as long as the
+   * disk does.
    */
   public CompletableFuture<Void> tellOfFailedDisk() {
     self.getsNoFurther();
@@ -227,12 +232,15 @@ public final class AdminServer implements AutoCloseable {
             .toArray(CompletableFuture<?>[]::new));
   }
 
-  /** The port it listens on. */
+  /** Returns the port that the server listens on. */
   public int port() {
     return connector.getLocalPort();
   }
 
-  /** The role that each route below {@code /api/v1} needs, as {@code GET /jobs/*}. */
+  /**
+   * Returns the role that each route below {@code /api/v1} needs. The keys look like {@code GET
+   * /jobs/*}.
+   */
   Map<String, Role> served() {
     return routes.served();
   }
@@ -244,7 +252,7 @@ public final class AdminServer implements AutoCloseable {
     texts.close();
     try {
       server.stop();
-    } catch (Exception e) { // the signature of Jetty's life cycle
+    } catch (Exception e) { // Jetty's life cycle declares Exception
       throw new IllegalStateException("the HTTP server does not stop", e);
     } finally {
       routeThreads.shutdownNow();
@@ -254,7 +262,10 @@ public final class AdminServer implements AutoCloseable {
     }
   }
 
-  /** What only this coordinator can see, by its name in the answer to the others. */
+  /**
+   * Returns the observations that only this coordinator can make. Each key is the name of a field
+   * in the status that the other coordinators fetch.
+   */
   private Map<String, Supplier<@Nullable Object>> sights(
       Entrance entrance, LiveProgress live, ProgressQueries movements) {
     Links links = new Links(cluster.replica(), live.links());

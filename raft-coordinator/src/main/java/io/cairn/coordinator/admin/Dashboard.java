@@ -19,25 +19,25 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the files of the dashboard, which lie in a jar of their own. Any thread. Kept in memory
- * once asked for: some 400 KB in all.
+ * Serves the dashboard's files, which come in their own jar. A file stays in memory once it has
+ * been requested; all files together take about 400 KB. This class is thread-safe.
  *
- * <p>The pages are plain ES modules, which the build joins into one script; a browser needs no
- * network but the cluster's. A person's token stays in the page's tab and is sent as a header. A
- * cookie would be sent by the browser itself, whoever wrote the page, and to the other ports of
- * this host too.
+ * <p>The pages are plain ES modules that the build joins into one script. A browser needs no
+ * network access except to the cluster. A user's token stays in the browser tab and is sent as a
+ * header. Cookies are not used, because the browser would send them for any page, and also to the
+ * other ports of this host.
  *
- * <p>The first page names its files below an <em>edition</em>, a checksum of them all. So a browser
- * keeps them without asking again, and takes new ones after an upgrade.
+ * <p>The index page names its files below an <em>edition</em>, which is a checksum of all files. A
+ * browser can therefore cache them for good, and still loads the new ones after an upgrade.
  */
 final class Dashboard {
   private static final String ROOT = "/io/cairn/dashboard";
 
-  /** Nothing of another origin, nothing inline, in no frame. */
+  /** The content security policy. It forbids other origins, inline code and framing. */
   private static final String POLICY =
       "default-src 'self'; object-src 'none'; base-uri 'none'; frame-ancestors 'none'";
 
-  /** No segment begins with a dot, so none leads out of the root. */
+  /** The allowed file names. No segment begins with a dot, so no path leads out of the root. */
   private static final Pattern NAME = Pattern.compile("(/[a-z0-9][a-z0-9.-]*)+");
 
   private static final Map<String, String> TYPES =
@@ -49,7 +49,9 @@ final class Dashboard {
 
   private static final String FIRST = "/index.html";
 
-  /** How the first page names a file in the jar, and how it is asked for. */
+  /**
+   * How the index page in the jar refers to a file. The next pattern is how a browser requests it.
+   */
   private static final Pattern NAMED = Pattern.compile("/edition(/[^\"]+)");
 
   private static final Pattern ASKED = Pattern.compile("(/edition-[0-9a-f]{8})(/.+)");
@@ -58,10 +60,10 @@ final class Dashboard {
 
   private final Map<String, Served> files = new ConcurrentHashMap<>();
 
-  /** Known once the first page was read. */
+  /** The edition's path prefix. It is empty until the index page has been read. */
   private volatile String edition = "";
 
-  /** Answers, or says that nothing is there. */
+  /** Serves the requested file, or fails with status 404. */
   void serve(Request request, Response response, Callback callback) {
     String path = Request.getPathInContext(request);
     Matcher asked = ASKED.matcher(path);

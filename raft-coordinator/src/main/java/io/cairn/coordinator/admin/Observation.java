@@ -4,13 +4,13 @@ import io.cairn.process.metrics.Metrics;
 import java.util.function.Consumer;
 
 /**
- * Where the HTTP interface shows and tells what happens.
+ * The destinations of the HTTP server's metrics and audit log.
  *
- * @param metrics served at {@code /metrics}; requests are counted in it
- * @param auditLines takes a line of JSON per command; any thread
+ * @param metrics the registry that is served at {@code /metrics}, and in which requests are counted
+ * @param auditLines receives one line of JSON per command, on any thread
  */
 public record Observation(Metrics metrics, Consumer<String> auditLines) {
-  /** Figures that nobody else fills, and no audit. */
+  /** Returns a new registry of metrics, and no audit log. */
   public static Observation none() {
     return new Observation(Metrics.ofThisProcess(), line -> {});
   }

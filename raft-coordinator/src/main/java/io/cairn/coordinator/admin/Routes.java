@@ -36,15 +36,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * What is served below {@code /api/v1}, and which role it needs: whoever looks is a viewer; whoever
- * steers jobs, and so runs code on the agents, an operator; whoever changes the cluster, deletes
- * files, or has it read other stores, an admin.
+ * The routes below {@code /api/v1}, and the role that each one needs.
+ *
+ * <p>A viewer may read. An operator may also control jobs, and thereby run code on the agents. An
+ * admin may also change the coordinators, delete files, and make the cluster read other blob
+ * stores.
  */
 final class Routes {
-  /** The jar's body is streamed, so its route is known by name. */
+  /**
+   * The path of jar uploads. Their bodies are streamed, so {@link AdminHandler} handles them
+   * itself.
+   */
   static final String JARS = "jars";
 
-  /** Served before their bodies are read, or not as JSON; see {@link AdminHandler}. */
+  /**
+   * The routes that {@link AdminHandler} serves itself, because they are streamed or are not JSON.
+   */
   private static final Map<String, Role> STREAMED =
       Map.of("POST /" + JARS, OPERATOR, "GET /events", VIEWER, "GET /openapi.yaml", VIEWER);
 
@@ -67,13 +74,13 @@ final class Routes {
     }
   }
 
-  /** By the first segment: each request looks at few. */
+  /** The routes by their first path segment, so that a request is compared with only a few. */
   private final Map<String, List<Route>> routes = new LinkedHashMap<>();
 
   private final ReplicatedState replica;
   private final LeaderRoute leader;
 
-  /** Who answers. */
+  /** The objects that answer the routes. */
   record Subjects(
       Reads reads,
       GivenSecrets secrets,
@@ -133,7 +140,10 @@ final class Routes {
     command("POST agents/*/remove", AgentCommands::remove);
   }
 
-  /** An operator's, which the leader makes an event of. What the event refuses is a wrong field. */
+  /**
+   * Adds a command that needs the role operator and runs on the leader. A value that the event's
+   * constructor refuses is reported as an invalid field.
+   */
   private void command(String request, Function<Command, CompletableFuture<Reply>> command) {
     add(
         OPERATOR,
@@ -164,7 +174,7 @@ final class Routes {
     return routes.getOrDefault(segments.get(0), List.of());
   }
 
-  /** The role that each needs, as {@code GET /jobs/*}. */
+  /** Returns the role that each route needs. The keys look like {@code GET /jobs/*}. */
   Map<String, Role> served() {
     Map<String, Role> served = new LinkedHashMap<>(STREAMED);
     for (List<Route> some : routes.values()) {
@@ -175,7 +185,7 @@ final class Routes {
     return served;
   }
 
-  /** What a request needs; empty when nothing is served so. */
+  /** Returns the role that a request needs, or an empty result if no route matches. */
   Optional<Role> roleFor(String method, List<String> segments) {
     for (Route route : near(segments)) {
       if (route.method().equals(method) && route.fits(segments)) {
@@ -194,7 +204,7 @@ final class Routes {
     return CompletableFuture.completedFuture(Reply.ok(view));
   }
 
-  /** Whether this asks for a change, on a path that is served. */
+  /** Returns whether the request asks for a change on a known path. */
   boolean isCommand(String method, List<String> segments) {
     if (method.equals("GET") || method.equals("HEAD")) {
       return false;

@@ -12,17 +12,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 
 /**
- * What is served as text: the figures, and the description of this interface. Figures are collected
- * on a thread of their own, one page after the other.
+ * Serves the two text pages: the metrics and the OpenAPI description. The metrics are collected on
+ * a dedicated thread, for one request at a time.
  */
 final class TextPages implements AutoCloseable {
-  /** Where the figures are. */
+  /** The path of the metrics. */
   static final String METRICS = "/metrics";
 
-  /** Where the description is. */
+  /** The path of the OpenAPI description. */
   static final String OPENAPI = "/api/v1/openapi.yaml";
 
-  /** Pages that wait: each takes some milliseconds. */
+  /** The most requests for metrics that may wait. Each takes a few milliseconds. */
   private static final int QUEUE = 32;
 
   private final Metrics metrics;
@@ -41,7 +41,7 @@ final class TextPages implements AutoCloseable {
     return openapi;
   }
 
-  /** It belongs to the jar. */
+  /** Reads a resource from the coordinator's jar. */
   private static String stored(String name) {
     try (InputStream in = TextPages.class.getResourceAsStream(name)) {
       if (in == null) {

@@ -12,21 +12,24 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * How long ago things became as they are, by no clock on a wall: people set those, and no alarm
- * should come from that. The log knows the elapsed time of each checkpoint; of statuses, settings
- * and leaders it has only a wall clock, so each coordinator notes when it first saw them.
+ * Tells how long ago statuses, settings and leaders changed. It uses no wall clock, because setting
+ * a clock must not cause an alarm. The log has an elapsed time only for checkpoints, so each
+ * coordinator records when it first saw the other changes.
  *
- * @param elapsedMillis the cluster's elapsed time now
- * @param noted the elapsed time at which each thing was first seen
- * @param sameCheckpointMillis for how long this coordinator has seen a job with the checkpoint that
- *     is its newest. The cluster's time stands still between two leaders; this does not
+ * @param elapsedMillis the cluster's current elapsed time
+ * @param noted the elapsed time at which each change was first seen
+ * @param sameCheckpointMillis returns for how long this coordinator has seen a job's newest
+ *     checkpoint. Unlike the cluster's elapsed time, this keeps counting while there is no leader
  */
 public record Ages(
     long elapsedMillis, Map<Object, Long> noted, ToLongFunction<JobState> sameCheckpointMillis) {
-  /** Before any coordinator's memory. */
+  /** The time that is assumed for changes from before this coordinator started. */
   private static final long LONG_AGO = 0;
 
-  /** The same status again is of another attempt, or began at another time. */
+  /**
+   * Identifies one period of a job's status. If the job gets the same status again, its attempt or
+   * its start time differs.
+   */
   private record Status(JobId job, JobStatus status, Attempt attempt, long wallMillis) {
     static Status of(JobState job) {
       return new Status(
@@ -38,21 +41,24 @@ public record Ages(
 
   private record Leader(long number) {}
 
-  /** Of a coordinator that has only begun to look: a status may be young, the rest is old. */
+  /**
+   * Returns the ages for a coordinator that has just started. Job statuses count as new, and all
+   * other changes as old.
+   */
   public static Ages first(ClusterState state) {
     Map<Object, Long> noted = new HashMap<>();
     all(state).forEach((what, seen) -> noted.put(what, what instanceof Status ? seen : LONG_AGO));
     return new Ages(state.elapsedMillis(), noted, job -> 0);
   }
 
-  /** So long after this state, a later one, was applied. */
+  /** Returns the ages for a later state, {@code sinceMillis} after it was applied. */
   public Ages at(ClusterState state, long sinceMillis) {
     Map<Object, Long> now = all(state);
     now.replaceAll(noted::getOrDefault);
     return new Ages(state.elapsedMillis() + sinceMillis, now, sameCheckpointMillis);
   }
 
-  /** All that has a beginning, as if that were this state. */
+  /** Returns all tracked changes in the state, as if they had just happened. */
   private static Map<Object, Long> all(ClusterState state) {
     long now = state.elapsedMillis();
     Map<Object, Long> all = new HashMap<>();
@@ -62,22 +68,22 @@ public record Ages(
     return all;
   }
 
-  /** Milliseconds since this elapsed time of the cluster. */
+  /** Returns the milliseconds since this elapsed time of the cluster. */
   long since(long elapsed) {
     return Math.max(0, elapsedMillis - elapsed);
   }
 
-  /** For how long the job has had its status. */
+  /** Returns for how long the job has had its status. */
   long ofStatus(JobState job) {
     return since(noted.getOrDefault(Status.of(job), elapsedMillis));
   }
 
-  /** How long ago somebody changed these settings. */
+  /** Returns how long ago the settings were changed. */
   long of(SettingsChange change) {
     return since(noted.getOrDefault(new Settings(change.number()), elapsedMillis));
   }
 
-  /** How many have begun to lead in the last so many milliseconds. */
+  /** Returns how many leaders have started within the last {@code millis} milliseconds. */
   public int leadersWithin(long millis, ClusterState state) {
     int count = 0;
     for (LeaderChange leader : state.members().leaders().descendingValues()) {

@@ -3,14 +3,15 @@ package io.cairn.coordinator.alarm;
 import java.util.List;
 
 /**
- * Something that needs a person's attention.
+ * A problem that needs an operator's attention.
  *
- * @param subjects the jobs, agents or coordinators; the first {@link #MAX_SUBJECTS} of them
- * @param count of all subjects
- * @param what is wrong, in a few words
- * @param why in about ten words, or thirty with a server or a position; empty when it is not known
- * @param detail all that is known of the cause; empty when it is no more than {@code why}
- * @param since milliseconds since 1970; 0: not known
+ * @param subjects the first {@link #MAX_SUBJECTS} of the affected jobs, agents or coordinators
+ * @param count the number of all affected subjects
+ * @param what the problem, in a few words
+ * @param why the cause in about ten words, or about thirty if it names a server or a position;
+ *     empty if unknown
+ * @param detail the full cause; empty if {@code why} already has all of it
+ * @param since the start of the problem, in milliseconds since 1970; 0 if unknown
  * @param next the command or the step that helps
  */
 public record Alarm(
@@ -23,7 +24,7 @@ public record Alarm(
     String detail,
     long since,
     String next) {
-  /** So many are named. */
+  /** The most subjects that an alarm lists. */
   public static final int MAX_SUBJECTS = 100;
 
   /** Copies the list. */
@@ -31,27 +32,30 @@ public record Alarm(
     subjects = List.copyOf(subjects);
   }
 
-  /** One whose cause, time and way out are still to be said. */
+  /** Creates an alarm that has no cause, start time or remedy yet. */
   public static Alarm of(Severity severity, AlarmKind kind, String subject, String what) {
     return new Alarm(severity, kind, List.of(subject), 1, what, "", "", 0, "");
   }
 
-  /** Users lose something. */
+  /** Creates a critical alarm, which means that users are affected now. */
   public static Alarm critical(AlarmKind kind, String subject, String what) {
     return of(Severity.CRITICAL, kind, subject, what);
   }
 
-  /** Redundancy is lost, or may be. */
+  /** Creates a warning, which means that redundancy is lost or at risk. */
   public static Alarm warning(AlarmKind kind, String subject, String what) {
     return of(Severity.WARNING, kind, subject, what);
   }
 
-  /** With its cause, of any length. */
+  /** Returns a copy with this cause, which may have any length. */
   public Alarm because(String cause) {
     return because(Brief.of(cause), cause);
   }
 
-  /** With a cause that ten words cannot tell, as it names a server or a record's position first. */
+  /**
+   * Returns a copy with a cause that is shortened less, because it begins with a server or a
+   * record's position.
+   */
   public Alarm becauseAtLength(String cause) {
     return because(Brief.of(cause, Brief.MAX_LONG_CHARS), cause);
   }
@@ -61,27 +65,27 @@ public record Alarm(
     return new Alarm(severity, kind, subjects, count, what, brief, more, since, next);
   }
 
-  /** With its beginning. */
+  /** Returns a copy with this start time. */
   public Alarm since(long wallMillis) {
     return new Alarm(severity, kind, subjects, count, what, why, detail, wallMillis, next);
   }
 
-  /** With what a person does next. */
+  /** Returns a copy with this remedy. */
   public Alarm next(String step) {
     return new Alarm(severity, kind, subjects, count, what, why, detail, since, step);
   }
 
-  /** Not so severe yet. */
+  /** Returns a copy that is only a warning. */
   Alarm lessened() {
     return new Alarm(Severity.WARNING, kind, subjects, count, what, why, detail, since, next);
   }
 
-  /** Whether users lose something. */
+  /** Returns whether users are affected now. */
   boolean isCritical() {
     return severity == Severity.CRITICAL;
   }
 
-  /** Who it is about: its one subject, or how many. */
+  /** Returns the name of the only subject, or else the number of subjects in words. */
   public String subject() {
     return count == 1 ? subjects.get(0) : count + " " + plural();
   }

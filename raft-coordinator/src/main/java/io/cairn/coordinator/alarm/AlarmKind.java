@@ -2,29 +2,29 @@ package io.cairn.coordinator.alarm;
 
 import java.util.Locale;
 
-/** What is wrong, for programs. Among equally severe alarms an earlier kind comes first. */
+/** The kind of an alarm, for programs. Alarms of equal severity are sorted in this order. */
 public enum AlarmKind {
-  /** Nobody leads, or there is no majority: nothing is decided. */
+  /** There is no leader or no majority, so the cluster can decide nothing. */
   NO_LEADER,
   /** Replicas differ, or one belongs to another cluster. */
   DIVERGED,
-  /** A coordinator does not reach the blob store. */
+  /** A coordinator cannot reach the blob store. */
   STORE,
   /** A job ended after too many restarts. */
   JOB_FAILED,
-  /** A job waits for a person. */
+  /** A job is HELD and waits for a user's decision. */
   JOB_HELD,
-  /** A job should run, and does not. */
+  /** A job should be running, but is not. */
   JOB_NOT_RUNNING,
-  /** A job runs for a while, fails, and begins again. */
+  /** A job fails and restarts repeatedly. */
   JOB_KEEPS_FAILING,
-  /** A sink's store does not take its output, or too slowly. */
+  /** A sink's store accepts its output too slowly or not at all. */
   OUTPUT_WAITS,
   /** A source cannot read from its server. */
   INPUT_UNREACHABLE,
-  /** A job has something to do, and does nothing. */
+  /** A job has work to do, but makes no progress. */
   JOB_STANDS_STILL,
-  /** A job's watermark does not move, although records come or wait. */
+  /** A job's watermark does not advance, although records are arriving or waiting. */
   WATERMARK_STALLED,
   /** A job's watermark is ahead of the clock. */
   WATERMARK_AHEAD,
@@ -34,15 +34,15 @@ public enum AlarmKind {
   NO_CHECKPOINT,
   /** Checkpoints were aborted since the last one that was completed. */
   CHECKPOINT_ABORTED,
-  /** A checkpoint takes much longer than others did. */
+  /** A checkpoint is taking much longer than earlier ones did. */
   CHECKPOINT_LATE,
   /** A coordinator does not answer, or is behind. */
   COORDINATOR,
-  /** Leaders follow each other too fast. */
+  /** The leader changes too often. */
   CHURN,
   /** A coordinator's clock differs from the others'. */
   CLOCK,
-  /** Two agents do not reach each other. */
+  /** Two agents cannot reach each other. */
   LINK,
   /** An agent is lost. */
   AGENT_LOST,
@@ -52,12 +52,12 @@ public enum AlarmKind {
   LATE_RECORDS,
   /** A job skips bad records, or writes them as dead letters. */
   BAD_RECORDS,
-  /** A person drains an agent. */
+  /** A user is draining an agent. */
   AGENT_DRAINS,
-  /** A person has paused a job's checkpoints. */
+  /** A user has paused a job's checkpoints. */
   PAUSED;
 
-  /** As programs read it: {@code job-failed}. */
+  /** Returns the name that the HTTP API uses, such as {@code job-failed}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -3,33 +3,39 @@ package io.cairn.coordinator.alarm;
 import io.cairn.process.ShortLine;
 import java.util.regex.Pattern;
 
-/** A cause in about ten words. Pure. */
+/** Shortens the cause of an alarm to about ten words. This class has no side effects. */
 public final class Brief {
-  /** A task, what it could not do, and that its disk is full. */
+  /**
+   * The usual limit. It has room for a task's name, the failed operation, and a reason such as a
+   * full disk.
+   */
   static final int MAX_CHARS = 100;
 
-  /** For a cause that names a server or a record's position first: three narrow lines. */
+  /**
+   * The limit for a cause that begins with a server or a record's position. It fills three lines of
+   * a narrow terminal.
+   */
   static final int MAX_LONG_CHARS = 220;
 
-  /** {@code java.lang.IllegalStateException}, whose package nobody needs at first sight. */
+  /** Matches the package in a class name such as {@code java.lang.IllegalStateException}. */
   private static final Pattern PACKAGES =
       Pattern.compile("\\b(?:[a-z][a-z0-9_]{0,40}\\.){1,12}(?=[A-Z])");
 
-  /** {@code at Job.process(Job.java:33)}, with what follows. */
+  /** Matches a stack frame such as {@code at Job.process(Job.java:33)}. */
   private static final Pattern PLACE =
       Pattern.compile(" (?:at |< )[\\w.$/<>]{1,200}\\([^)]{0,80}\\)");
 
-  /** {@code say/0 failed: job-3/say/0: } names the task twice. */
+  /** Matches a prefix that names the task twice, such as {@code say/0 failed: job-3/say/0: }. */
   private static final Pattern TWICE = Pattern.compile("^(\\S{1,100}) failed: job-\\d+/\\1: ");
 
   private Brief() {}
 
-  /** The first line that is not blank, without packages and places in code. */
+  /** Returns the first line that is not blank, without package names and stack frames. */
   public static String of(String text) {
     return of(text, MAX_CHARS);
   }
 
-  /** The same with another limit. */
+  /** Works like {@link #of(String)}, with another length limit. */
   static String of(String text, int maxChars) {
     String once = TWICE.matcher(ShortLine.first(text)).replaceFirst("$1: ");
     String brief = PACKAGES.matcher(PLACE.matcher(once).replaceAll("")).replaceAll("");

@@ -23,20 +23,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Whether a job's checkpoints do what they are there for: after a failure, little is to be
- * processed again. Pure; one look at one job.
+ * Raises the alarm for one job whose checkpoints are missing, aborted, late or paused. In each of
+ * these cases, a failure would cause much input to be processed again. This class has no side
+ * effects.
  */
 final class CheckpointAlarms {
-  /** Below this nothing is overdue, however short the interval. */
+  /** No checkpoint counts as overdue before this time, however short the interval is. */
   static final long AT_LEAST_MILLIS = 10_000;
 
-  /** So many intervals without a checkpoint are too many. */
+  /** The number of intervals without a completed checkpoint that raises an alarm. */
   static final int INTERVALS = 3;
 
-  /** So many of the last ones tell how long one takes. */
+  /** The number of recent checkpoints from which the usual duration is computed. */
   private static final int LATELY = 20;
 
-  /** Why a checkpoint may end without anything being wrong. */
+  /** The reasons for an abort that do not indicate a problem. */
   private static final Set<AbortReason> HARMLESS =
       Set.of(AbortReason.PERSON, AbortReason.JOB_ENDED, AbortReason.NEWER_COMPLETION);
 
@@ -55,7 +56,7 @@ final class CheckpointAlarms {
     this.usualMillis = look();
   }
 
-  /** The worst that is to be said; empty when all is well. */
+  /** Returns the most severe alarm, or an empty result if the checkpoints are healthy. */
   Optional<Alarm> worst() {
     CheckpointSchedule.Mode mode = job.schedule().mode();
     if (mode == CheckpointSchedule.Mode.ON) {
@@ -77,7 +78,9 @@ final class CheckpointAlarms {
         : Optional.of(paused());
   }
 
-  /** Fills {@link #aborted}; the median of what the last completed ones took. */
+  /**
+   * Fills {@link #aborted}, and returns the median duration of the recently completed checkpoints.
+   */
   private long look() {
     List<Long> durations = new ArrayList<>();
     int seen = 0;
@@ -96,7 +99,10 @@ final class CheckpointAlarms {
     return durations.isEmpty() ? 0 : durations.get(durations.size() / 2);
   }
 
-  /** Three intervals; where checkpoints take longer than that, three of what they take. */
+  /**
+   * Returns how long the job may go without a checkpoint: three intervals, or three times the usual
+   * duration if that is longer.
+   */
   private long allowedMillis() {
     CheckpointPolicy policy = job.policy();
     long interval =
@@ -108,15 +114,15 @@ final class CheckpointAlarms {
   }
 
   /**
-   * When all was well.
+   * The last moment at which the checkpoints were healthy.
    *
-   * @param wallMillis for people
+   * @param wallMillis that moment by the wall clock, for display
    */
   private record Good(long agoMillis, long wallMillis) {}
 
   /**
-   * When the newest completed one ended; before that, when the first was asked for or, if none was,
-   * since when the job is as it is.
+   * Returns when the newest completed checkpoint ended. If none has completed, it returns when the
+   * first was requested or when the job got its status, whichever is earlier.
    */
   private Good lastGood() {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
@@ -135,7 +141,10 @@ final class CheckpointAlarms {
     return began;
   }
 
-  /** How long ago a person changed the settings last: the intervals count from there. */
+  /**
+   * Returns how long ago a user last changed the job's settings. The allowed intervals count from
+   * then.
+   */
   private long changedAgo() {
     for (SettingsChange change : state.settings().changes().descendingValues()) {
       if (change.job().equals(job.id())) {
@@ -199,7 +208,10 @@ final class CheckpointAlarms {
     return Optional.empty();
   }
 
-  /** Whom an unfinished one waits for: the task that is least far. */
+  /**
+   * Describes what an unfinished checkpoint waits for, which is usually the task that has made the
+   * least progress.
+   */
   private String waits(CheckpointState open) {
     if (open.status() == CheckpointStatus.COMMITTING) {
       return "waits for the blob store to take its metadata";

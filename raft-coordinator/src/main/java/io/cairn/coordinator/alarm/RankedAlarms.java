@@ -7,19 +7,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All alarms in one order, the worst first, those of one cause as one. Pure.
+ * All alarms of the cluster, with the most severe first. Alarms with the same cause are merged into
+ * one. This class is immutable.
  *
- * @param alarms at most {@link #MAX_ALARMS}
- * @param hidden how many more there are
+ * @param alarms at most {@link #MAX_ALARMS} alarms
+ * @param hidden the number of further alarms that are not listed
  */
 public record RankedAlarms(List<Alarm> alarms, int hidden) {
-  /** More than anybody reads; 1,000 jobs can fail for 1,000 reasons. */
+  /**
+   * The most alarms that are listed. A limit is needed because 1,000 jobs can fail for 1,000
+   * reasons.
+   */
   public static final int MAX_ALARMS = 100;
 
-  /** Beyond so many of one kind their causes are not told apart any more. */
+  /** If one kind has more alarms than this, they are merged even if their causes differ. */
   private static final int MANY = 8;
 
-  /** Two with the same cause are still told by their names. */
+  /** The fewest alarms with the same cause that are merged. Two are still listed separately. */
   private static final int FOLDED_FROM = 3;
 
   private static final Comparator<Alarm> ORDER =
@@ -28,7 +32,7 @@ public record RankedAlarms(List<Alarm> alarms, int hidden) {
           .thenComparing(Alarm::kind)
           .thenComparing(alarm -> alarm.subjects().get(0));
 
-  /** Of alarms in any order, each with one subject. */
+  /** Ranks and merges alarms that are given in any order, each with one subject. */
   public static RankedAlarms of(List<Alarm> all) {
     List<Alarm> folded =
         fold(all, a -> List.of(a.severity(), a.kind(), a.what(), a.why()), FOLDED_FROM);
@@ -38,12 +42,12 @@ public record RankedAlarms(List<Alarm> alarms, int hidden) {
     return new RankedAlarms(List.copyOf(folded.subList(0, shown)), folded.size() - shown);
   }
 
-  /** For programs: {@code ok}, or the word of the worst alarm. */
+  /** Returns {@code ok}, or else the severity of the worst alarm as the HTTP API names it. */
   public String word() {
     return alarms.isEmpty() ? "ok" : alarms.get(0).severity().word();
   }
 
-  /** Whether users lose something. */
+  /** Returns whether any alarm is critical. */
   public boolean isCritical() {
     return !alarms.isEmpty() && alarms.get(0).severity() == Severity.CRITICAL;
   }
@@ -68,7 +72,7 @@ public record RankedAlarms(List<Alarm> alarms, int hidden) {
     return folded;
   }
 
-  /** The most frequent one speaks for the others. */
+  /** Merges a group of alarms. The one with the most subjects supplies the text. */
   private static Alarm together(List<Alarm> group) {
     Alarm speaks = group.get(0);
     int count = 0;
@@ -84,7 +88,7 @@ public record RankedAlarms(List<Alarm> alarms, int hidden) {
       }
       subjects.addAll(alarm.subjects());
     }
-    count -= subjects.size(); // a job may have such an alarm for several of its operators
+    count -= subjects.size(); // one job may have this alarm for several of its operators
     subjects = subjects.stream().distinct().sorted().toList();
     count += subjects.size();
     return new Alarm(
@@ -99,7 +103,10 @@ public record RankedAlarms(List<Alarm> alarms, int hidden) {
         wayOut(speaks));
   }
 
-  /** A command about one of many helps nobody. */
+  /**
+   * Returns the remedy for a merged alarm. A command that names only one of many subjects would not
+   * help.
+   */
   private static String wayOut(Alarm speaks) {
     return switch (speaks.kind()) {
       case JOB_FAILED, JOB_HELD, JOB_NOT_RUNNING, JOB_KEEPS_FAILING, JOB_STANDS_STILL ->

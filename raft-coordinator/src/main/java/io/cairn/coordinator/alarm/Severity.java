@@ -2,14 +2,14 @@ package io.cairn.coordinator.alarm;
 
 import java.util.Locale;
 
-/** How much is lost. */
+/** How much harm an alarm indicates. */
 public enum Severity {
-  /** Nothing yet; if one thing more fails, something is. */
+  /** Users are not affected yet, but one more failure would affect them. */
   WARNING,
-  /** Users lose something now. */
+  /** Users are affected now. */
   CRITICAL;
 
-  /** As programs read it. */
+  /** Returns the name that the HTTP API uses. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -19,16 +19,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the replicated state says: of every job and every agent, however many. Pure.
+ * Raises the alarms about jobs and agents that follow from the replicated state. This class has no
+ * side effects.
  *
- * <p>A job has at most one alarm, the worst: what stops it from running comes before its
- * checkpoints.
+ * <p>A job gets at most one alarm, the most severe. A problem that keeps it from running takes
+ * precedence over a problem with its checkpoints.
  */
 public final class StateAlarms {
-  /** A restart takes less, unless something is wrong. */
+  /** A job that has not run for this long gets a critical alarm. A normal restart takes less. */
   static final long NOT_RUNNING_MILLIS = 10_000;
 
-  /** A job that failed so often without a checkpoint in between, or in a minute, gets nowhere. */
+  /**
+   * This many failures without a checkpoint in between, or within a minute, mean that a job makes
+   * no progress.
+   */
   static final int FAILURES = 3;
 
   private static final long LATELY_MILLIS = 60_000;
@@ -46,9 +50,9 @@ public final class StateAlarms {
   }
 
   /**
-   * One for each subject that needs attention, in no order.
+   * Returns one alarm for each job or agent that needs attention, in no particular order.
    *
-   * @param ages of what is in this state, now
+   * @param ages the current ages of the changes in this state
    */
   public static List<Alarm> of(ClusterState state, Ages ages) {
     StateAlarms judged = new StateAlarms(state, ages);
@@ -114,7 +118,10 @@ public final class StateAlarms {
     return runningWell(job).or(() -> lost);
   }
 
-  /** Critical while a failure now could not be undone from the newest checkpoint. */
+  /**
+   * Returns the alarm for missing files. It is critical if the newest checkpoint needs one of them,
+   * because the job could then not recover from a failure.
+   */
   private static Optional<Alarm> lost(JobState job) {
     SegmentSet missing = job.files().missing();
     if (missing.size() == 0) {
@@ -144,7 +151,10 @@ public final class StateAlarms {
     return failing.filter(Alarm::isCritical).isPresent() ? failing : worse(job, failing);
   }
 
-  /** What its checkpoints say, if that is critical or there is nothing else to say. */
+  /**
+   * Returns the alarm about the job's checkpoints if it is critical or if there is no other.
+   * Otherwise it returns the other alarm.
+   */
   private Optional<Alarm> worse(JobState job, Optional<Alarm> otherwise) {
     Optional<Alarm> checkpoints = new CheckpointAlarms(state, job, ages).worst();
     boolean counts = otherwise.isEmpty() || checkpoints.filter(Alarm::isCritical).isPresent();
@@ -163,12 +173,15 @@ public final class StateAlarms {
     }
     Alarm alarm = told(job, AlarmKind.JOB_KEEPS_FAILING, "failed " + lately + " times in a minute");
     long runs = ages.ofStatus(job);
-    // An attempt that has outlived those before it may be the one that stays.
+    // An attempt that has already run longer than the previous ones may be stable.
     boolean outlives = job.status() == JobStatus.RUNNING && runs > LATELY_MILLIS / lately;
     return Optional.of(outlives ? alarm.lessened() : alarm);
   }
 
-  /** Those that took a checkpoint, and the newest. */
+  /**
+   * Returns the number of attempts in the last minute, counted from the first one that requested a
+   * checkpoint in that time.
+   */
   private long attemptsLately(JobState job) {
     long newest = job.attemptNumber().value();
     long oldest = newest;
@@ -200,7 +213,8 @@ public final class StateAlarms {
     if (ages.ofStatus(job) > NOT_RUNNING_MILLIS) {
       return alarm;
     }
-    // One restart is no loss yet; several in a row may be, and then no checkpoint completes.
+    // A single restart is only a warning. Several in a row keep checkpoints from completing, which
+    // is critical.
     return worse(job, Optional.of(alarm.lessened())).orElse(alarm);
   }
 

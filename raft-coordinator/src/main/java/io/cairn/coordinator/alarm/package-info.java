@@ -1,15 +1,15 @@
 /**
- * What needs a person's attention, judged once for the API, the command line, the dashboard and the
- * metrics.
+ * The alarms, which tell an operator what needs attention. The HTTP API, the command line, the
+ * dashboard and the metrics all show the same alarms.
  *
- * <p>Severity follows harm: CRITICAL is what users lose now (a job that should run and does not, no
- * checkpoint for three intervals, a store that does not answer), WARNING what they will lose if one
- * thing more fails. Each alarm has a cause in a few words and the next thing to do; those with one
- * cause are one alarm.
+ * <p>An alarm is CRITICAL if users are affected now. Examples are a job that should run but does
+ * not, three intervals without a checkpoint, and a store that does not answer. An alarm is a
+ * WARNING if one more failure would affect users. Each alarm has a short cause and a remedy. Alarms
+ * with the same cause are merged.
  *
- * <p>Pure: over the replicated state and a time. What only a coordinator that asks others can know
- * (silent coordinators, its store) is added by {@code admin}. Begin with {@link
- * io.cairn.coordinator.alarm.StateAlarms}.
+ * <p>This package has no side effects, and depends only on the replicated state and the time. The
+ * package {@code health} adds the alarms that need live observations, such as unreachable
+ * coordinators. Begin with {@link io.cairn.coordinator.alarm.StateAlarms}.
  */
 @NullMarked
 package io.cairn.coordinator.alarm;

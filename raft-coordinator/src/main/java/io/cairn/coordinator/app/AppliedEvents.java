@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history lines of a batch: each transition of a checkpoint, job or agent, and the acks. Pure.
+ * Turns an applied batch into lines for the event history. There is a line for each transition of a
+ * checkpoint, job or agent, and for the acks. This class has no side effects.
  */
 final class AppliedEvents {
   private final Applied applied;
@@ -46,7 +47,7 @@ final class AppliedEvents {
     }
   }
 
-  /** Only those that count: the others were there before, or were refused. */
+  /** Adds a line with the new acks, and leaves out duplicates and refused acks. */
   private void acks(Event.Acked event, Change change) {
     CheckpointState before = change.before().existing(event.job()).existing(event.checkpoint());
     CheckpointState after = change.after().existing(event.job()).existing(event.checkpoint());

@@ -45,24 +45,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running coordinator: the replica and all that stands on it. Made and closed by one thread;
- * closing may be done by another.
+ * A running coordinator: the replica and all components that use it. One thread starts it, and
+ * another thread may close it.
  */
 final class Coordinator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
 
-  /** In the order of their start; closed in the reverse order. */
+  /** The started components, which are closed in the reverse order of their start. */
   private final Deque<AutoCloseable> parts = new ArrayDeque<>();
 
   private Coordinator() {}
 
   /**
-   * Starts everything.
+   * Starts all components.
    *
-   * @param removed told, with a line for a person, when this coordinator is no member any more
+   * @param removed receives a message for the operator when this coordinator has been removed from
+   *     the cluster
    * @throws io.cairn.process.config.ConfigException when an address is in use, or the directory or
    *     the blob store cannot be used
-   * @throws ReplicaStartException when what is on the disk cannot be used
+   * @throws ReplicaStartException if the data on the disk cannot be used
    * @throws IOException when the event history cannot be opened
    */
   static Coordinator start(CoordinatorConfig config, FaultHandler faults, Consumer<String> removed)
@@ -114,7 +115,7 @@ final class Coordinator implements AutoCloseable {
     parts.push(new FormatWatch(cluster, liveness, peers).start());
   }
 
-  /** What the leader's part and the sessions share with the rest. */
+  /** The objects that the leader's loop and the sessions share with the other components. */
   private record Leading(
       ReplicatedState replica,
       BlobStore blobs,
@@ -131,7 +132,7 @@ final class Coordinator implements AutoCloseable {
     return Optional.of(tls);
   }
 
-  /** For connections with coordinators, or whom agents connect to. */
+  /** Returns the TLS engines for connections with this kind of peer. */
   private static Optional<TlsEngines> engines(Optional<Tls> tls, Peers peers) {
     return tls.map(
         live ->
@@ -198,7 +199,10 @@ final class Coordinator implements AutoCloseable {
     return admin;
   }
 
-  /** It waits: whether it may found a cluster, the others are asked first. */
+  /**
+   * Creates the replica. It does not found a cluster by itself, because the other members must be
+   * asked first.
+   */
   private static JraftReplicatedState replica(
       CoordinatorConfig config, Optional<Tls> tls, FaultHandler faults) {
     return new JraftReplicatedState(
@@ -208,7 +212,10 @@ final class Coordinator implements AutoCloseable {
         faults);
   }
 
-  /** Before the history is opened: two processes would write into one file. */
+  /**
+   * Locks the data directory. This must happen before the history is opened, or two processes could
+   * write to the same file.
+   */
   private static DirectoryLock lock(CoordinatorConfig config) {
     try {
       return DirectoryLock.take(config.dataDir());
@@ -217,7 +224,7 @@ final class Coordinator implements AutoCloseable {
     }
   }
 
-  /** Nothing is asked of the store yet: what fails here is that its address makes no sense. */
+  /** Opens the blob store without contacting it, so this fails only for an invalid address. */
   private static BlobStore openStore(CoordinatorConfig config) {
     try {
       BlobStores.clearUploads(config.dataDir());
@@ -238,7 +245,10 @@ final class Coordinator implements AutoCloseable {
     }
   }
 
-  /** With file, line and key when it is the configuration's fault. */
+  /**
+   * Returns the exception, or throws a configuration error with file, line and key if the
+   * configuration is at fault.
+   */
   private static ReplicaStartException translated(
       CoordinatorConfig config, ReplicaStartException e) {
     String what = String.valueOf(e.getMessage());
@@ -268,7 +278,7 @@ final class Coordinator implements AutoCloseable {
     for (AutoCloseable part : parts) {
       try {
         part.close();
-      } catch (Exception e) { // whatever one part says, the others must be closed too
+      } catch (Exception e) { // the other components must be closed anyway
         LOG.warn("{} did not close: {}", part.getClass().getSimpleName(), e.toString());
       }
     }

@@ -26,19 +26,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A coordinator's configuration file, checked.
+ * The validated content of a coordinator's configuration file.
  *
- * @param dataDir belongs to this coordinator alone
+ * @param dataDir the data directory, which no other process may use
  * @param bind where this process listens
- * @param replication addresses and timings of the Raft group; its directory lies in dataDir
- * @param agentLease how long an agent may be silent, at least
- * @param longestAgentLease at most: in between it is measured
- * @param formatLevel the highest that this coordinator lets the cluster use
+ * @param replication the addresses and timings of the Raft group, whose directory is inside {@code
+ *     dataDir}
+ * @param agentLease the least time without a message before an agent is declared lost
+ * @param longestAgentLease the most that the lease is extended to when messages arrive late
+ * @param formatLevel the highest format level that this coordinator lets the cluster use
  * @param orphanSweep pause between two searches for orphans in the blob store
- * @param security who may do what
- * @param logFormat of the lines on standard error
- * @param tls for all ports and connections; empty: none
- * @param faults makes errors that only the start shows, naming file and line
+ * @param security the settings for authentication and authorization
+ * @param logFormat the format of the lines on standard error
+ * @param tls the TLS settings for all ports and connections; empty without TLS
+ * @param faults creates errors with file and line for problems that appear only during the start
  */
 public record CoordinatorConfig(
     Path dataDir,
@@ -62,36 +63,39 @@ public record CoordinatorConfig(
   private static final int MAX_SWEEP_SECONDS = 86_400;
   private static final int MAX_SNAPSHOT_SECONDS = 86_400;
 
-  /** Where this process listens: as the others call it, unless the section {@code bind} differs. */
+  /**
+   * The addresses that this process binds. They are its advertised addresses, unless the section
+   * {@code bind} overrides them.
+   */
   record Bind(HostPort raft, HostPort session, HostPort admin) {}
 
-  /** Errors that name the place in the file. */
+  /** Creates errors that name the place in the configuration file. */
   record Faults(ConfigSection top, ConfigSection self, Optional<ConfigSection> bind) {
-    /** About a key of the outermost section. */
+    /** Returns an error about a top-level key. */
     ConfigException top(String key, String what) {
       return top.invalid(key, what);
     }
 
-    /** About the addresses that this process binds. */
+    /** Returns an error about all addresses that this process binds. */
     ConfigException listening(String what) {
       return bind.isPresent() ? top.invalid("bind", what) : top.invalid("members", what);
     }
 
-    /** About an address that this process binds: raft, session or admin. */
+    /** Returns an error about one bound address: raft, session or admin. */
     ConfigException address(String key, String what) {
       return bind.filter(section -> section.has(key)).orElse(self).invalid(key, what);
     }
   }
 
-  /** This process's member. */
+  /** Returns the member that this process is. */
   public ClusterMember self() {
     return replication.membership().self();
   }
 
   /**
-   * Reads the file.
+   * Reads and validates the file.
    *
-   * @throws ConfigException with file, line and key
+   * @throws ConfigException if the file is invalid; the message names the file, line and key
    */
   public static CoordinatorConfig read(Path file) {
     ConfigSection top = ConfigFile.read(file);
@@ -127,7 +131,10 @@ public record CoordinatorConfig(
     return config;
   }
 
-  /** The certificate must name every host under which this process is known to the others. */
+  /**
+   * Reads the TLS settings. The certificate must name every host under which the others reach this
+   * process.
+   */
   private static Optional<TlsSettings> tls(
       ConfigSection top, String id, List<ClusterMember> members) {
     TlsSettings.requireVerifiable(top, "members", hosts(members.stream()));
@@ -146,7 +153,7 @@ public record CoordinatorConfig(
   /**
    * Refuses to listen beyond loopback without TLS and authentication, unless the file allows it.
    *
-   * @throws ConfigException with the way out
+   * @throws ConfigException if an address is unsafe; the message gives the remedy
    */
   void requireSafeAddresses() {
     List<String> missing = new ArrayList<>();

@@ -18,14 +18,18 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes what this coordinator applies to its event history. The apply thread and the leadership
- * only enqueue; one thread writes. When the queue is full, events are lost, and a line says how
- * many: the history must not hold up what it watches.
+ * Writes the entries that this coordinator applies to its event history. The apply thread and the
+ * leadership listener only add to a queue, and one dedicated thread writes the file. The history
+ * must never slow down the replica, so events are dropped when the queue is full, and a line says
+ * how many.
  *
- * <p>What a restart replays was written before, and is left out.
+ * <p>Entries that are replayed after a restart are not written again.
  */
 final class CoordinatorHistory implements AutoCloseable {
-  /** A minute of a thousand batches a second. A waiting batch shares its states with the log. */
+  /**
+   * The queue's capacity, which is about a minute at a thousand batches a second. A queued batch
+   * shares most of its memory with the replicated state.
+   */
   private static final int QUEUE = 1 << 16;
 
   private static final long STOP_MILLIS = 2_000;
@@ -43,7 +47,7 @@ final class CoordinatorHistory implements AutoCloseable {
     this.thread = Daemons.of(node + "-history", this::run);
   }
 
-  /** Opens or goes on with the history in the directory, and starts its thread. */
+  /** Creates or continues the history in the directory, and starts its thread. */
   static CoordinatorHistory open(Path directory, String node) throws IOException {
     Path file = directory.resolve("history.jsonl");
     WrittenBefore before = WrittenBefore.of(file);
@@ -53,7 +57,7 @@ final class CoordinatorHistory implements AutoCloseable {
     return history;
   }
 
-  /** Writes what happens to this replica; to be called before it starts. */
+  /** Subscribes to a replica. It must be called before the replica starts. */
   void watch(ReplicatedState replica) {
     AppliedListener batches = applied -> enqueue(() -> write(applied));
     replica.subscribe(batches);
@@ -71,7 +75,7 @@ final class CoordinatorHistory implements AutoCloseable {
         });
   }
 
-  /** Writes what is queued, for two seconds at most, and closes the file. */
+  /** Writes the queued events for at most two seconds, and closes the file. */
   @Override
   public void close() throws IOException {
     closed = true;

@@ -10,17 +10,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
-/** The coordinator process. */
+/** The entry point of the coordinator process. */
 public final class CoordinatorMain {
 
   private CoordinatorMain() {}
 
   /**
-   * Runs a coordinator until SIGTERM or Ctrl-C. Prints one line on standard output when it serves,
-   * and one on standard error when it cannot.
+   * Runs a coordinator until SIGTERM or Ctrl-C. It prints one line on standard output when it is
+   * ready, or one line on standard error if it cannot start.
    *
-   * @param configFile YAML, see {@link CoordinatorConfig}
-   * @return the process's exit code, when it could not start
+   * @param configFile the YAML file; see {@link CoordinatorConfig}
+   * @return the process's exit code if the coordinator could not start
    */
   public static int run(Path configFile) {
     LogFormat.announce(configFile);
@@ -68,7 +68,10 @@ public final class CoordinatorMain {
     return ExitCode.OK;
   }
 
-  /** Not through the shutdown hook, which ends with another code; the log is on the disk. */
+  /**
+   * Ends the process of a removed coordinator. It bypasses the shutdown hook, which would exit with
+   * another code. The Raft log is already durable.
+   */
   private static void removed(String line) {
     LastLine.print("REMOVED " + line + "; ending with code " + ExitCode.REMOVED);
     Runtime.getRuntime().halt(ExitCode.REMOVED);
@@ -76,7 +79,7 @@ public final class CoordinatorMain {
 
   private static void stop(Coordinator coordinator) {
     coordinator.close();
-    // A stop that was asked for and went well is no failure; the JVM alone would answer 143.
+    // A requested stop is not a failure, but the JVM's own exit code would be 143.
     Runtime.getRuntime().halt(ExitCode.OK);
   }
 }

@@ -18,17 +18,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raises the cluster's format level, on the leader, when every member and every agent knows a
- * higher one; whoever does not answer does not know it. See {@link FormatLevel}.
+ * Raises the cluster's {@link FormatLevel} once every coordinator and agent knows a higher one. It
+ * acts only on the leader. A process that does not answer is assumed not to know the level.
  *
- * <p>One thread of its own, which waits for the others' answers.
+ * <p>It runs on its own thread, which waits for the answers of the other coordinators.
  */
 final class FormatWatch {
   private static final Logger LOG = LoggerFactory.getLogger(FormatWatch.class);
 
   /**
-   * A new cluster is to have its level before anybody needs it. Where it has the newest, a look
-   * asks nobody; during an upgrade it asks up to the first that is older.
+   * The interval is short, so that a new cluster has its level before a command needs it. A check
+   * is cheap: at the newest level it asks no other coordinator, and during an upgrade it stops at
+   * the first older one.
    */
   private static final long PERIOD_MILLIS = 500;
 
@@ -61,7 +62,7 @@ final class FormatWatch {
         cluster.replica().propose(term.get(), List.of(new Event.FormatRaised(known))).join();
         LOG.info("the format level is {} from now on: all members and agents know it", known);
       }
-    } catch (RuntimeException failed) { // some do not answer: looked at again
+    } catch (RuntimeException failed) { // some members do not answer, so try again later
       LOG.debug("the format level cannot be raised now: {}", failed.toString());
     }
   }
@@ -77,7 +78,10 @@ final class FormatWatch {
     return lowest;
   }
 
-  /** As they say; stops asking at the first that knows no more than the cluster has. */
+  /**
+   * Returns the lowest level that the coordinators announce. It stops asking at the first one that
+   * knows no more than the current level.
+   */
   private int ofMembers(int level) {
     int lowest = cluster.knownFormat();
     for (ClusterMember member : cluster.members().members()) {

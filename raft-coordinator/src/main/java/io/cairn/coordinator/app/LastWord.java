@@ -8,11 +8,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a coordinator whose disk has failed tell the others before it halts. Otherwise their alarm
- * would only say that it does not answer. Thread-safe.
+ * Lets a coordinator whose disk has failed tell the other coordinators before it halts. Otherwise
+ * their alarm would say only that it does not answer. This class is thread-safe.
  */
 final class LastWord implements FaultHandler {
-  /** One round of the others' health check. The replica has stepped down meanwhile. */
+  /**
+   * The longest delay of the halt, which is one round of the others' health check. The replica has
+   * already stepped down during that time.
+   */
   static final Duration LONGEST = Duration.ofSeconds(2);
 
   private final FaultHandler ending;
@@ -24,7 +27,10 @@ final class LastWord implements FaultHandler {
     this.longest = longest;
   }
 
-  /** Until there is a way to tell them, it halts at once. */
+  /**
+   * Sets the function that notifies the other coordinators. Until it is set, a failed disk halts
+   * the process at once.
+   */
   void saidBy(Supplier<CompletableFuture<Void>> way) {
     telling = way;
   }
@@ -34,7 +40,10 @@ final class LastWord implements FaultHandler {
     ending.halt(what, cause);
   }
 
-  /** Returns at once: jraft takes its node out of the group only after this call. */
+  /**
+   * Notifies the others in the background, and then halts. It returns at once, because jraft takes
+   * its node out of the group only after this call.
+   */
   @Override
   public void diskFailed(String what, @Nullable Throwable cause) {
     Supplier<CompletableFuture<Void>> way = telling;

@@ -21,26 +21,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a replica does that hears of no leader: with an empty log it founds the cluster, if it may
- * and all its members are as empty; with a log it asks whether it was removed.
+ * Acts when this replica knows no leader. If its log is empty, it founds the cluster, provided that
+ * it is allowed to and all members are empty too. If it has a log, it asks the others whether it
+ * was removed.
  *
- * <p>One thread of its own, which waits for the others' answers.
+ * <p>It runs on its own thread, which waits for the answers of the other coordinators.
  */
 final class MembershipWatch {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipWatch.class);
 
   private static final long PERIOD_MILLIS = 100;
 
-  /** Longer than an election that goes wrong once. */
+  /**
+   * The time without a leader after which the others are asked. It is longer than an election that
+   * fails once.
+   */
   private static final Duration SILENCE = Duration.ofSeconds(2);
 
-  /** On a busy machine a young process takes seconds for its first answers. */
+  /**
+   * The timeout for a status. On a busy machine, a new process takes seconds for its first answers.
+   */
   private static final Duration ANSWER = Duration.ofSeconds(10);
 
-  /** A linearizable answer takes up to 2.9 s. */
+  /** The timeout for a linearizable answer, which takes up to 2.9 s. */
   private static final Duration SURE_ANSWER = Duration.ofMillis(3_200);
 
-  /** A line that says the same is not said again before. */
+  /** The least time before the same warning is logged again. */
   private static final Duration REPEAT = Duration.ofSeconds(30);
 
   private final Cluster cluster;
@@ -54,10 +60,11 @@ final class MembershipWatch {
   private long saidAt;
 
   /**
-   * Makes a watch that is not started.
+   * Creates a watch that is not started yet.
    *
    * @param mayFound whether this replica may take part in the founding of a cluster
-   * @param removed told, with a line for a person, when this replica is no member any more
+   * @param removed receives a message for the operator when this replica has been removed from the
+   *     cluster
    */
   MembershipWatch(
       Cluster cluster,
@@ -116,7 +123,7 @@ final class MembershipWatch {
     String known = cluster.replica().state().clusterId();
     for (Optional<JsonNode> answer : ask("members", SURE_ANSWER, true).values()) {
       String ours = answer.map(node -> node.path("clusterId").asText()).orElse("");
-      // After a restart nothing is applied, nor the cluster's id known, before a leader is heard.
+      // After a restart, the cluster's id is unknown until a leader has been contacted.
       if (answer.isEmpty() || !(known.isEmpty() || known.equals(ours))) {
         continue;
       }
@@ -146,13 +153,16 @@ final class MembershipWatch {
     return false;
   }
 
-  /** All at once; without an answer of that kind: empty. */
+  /**
+   * Asks all other members in parallel. The result is empty for a member that gives no valid answer
+   * in time.
+   */
   private Map<String, Optional<JsonNode>> ask(String path, Duration bound, boolean current) {
     Map<String, CompletableFuture<JsonNode>> asked = new LinkedHashMap<>();
     for (ClusterMember member : configured.members()) {
       asked.put(member.id(), peers.get(member.admin(), path, bound));
     }
-    if (current) { // as the log says, which may know others
+    if (current) { // the log may list other members than the configuration
       for (ClusterMember member : cluster.members().members()) {
         asked.put(member.id(), peers.get(member.admin(), path, bound));
       }

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.net.ServerSocket;
 
 /**
- * Looks whether the addresses can be bound, before anything is started. Another process may still
- * be faster afterwards; then the start fails, with the same line.
+ * Checks that the coordinator's addresses can be bound, before anything is started. Another process
+ * may still take a port afterwards, and the start then fails with the same message.
  */
 final class PortCheck {
   private PortCheck() {}

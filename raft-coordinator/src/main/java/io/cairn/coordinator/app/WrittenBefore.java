@@ -9,13 +9,17 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * How far an earlier run of this process had written its history, from the end of the file.
+ * How far an earlier run of this coordinator had written its event history. It is read from the end
+ * of the file.
  *
- * @param index of the last batch with a line; 0 when there is none
- * @param lines how many lines of that batch were written whole
+ * @param index the log index of the last batch that has a line, or 0 if there is none
+ * @param lines how many lines of that batch were written completely
  */
 record WrittenBefore(long index, int lines) {
-  /** More than the lines of one batch of events, so that the last batch is counted whole. */
+  /**
+   * How much of the file's end is read. It is more than the lines of one batch, so that all lines
+   * of the last batch are counted.
+   */
   private static final int TAIL_BYTES = 1 << 20;
 
   static WrittenBefore of(Path file) throws IOException {

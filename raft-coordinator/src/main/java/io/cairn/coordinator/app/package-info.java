@@ -1,10 +1,10 @@
 /**
- * The coordinator process: its configuration, its wiring, its start and its end.
+ * The coordinator process: its configuration, its wiring, its start and its shutdown.
  *
- * <p>Knows every other package, and in which order their parts start and stop. Must not know how
- * any of them works: whatever decides something belongs elsewhere.
+ * <p>This package knows all other packages, and the order in which their components start and stop.
+ * It must not know how they work, and makes no decisions that belong to them.
  *
- * <p>Begin with {@link io.cairn.coordinator.app.CoordinatorMain}, then {@link
+ * <p>Begin with {@link io.cairn.coordinator.app.CoordinatorMain}, then read {@link
  * io.cairn.coordinator.app.Coordinator}.
  */
 @NullMarked

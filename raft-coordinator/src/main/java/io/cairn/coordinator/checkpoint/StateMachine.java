@@ -11,13 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code state(t+1) = f(state(t), event(t))}: pure, total and deterministic. A late, duplicate or
- * foreign event gives the same state and a reason. Any thread.
+ * The replicated state machine: {@code state(t+1) = f(state(t), event(t))}. The function has no
+ * side effects, is deterministic, and is defined for every input. A late, duplicate or unknown
+ * event leaves the state unchanged and returns a reason. Any thread may call it.
  */
 public final class StateMachine {
   private StateMachine() {}
 
-  /** Adds the batch's elapsed time, then applies its events in order. Never throws. */
+  /**
+   * Advances the clock by the batch's elapsed time, and then applies its events in order. It never
+   * throws.
+   */
   public static Step apply(ClusterState state, Batch batch) {
     ClusterState current = Clocks.advance(state, batch.elapsedMillis(), batch.wallMillis());
     List<Change> changes = new ArrayList<>(batch.events().size());
@@ -29,7 +33,7 @@ public final class StateMachine {
     return new Step(current, changes.stream().map(Change::outcome).toList(), changes);
   }
 
-  /** Applies one event. Never throws. */
+  /** Applies one event. It never throws. */
   static Verdict apply(ClusterState state, Event event) {
     return Dispatch.apply(state, event);
   }

@@ -8,9 +8,9 @@ import java.util.List;
 /**
  * The result of applying a batch.
  *
- * @param next the state after it
- * @param outcomes one per event, in order
- * @param changes in order; of an event that changed nothing too. None of a batch without events
+ * @param next the state after the batch
+ * @param outcomes the outcome of each event, in order
+ * @param changes one element for each event, in order, even if the event changed nothing
  */
 public record Step(ClusterState next, List<Outcome> outcomes, List<Change> changes) {
   /** Copies the lists. */
@@ -19,7 +19,10 @@ public record Step(ClusterState next, List<Outcome> outcomes, List<Change> chang
     changes = List.copyOf(changes);
   }
 
-  /** Whether all of it is {@linkplain Change#isProgress progress}. */
+  /**
+   * Returns whether the batch has events and all of them are mere {@linkplain Change#isProgress
+   * progress}.
+   */
   public boolean isProgress() {
     return !changes.isEmpty() && changes.stream().allMatch(Change::isProgress);
   }

@@ -1,30 +1,31 @@
 /**
  * The state machine that every coordinator replicates: {@code state(t+1) = f(state(t), event(t))}.
  *
- * <p>Pure: JDK and persistent collections only. It knows jobs, attempts, agents, checkpoints and
- * which files they need. It must not know protobuf, Raft, the blob store, clocks, threads or
- * logging; time, ids and randomness are data in the events. Everything here is immutable and may be
- * read by any thread.
+ * <p>This package has no side effects, and uses only the JDK and persistent collections. It knows
+ * jobs, attempts, agents, checkpoints and the files that they need. It must not know protobuf,
+ * Raft, the blob store, clocks, threads or logging. Time, ids and randomness arrive as data in the
+ * events. Everything here is immutable, and any thread may read it.
  *
- * <p>The collections are persistent: a step shares with the state before it what it does not
- * change, so readers hold a state for as long as they like, without a lock or a copy. And they are
- * sorted: the order in which they are walked through is part of the result, and that of {@code
- * Map.of} or {@code HashMap} may differ between replicas.
+ * <p>The collections are persistent: a new state shares its unchanged parts with the previous one.
+ * A reader can therefore hold a state for as long as it likes, without a lock or a copy. The
+ * collections are also sorted, because the order of iteration affects the result, and the order of
+ * {@code Map.of} or {@code HashMap} may differ between replicas.
  *
- * <p>Each folder uses only those above it:
+ * <p>Each subpackage uses only those listed above it:
  *
  * <pre>
- * value       ids, and the forms of values
+ * value       ids and basic value types
  * graph       the graph of a job
- * member      who the coordinators are
- * snapshot    what a task has in a checkpoint
+ * member      the coordinators
+ * snapshot    the snapshots of tasks
  * state       jobs, attempts, checkpoints, agents
- * event       what can happen
- * rules       what follows from it, a class for each subject
+ * event       the events of the log
+ * rules       the effect of each event, with one class for each subject
  * </pre>
  *
- * <p>Begin with docs/state-machines.md, then {@link io.cairn.coordinator.checkpoint.StateMachine},
- * {@link io.cairn.coordinator.checkpoint.event.Event} and {@link
+ * <p>Begin with docs/state-machines.md. Then read {@link
+ * io.cairn.coordinator.checkpoint.StateMachine}, {@link
+ * io.cairn.coordinator.checkpoint.event.Event} and {@link
  * io.cairn.coordinator.checkpoint.state.ClusterState}.
  */
 @NullMarked

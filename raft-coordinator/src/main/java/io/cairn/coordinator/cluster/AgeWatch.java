@@ -13,11 +13,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Notes when this coordinator first saw what the state has no elapsed time for. The apply thread
- * writes, any thread reads.
+ * Records when this coordinator first saw each job status, settings change and leader. The
+ * replicated state has no elapsed time for these, and alarms need their age. The apply thread
+ * writes to this class, and any thread may read it.
  */
 public final class AgeWatch implements AppliedListener {
-  /** To walk over 1,000 jobs takes 0.1 ms, which is nothing once a second. */
+  /**
+   * How often the state is scanned. Scanning 1,000 jobs takes 0.1 ms, which is negligible once a
+   * second.
+   */
   private static final long NOTE_MILLIS = 1_000;
 
   private final LongSupplier nanoClock;
@@ -26,17 +30,17 @@ public final class AgeWatch implements AppliedListener {
   private volatile Map<JobId, Seen> newest = Map.of();
   private long lookedNanos;
 
-  /** A job's newest completed checkpoint, and when it was first seen here. */
+  /** A job's newest completed checkpoint, and the time when this coordinator first saw it. */
   private record Seen(CheckpointId checkpoint, long nanos) {}
 
-  /** Of this replica, from now on. */
+  /** Starts watching a replica. */
   public static AgeWatch of(ReplicatedState replica) {
     AgeWatch ages = new AgeWatch(replica.state(), System::nanoTime);
     replica.subscribe(ages);
     return ages;
   }
 
-  /** Begins with this state. */
+  /** Creates a watch that starts from this state. */
   AgeWatch(ClusterState state, LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
     this.noted = Ages.first(state);
@@ -48,7 +52,7 @@ public final class AgeWatch implements AppliedListener {
   public void onApplied(Applied applied) {
     appliedNanos = nanoClock.getAsLong();
     if (applied.after().elapsedMillis() - noted.elapsedMillis() >= NOTE_MILLIS) {
-      // What is new in the state before became so within a second of its last batch.
+      // Anything new in the state before this batch happened within a second of the previous batch.
       noted = noted.at(applied.before(), 0).at(applied.after(), 0);
     }
     if (TimeUnit.NANOSECONDS.toMillis(appliedNanos - lookedNanos) >= NOTE_MILLIS) {
@@ -72,7 +76,9 @@ public final class AgeWatch implements AppliedListener {
     noted = Ages.first(state);
   }
 
-  /** The ages of what is in this state, now; it is the newest here, or nearly so. */
+  /**
+   * Returns the current ages of the things in a state, which must be the newest one or nearly so.
+   */
   public Ages of(ClusterState state) {
     long now = nanoClock.getAsLong();
     Ages ages = noted.at(state, Math.max(0, TimeUnit.NANOSECONDS.toMillis(now - appliedNanos)));

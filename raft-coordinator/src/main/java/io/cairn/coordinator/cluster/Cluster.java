@@ -6,13 +6,14 @@ import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.protocol.FormatLevel;
 
 /**
- * What is shown and steered: one replica, the group it is in, and where the others are.
+ * This coordinator's access to the cluster: its replica, its Raft group and the addresses of the
+ * members.
  *
- * @param replica the state, here
- * @param group who votes
- * @param members where they are reached
- * @param knownFormat the highest {@link FormatLevel} that this replica says it knows
- * @param ages how long ago the state became as it is
+ * @param replica the local copy of the replicated state
+ * @param group the Raft group, which knows the voters
+ * @param members the addresses of the coordinators
+ * @param knownFormat the highest {@link FormatLevel} that this coordinator announces
+ * @param ages records how long ago things changed in the state
  */
 public record Cluster(
     ReplicatedState replica,
@@ -20,13 +21,13 @@ public record Cluster(
     CurrentMembership members,
     int knownFormat,
     AgeWatch ages) {
-  /** Notes ages from now on. */
+  /** Creates a cluster handle, and starts recording ages. */
   public Cluster(
       ReplicatedState replica, ReplicaGroup group, CurrentMembership members, int knownFormat) {
     this(replica, group, members, knownFormat, AgeWatch.of(replica));
   }
 
-  /** Of a replica that holds nothing back. */
+  /** Creates a cluster handle that announces the newest format level. */
   public Cluster(ReplicatedState replica, ReplicaGroup group, CurrentMembership members) {
     this(replica, group, members, FormatLevel.NEWEST);
   }

@@ -17,13 +17,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Passes a command on to the leader's HTTP address, once: a header says that it was. */
+/**
+ * Forwards a request to the leader's HTTP address. A header marks the request, so that it is
+ * forwarded only once.
+ */
 public final class Forwarding {
 
   private final String selfId;
   private final PeerClient peers;
 
-  /** Commands that have no answer yet, each with a number. */
+  /** The forwarded requests that have no answer yet, by a sequence number. */
   private final Map<Long, Sent> underWay = new ConcurrentHashMap<>();
 
   private final AtomicLong numbers = new AtomicLong();
@@ -55,8 +58,8 @@ public final class Forwarding {
   }
 
   /**
-   * This one leads now. What others were asked before is given up: one whose machine is gone would
-   * be waited for until the time is up.
+   * Reports that there is a new leader, and fails the requests that were sent to other
+   * coordinators. A request to a dead machine would otherwise wait until its timeout.
    */
   void leads(HostPort leader) {
     for (Sent sent : underWay.values()) {
@@ -67,7 +70,7 @@ public final class Forwarding {
     }
   }
 
-  /** Jetty takes paths that are no URI. */
+  /** Sends the request. Jetty accepts paths that are not valid URIs, and those are refused here. */
   private CompletableFuture<HttpResponse<String>> send(
       HostPort leader, String path, HttpRequest.Builder request) {
     try {
@@ -78,11 +81,11 @@ public final class Forwarding {
   }
 
   private CompletableFuture<Reply> reply(HttpResponse<String> response) {
-    if (response.statusCode() == 503) { // it leads no more, or not yet: worth another try
+    if (response.statusCode() == 503) { // it is not the leader now, so the request can be retried
       return CompletableFuture.failedFuture(
           new NotLeaderException("the leader that was known is not ready"));
     }
-    if (response.statusCode() == 401) { // it is this coordinator that was refused
+    if (response.statusCode() == 401) { // the leader refused this coordinator, not the client
       return CompletableFuture.failedFuture(
           ProblemException.of(
               502,

@@ -26,10 +26,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a command to the leader: here, or, over one hop, on the member that leads. While nobody
- * leads, or the answer of the old leader is lost, it tries again until the time is up, and at once
- * when somebody leads; commands are deduplicated by their request id, so a repeated one does no
- * harm.
+ * Runs a command on the leader. If this coordinator is not the leader, the command is forwarded
+ * once.
+ *
+ * <p>If there is no leader, or the old leader's answer is lost, the command is retried until its
+ * time is up. A retry starts at once when a new leader appears. Retries are safe, because commands
+ * are deduplicated by their request id.
  */
 public final class LeaderRoute {
   private static final long PAUSE_MILLIS = 50;
@@ -40,7 +42,7 @@ public final class LeaderRoute {
   private final Executor executor;
   private final Set<Pause> pauses = ConcurrentHashMap.newKeySet();
 
-  /** The time between two attempts of a command; ends once, by the clock or by readiness. */
+  /** The wait between two attempts. It ends once, either by its timer or when a leader is ready. */
   private final class Pause implements Runnable {
     private final Runnable next;
 
@@ -65,7 +67,7 @@ public final class LeaderRoute {
     @Override
     public void onFollowing() {
       if (replica.leadership().leaderId().isPresent()) {
-        tryAgain(); // the new leader keeps what it gets until it is ready
+        tryAgain(); // the new leader holds requests until it is ready
       }
     }
 
@@ -73,11 +75,11 @@ public final class LeaderRoute {
       try {
         executor.execute(this::nowThere);
       } catch (RejectedExecutionException closed) {
-        // this member serves no longer; whoever asked asks another
+        // this coordinator is stopping, and the client will ask another one
       }
     }
 
-    /** Ends the attempts that wait for the leader before, and then all pauses. */
+    /** Fails the attempts that wait for the previous leader, and then ends all pauses. */
     private void nowThere() {
       replica
           .leadership()
@@ -89,11 +91,11 @@ public final class LeaderRoute {
 
     @Override
     public void onLeaderLost(Term term) {
-      // the attempts find that out
+      // the attempts notice this by themselves
     }
   }
 
-  /** Runs attempts on the executor, which they do not block. */
+  /** Creates a route. Attempts run on the executor and do not block it. */
   public LeaderRoute(
       ReplicatedState replica,
       CurrentMembership membership,
@@ -106,14 +108,15 @@ public final class LeaderRoute {
     replica.subscribe(new Leads());
   }
 
-  /** What the command answers, on whichever member leads. */
+  /** Runs the command on the leader, and returns its reply. */
   public CompletableFuture<Reply> onLeader(
       Call call, Function<Term, CompletableFuture<Reply>> command) {
     return onLeader(call, Limits.consensus(replica), command);
   }
 
   /**
-   * The same for what reads and writes much in the blob store: only to find the leader is bound.
+   * Runs a long command on the leader, such as one that scans the blob store. The short time limit
+   * applies only to finding the leader.
    */
   public CompletableFuture<Reply> workOnLeader(
       Call call, Function<Term, CompletableFuture<Reply>> command) {
@@ -131,7 +134,7 @@ public final class LeaderRoute {
             failure -> CompletableFuture.failedFuture(attempts.why(Futures.unwrap(failure))));
   }
 
-  /** What is done for one command, one attempt after the other. */
+  /** The successive attempts of one command. */
   private final class Attempts {
     private final Call call;
     private final Duration within;
@@ -139,7 +142,7 @@ public final class LeaderRoute {
     private final CompletableFuture<Reply> answer = new CompletableFuture<>();
     private final long deadline = System.nanoTime() + Limits.consensus(replica).toNanos();
 
-    /** Between two attempts why the one before has failed; null while one is under way. */
+    /** Why the previous attempt failed. It is null while an attempt is running. */
     private volatile @Nullable Throwable failed;
 
     private Attempts(Call call, Duration within, Function<Term, CompletableFuture<Reply>> command) {
@@ -184,7 +187,9 @@ public final class LeaderRoute {
           .execute(pause);
     }
 
-    /** That the time was up says less than what the last attempt has found. */
+    /**
+     * Returns the failure to report. The last attempt's failure is more informative than a timeout.
+     */
     private Throwable why(Throwable failure) {
       Throwable before = failed;
       return told(failure instanceof TimeoutException && before != null ? before : failure);
@@ -206,7 +211,10 @@ public final class LeaderRoute {
             membership.selfId() + " does not lead, and knows no leader that is ready"));
   }
 
-  /** A leader that was asked and did not answer may have done it. */
+  /**
+   * Reports a network error as an unknown outcome, because the leader may have executed the
+   * command.
+   */
   private static Throwable told(Throwable failure) {
     return failure instanceof IOException
         ? new OutcomeUnknownException("the leader does not answer: " + failure)

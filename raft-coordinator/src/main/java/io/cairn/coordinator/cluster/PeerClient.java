@@ -23,14 +23,15 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other coordinators over HTTP. With TLS, this one shows its certificate, and the other must
- * show one of a coordinator that names the host. Safe for use by any thread; does not block.
+ * Sends HTTP requests to other coordinators. With TLS, this coordinator presents its certificate,
+ * and the peer must present a coordinator's certificate that names its host. This class is
+ * thread-safe and does not block.
  */
 public final class PeerClient {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
-  /** With the handshake, which a young process is slow at. */
+  /** The connect timeout with TLS. It includes the handshake, which is slow in a new process. */
   private static final Duration SECURE_CONNECT_TIMEOUT = Duration.ofMillis(1_500);
 
   private final Executor executor;
@@ -40,15 +41,15 @@ public final class PeerClient {
   private @Nullable SSLContext context;
   private @Nullable HttpClient secure;
 
-  /** Shows nothing of itself besides its certificate. */
+  /** Creates a client that has no credentials other than its certificate. */
   public PeerClient(Executor executor, Optional<Tls> tls) {
     this(executor, tls, AdminAccess.off());
   }
 
   /**
-   * Answers are completed on the executor.
+   * Creates a client whose futures complete on the executor.
    *
-   * @param access what this coordinator shows of itself, besides its certificate
+   * @param access the credentials that are sent in addition to the certificate
    */
   public PeerClient(Executor executor, Optional<Tls> tls, AdminAccess access) {
     this.access = access;
@@ -58,8 +59,8 @@ public final class PeerClient {
   }
 
   /**
-   * Reads {@code /api/v1/PATH}. Completed exceptionally, with an IOException, when there is no
-   * answer in time or it is none of 200 and JSON.
+   * Fetches {@code /api/v1/PATH}. The future fails with an IOException if no answer arrives in
+   * time, or if the answer is not JSON with status 200.
    */
   public CompletableFuture<JsonNode> get(HostPort admin, String path, Duration timeout) {
     return send(admin, "/api/v1/" + path, HttpRequest.newBuilder().timeout(timeout))
@@ -84,10 +85,10 @@ public final class PeerClient {
   }
 
   /**
-   * Asks the coordinator at this address.
+   * Sends a request to the coordinator at this address.
    *
-   * @param path with the query
-   * @throws IllegalArgumentException when the path is none
+   * @param path the path with its query
+   * @throws IllegalArgumentException if the path is not valid
    */
   public CompletableFuture<HttpResponse<String>> send(
       HostPort admin, String path, HttpRequest.Builder request) {
@@ -100,7 +101,7 @@ public final class PeerClient {
             failure -> CompletableFuture.failedFuture(HttpAddress.reason(admin.host(), failure)));
   }
 
-  /** Made anew when certificates were. */
+  /** Returns the TLS client. A new one is created whenever the certificates have been reloaded. */
   private synchronized HttpClient secure(Tls live) {
     SSLContext current = live.context(Peers.COORDINATORS);
     HttpClient known = secure;

@@ -22,12 +22,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A run of acks as the columns of an {@link AckRun}. A checkpoint of 10,000 tasks has 10,000 acks
- * that say nearly the same: the job, the attempt, the id, and one or two segments for each agent.
- * As columns they take some 25 bytes each, as messages of their own 250.
+ * Encodes many acks of one checkpoint as the columns of an {@link AckRun} message. A checkpoint of
+ * 10,000 tasks has 10,000 acks that are nearly equal: they have the same job, attempt and id, and
+ * one or two segments per agent. In columns an ack takes about 25 bytes, and as a separate message
+ * about 250.
  *
- * <p>What is decoded shares its paths and lists of paths, so that a state of 100,000 handles holds
- * each name once per run and not once per task.
+ * <p>Decoded acks share their paths and lists of paths. A state with 100,000 handles therefore
+ * holds each path once per run, and not once per task.
  */
 public final class AckRunCodec {
   private final AckRun.Builder out = AckRun.newBuilder();
@@ -77,9 +78,9 @@ public final class AckRunCodec {
   }
 
   /**
-   * The run in these bytes.
+   * Decodes a run of acks.
    *
-   * @throws IllegalArgumentException when they are none, or a value is out of bounds
+   * @throws IllegalArgumentException if the bytes are not a valid run, or a value is out of range
    */
   public static Event.AckRun decode(byte[] bytes) {
     try {
@@ -89,7 +90,7 @@ public final class AckRunCodec {
           new Attempt(run.getAttempt()),
           new CheckpointId(run.getCheckpointId()),
           acks(run));
-    } catch (IOException | IndexOutOfBoundsException e) { // a place that is in no list
+    } catch (IOException | IndexOutOfBoundsException e) { // an index points outside its list
       throw new IllegalArgumentException("not a run of acks: " + e.getMessage(), e);
     }
   }

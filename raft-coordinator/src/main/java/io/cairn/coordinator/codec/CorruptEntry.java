@@ -1,18 +1,18 @@
 package io.cairn.coordinator.codec;
 
 /**
- * Bytes of the log that are not a batch of a version this replica knows. The replica cannot go on:
- * it would differ from the others.
+ * Thrown if a log entry is not a batch of a version that this replica knows. The replica must halt,
+ * because skipping the entry would make its state differ from the others.
  */
 public final class CorruptEntry extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** With a reason for the log. */
+  /** Creates an exception with a reason. */
   public CorruptEntry(String message) {
     super(message);
   }
 
-  /** With a reason and its cause. */
+  /** Creates an exception with a reason and its cause. */
   public CorruptEntry(String message, Throwable cause) {
     super(message, cause);
   }

@@ -11,13 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A checkpoint of another cluster, in events and snapshots. Its handles travel as a run of acks,
- * which names each segment once.
+ * Converts a checkpoint of another cluster to and from the form in which events and snapshots store
+ * it. Its handles are stored as a run of acks, which names each segment only once.
  */
 final class ForeignCodec {
   private ForeignCodec() {}
 
-  /** How it is written. */
+  /** The stored form. */
   record Stored(
       @Field(1) String store,
       @Field(2) String directory,

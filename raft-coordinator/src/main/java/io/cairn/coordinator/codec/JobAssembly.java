@@ -17,7 +17,7 @@ import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
 import org.jspecify.annotations.Nullable;
 
-/** Puts together a job of its records. One use, one thread. */
+/** Assembles one job from its records in a snapshot. An instance is used once, by one thread. */
 final class JobAssembly {
   private final JobState job;
   private @Nullable AttemptState attempt;
@@ -28,7 +28,9 @@ final class JobAssembly {
   private SegmentSet condemned = SegmentSet.EMPTY;
   private SegmentSet missing = SegmentSet.EMPTY;
 
-  /** The job as it was written: without what has records of its own. */
+  /**
+   * Starts with the job's own record, which lacks everything that is stored in separate records.
+   */
   JobAssembly(JobState job) {
     this.job = job;
   }

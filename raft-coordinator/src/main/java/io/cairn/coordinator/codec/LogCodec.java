@@ -7,14 +7,17 @@ import io.cairn.encoding.format.NewerFormat;
 import io.cairn.protocol.FormatLevel;
 import java.util.List;
 
-/** Batches of events as entries of the Raft log: each is a protobuf message. */
+/**
+ * Encodes batches of events as entries of the Raft log, and decodes them. Each entry is a protobuf
+ * message.
+ */
 public final class LogCodec {
-  /** The version that is written. Every version ever written can be read for ever. */
+  /** The version that is written. All earlier versions must stay readable. */
   public static final int VERSION = 1;
 
   private LogCodec() {}
 
-  /** The batch as bytes. */
+  /** Encodes a batch. */
   public static byte[] encode(Batch batch) {
     List<LogEvent> events = batch.events().stream().map(LogEvent::new).toList();
     return RecordCodec.encode(
@@ -28,13 +31,13 @@ public final class LogCodec {
       @Field(3) long wallMillis,
       @Field(4) List<LogEvent> events) {}
 
-  /** A message in which the field of its kind holds the event. */
+  /** The wrapper of one event. The number of its only field tells the kind of event. */
   record LogEvent(@Field Event event) {}
 
   /**
-   * The batch in the bytes.
+   * Decodes a batch.
    *
-   * @throws CorruptEntry when they are not one of a known version
+   * @throws CorruptEntry if the bytes are not a batch of a known version
    */
   public static Batch decode(byte[] bytes) {
     try {

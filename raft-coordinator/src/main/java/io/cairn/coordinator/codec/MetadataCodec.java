@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Metadata files: magic {@code CRNMETA1}, {@link StoredMetadata} as a message, CRC32C of both (4
- * bytes, big-endian). The bytes depend on the checkpoint alone: every leader writes the same ones.
+ * Encodes and decodes the metadata files of checkpoints. A file has the magic {@code CRNMETA1}, a
+ * {@link StoredMetadata} message, and a CRC32C of both (4 bytes, big-endian). The bytes depend only
+ * on the checkpoint, so every leader writes the same file.
  */
 public final class MetadataCodec {
   private static final String MAGIC_TEXT = "CRNMETA1";
@@ -29,9 +30,9 @@ public final class MetadataCodec {
   private MetadataCodec() {}
 
   /**
-   * The file of a checkpoint that every task has acknowledged.
+   * Encodes the metadata of a checkpoint that every task has acknowledged.
    *
-   * @throws IllegalArgumentException when it is not in the state, or an ack is missing
+   * @throws IllegalArgumentException if the checkpoint is not in the state, or an ack is missing
    */
   public static byte[] encode(ClusterState state, JobId jobId, CheckpointId id) {
     JobState job = state.job(jobId);
@@ -43,7 +44,7 @@ public final class MetadataCodec {
   }
 
   /**
-   * The file of a checkpoint that every task has acknowledged.
+   * Encodes the metadata of a checkpoint that every task has acknowledged.
    *
    * @throws IllegalArgumentException when an ack is missing
    */
@@ -67,7 +68,7 @@ public final class MetadataCodec {
             checkpoint.savepoint() == null ? "" : checkpoint.savepoint().name()));
   }
 
-  /** The file that says this. */
+  /** Encodes the metadata as a file. */
   public static byte[] encode(StoredMetadata metadata) {
     Octets out = new Octets(metadata.handles().size() * EXPECTED_BYTES_EACH);
     out.raw(MAGIC);
@@ -91,22 +92,23 @@ public final class MetadataCodec {
     return handles;
   }
 
-  /** Length and checksum of a file, for MetadataDurable. */
+  /** Returns the length and checksum of a file, for the event MetadataDurable. */
   public static MetadataStamp stampOf(byte[] file) {
     return new MetadataStamp(file.length, crc(file, Math.max(0, file.length - Integer.BYTES)));
   }
 
-  /** Whether the checksum at the file's end is that of what is before it. */
+  /** Returns whether the checksum at the end of the file matches the bytes before it. */
   public static boolean endsWithItsChecksum(byte[] file) {
     int end = file.length - Integer.BYTES;
     return end >= 0 && ByteBuffer.wrap(file).getInt(end) == crc(file, end);
   }
 
   /**
-   * What the file says.
+   * Decodes a file.
    *
-   * @throws io.cairn.encoding.format.NewerFormatException when a newer release has written it
-   * @throws IOException when it is damaged; in either case nothing may be concluded from it
+   * @throws io.cairn.encoding.format.NewerFormatException if a newer release has written the file
+   * @throws IOException if the file is damaged. After either exception, the caller knows nothing
+   *     about the file's content
    */
   public static StoredMetadata decode(byte[] file) throws IOException {
     int end = file.length - Integer.BYTES;

@@ -4,7 +4,10 @@ import com.google.protobuf.WireFormat;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/** Bytes as protobuf lays them out, in an array that grows. Of one writer, on one thread. */
+/**
+ * A growing byte array with methods for writing protobuf's wire format. Only one thread may use an
+ * instance.
+ */
 final class Octets {
   private static final int LONGEST_VARINT = 10;
 
@@ -23,7 +26,7 @@ final class Octets {
     return Arrays.copyOf(bytes, size);
   }
 
-  /** The checksum of what is written so far. */
+  /** Returns the checksum of the bytes written so far. */
   int crc32c() {
     CRC32C crc = new CRC32C();
     crc.update(bytes, 0, size);
@@ -46,7 +49,7 @@ final class Octets {
     return next;
   }
 
-  /** The lowest bytes of the value, the lowest first. */
+  /** Writes the lowest bytes of the value in little-endian order. */
   void fixed(long value, int octets) {
     room(octets);
     for (int i = 0; i < octets; i++) {
@@ -64,20 +67,23 @@ final class Octets {
     size += more.length;
   }
 
-  /** A field with these bytes, a text or a message. */
+  /** Writes a length-delimited field with this content. */
   void field(int field, byte[] content) {
     tag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
     varint(content.length);
     raw(content);
   }
 
-  /** What is written from now on until {@link #end} is the content of this field. */
+  /**
+   * Begins a length-delimited field. Everything written until {@link #end} becomes its content.
+   * Returns the position to pass to that method.
+   */
   int begin(int field) {
     tag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
     return size;
   }
 
-  /** Ends what {@link #begin} began there: only now its length is known, and put before it. */
+  /** Ends the field that {@link #begin} started, and inserts its length before its content. */
   void end(int begun) {
     int length = size - begun;
     int before = 1;
@@ -90,7 +96,7 @@ final class Octets {
     size += before;
   }
 
-  /** Takes back what was written behind that size. */
+  /** Discards everything that was written after this position. */
   void cutTo(int earlier) {
     size = earlier;
   }

@@ -12,12 +12,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One of several kinds of records, each in the field that {@link Field} says beside it. */
+/**
+ * The format of a protobuf {@code oneof}. The value is one of several record types, and each type's
+ * {@link Field} annotation gives its field number.
+ */
 final class OneOfFormat implements ValueFormat {
   private final Map<Class<?>, Integer> fields = new HashMap<>();
   private final TreeMap<Integer, ValueFormat> formats = new TreeMap<>();
 
-  /** The records, and those that these sealed interfaces permit. */
+  /**
+   * Creates the format for these record types. A sealed interface stands for all types that it
+   * permits.
+   */
   OneOfFormat(Class<?>... types) {
     for (Class<?> type : types) {
       add(type);
@@ -38,24 +44,24 @@ final class OneOfFormat implements ValueFormat {
     fields.put(type, field.value()[0]);
   }
 
-  /** Their numbers, ascending. */
+  /** Returns the field numbers, ascending. */
   Set<Integer> fields() {
     return formats.keySet();
   }
 
-  /** The records, by their numbers. */
+  /** Returns the record types by their field numbers. */
   SortedMap<Integer, Class<?>> kinds() {
     SortedMap<Integer, Class<?>> kinds = new TreeMap<>();
     fields.forEach((kind, field) -> kinds.put(field, kind));
     return kinds;
   }
 
-  /** How records of one of the {@link #kinds} are written. */
+  /** Returns the format of one of the {@link #kinds}. */
   ValueFormat format(Class<?> kind) {
     return Objects.requireNonNull(formats.get(fields.get(kind)));
   }
 
-  /** Writes the value in the field of its kind. */
+  /** Writes the value in the field of its type. */
   void write(Octets out, Object value) {
     Integer field = fields.get(value.getClass());
     ValueFormat format = field == null ? null : formats.get(field);
@@ -70,7 +76,7 @@ final class OneOfFormat implements ValueFormat {
     write(out, value);
   }
 
-  /** Reads a message that has nothing else. */
+  /** Reads a message that consists only of this {@code oneof}. */
   Object read(CodedInputStream in) throws IOException {
     Object value = null;
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {

@@ -9,7 +9,10 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A policy as a message: a field for each setting, by {@link Setting#field}. */
+/**
+ * The format of a checkpoint policy. It is a message with one field per setting, numbered by {@link
+ * Setting#field}.
+ */
 final class PolicyFormat implements ValueFormat {
   private static final int EXPECTED_BYTES = 64;
 

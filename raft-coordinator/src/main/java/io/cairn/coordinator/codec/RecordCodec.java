@@ -8,22 +8,22 @@ import io.cairn.coordinator.checkpoint.value.Field;
 import java.io.IOException;
 
 /**
- * Records as the bytes of their protobuf messages: the same as in the log where agents are told of
- * them. Pure, for any thread.
+ * Converts records to and from protobuf messages. Messages to agents use the same encoding as the
+ * log. This class has no side effects, and any thread may call it.
  */
 public final class RecordCodec {
   private static final int EXPECTED_BYTES = 256;
 
   private RecordCodec() {}
 
-  /** The record's message. */
+  /** Encodes a record as a protobuf message. */
   public static byte[] encode(Object record) {
     Octets out = new Octets(EXPECTED_BYTES);
     RecordFormat.of(record.getClass()).write(out, record);
     return out.toArray();
   }
 
-  /** The record as the message that is sent to agents. */
+  /** Converts a record into the generated message class that is sent to agents. */
   public static <M extends MessageLite> M encode(Object record, Parser<M> as) {
     try {
       return as.parseFrom(encode(record));
@@ -33,7 +33,7 @@ public final class RecordCodec {
   }
 
   /**
-   * The record that an agent's message says.
+   * Converts an agent's message into a record.
    *
    * @throws IllegalArgumentException when a value is out of bounds
    */
@@ -42,9 +42,10 @@ public final class RecordCodec {
   }
 
   /**
-   * The record in the bytes of its message.
+   * Decodes a record from the bytes of its message.
    *
-   * @throws IllegalArgumentException when they are none, or a value is out of bounds
+   * @throws IllegalArgumentException if the bytes are not a valid message, or a value is out of
+   *     range
    */
   static <R> R decode(Class<R> type, byte[] message) {
     try {
@@ -54,7 +55,7 @@ public final class RecordCodec {
     }
   }
 
-  /** Field 1 of a message, where every version of a format says which it is. */
+  /** Returns field 1 of a message, which holds the version in every version of a format. */
   static int version(byte[] message) {
     return decode(Version.class, message).version();
   }

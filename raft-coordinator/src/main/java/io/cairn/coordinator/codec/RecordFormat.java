@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record as a protobuf message, by the numbers that {@link Field} gives its components: the bytes
- * are those that protobuf itself would write. Found once for each type, by reflection. Immutable,
- * for any thread.
+ * Writes and reads a record as a protobuf message, with the field numbers from the {@link Field}
+ * annotations of its components. The bytes are the same that protobuf itself would write. The
+ * format of each type is derived once, by reflection. This class is immutable.
  */
 final class RecordFormat {
   private static final ClassValue<RecordFormat> ALL =
@@ -30,14 +30,14 @@ final class RecordFormat {
       };
 
   /**
-   * A component that is a field, or several kinds of one.
+   * A component that is stored as one field, or as one {@code oneof}.
    *
-   * @param components from the message's record to this one, through the records that have no
-   *     message of their own
+   * @param components the path from the message's record to this component, through any flattened
+   *     records
    */
   record Leaf(
       int field, int slot, Getter getter, ValueFormat format, List<RecordComponent> components) {
-    /** Whether the field may be written below its format level. */
+    /** Returns whether the field may be written below its format level. */
     boolean isIgnorable() {
       return components.stream()
           .map(component -> component.getAnnotation(Field.class))
@@ -45,7 +45,7 @@ final class RecordFormat {
     }
   }
 
-  /** The way from a message's record to a component: the components passed, and their getters. */
+  /** The path from a message's record to a component, as the components on it and their getters. */
   private record Path(List<RecordComponent> components, List<Function<Object, Object>> steps) {
     static final Path START = new Path(List.of(), List.of());
 
@@ -62,11 +62,11 @@ final class RecordFormat {
     }
   }
 
-  /** Takes a component from the record of the message; null: it is not there. */
+  /** Gets a component's value from the message's record. It returns null if the value is absent. */
   interface Getter {
     @Nullable Object of(Object message);
 
-    /** One step after the other, through records that have no message of their own. */
+    /** Returns a getter that follows the path through flattened records. */
     static Getter along(List<Function<Object, Object>> path) {
       Function<Object, Object> last = path.get(path.size() - 1);
       if (path.size() == 1) {
@@ -80,12 +80,15 @@ final class RecordFormat {
     }
   }
 
-  /** How a component gets its value from what was read; null: its fields were not there. */
+  /**
+   * Builds a component's value from the fields that were read. It returns null if those fields were
+   * absent.
+   */
   private interface Part {
     @Nullable Object of(@Nullable Object[] read);
   }
 
-  /** In the order in which they are written. */
+  /** The fields, in the order in which they are written. */
   private final Leaf[] leaves;
 
   private final @Nullable Leaf[] byField;
@@ -104,7 +107,7 @@ final class RecordFormat {
     return ALL.get(type);
   }
 
-  /** The fields, in the order in which they are written. */
+  /** Returns the fields, in the order in which they are written. */
   List<Leaf> leaves() {
     return List.of(leaves);
   }
@@ -118,7 +121,9 @@ final class RecordFormat {
     }
   }
 
-  /** Reads to the end, or to the limit that is set. Fields that nobody knows are passed over. */
+  /**
+   * Reads a message up to the end of the input or its current limit. Unknown fields are skipped.
+   */
   Object read(CodedInputStream in) throws IOException {
     @Nullable Object[] read = new @Nullable Object[leaves.length];
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
@@ -133,7 +138,7 @@ final class RecordFormat {
     return built(read);
   }
 
-  /** What a message says that has no field. */
+  /** Returns the record that an empty message stands for. */
   Object empty() {
     return built(new @Nullable Object[leaves.length]);
   }
@@ -146,12 +151,12 @@ final class RecordFormat {
     return value;
   }
 
-  /** Walks through a record's components, and through those that have no message of their own. */
+  /** Collects the fields of a record, including the fields of its flattened records. */
   private record Parts(List<Leaf> found, TreeMap<Integer, Leaf> fields) {
     /**
-     * A record whose components are fields of the message.
+     * Collects the fields of a record whose components belong directly to the message.
      *
-     * @param numbers of its components, where they are not its own
+     * @param numbers the field numbers of its components; empty if the components declare their own
      */
     Part group(Class<?> type, Path path, int[] numbers, boolean nullable) {
       RecordComponent[] components = type.getRecordComponents();
@@ -179,7 +184,9 @@ final class RecordFormat {
       };
     }
 
-    /** Those of the last components follow the last that is said. */
+    /**
+     * Returns a component's field number. Components beyond the list count on from the last number.
+     */
     private static int numberOf(int[] numbers, int component) {
       int last = numbers.length - 1;
       return component <= last ? numbers[component] : numbers[last] + component - last;

@@ -8,11 +8,11 @@ import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Records by reflection: their components, and new ones of values. */
+/** Reads the components of records and creates records, by reflection. */
 public final class Reflected {
   private Reflected() {}
 
-  /** What a component says of a record. */
+  /** Returns a function that reads this component from a record. */
   static Function<Object, Object> getter(RecordComponent component) {
     MethodHandle handle =
         found(component.getDeclaringRecord(), lookup -> lookup.unreflect(component.getAccessor()))
@@ -26,7 +26,7 @@ public final class Reflected {
     };
   }
 
-  /** That of all components, which takes them in one array. */
+  /** Returns the record's canonical constructor, adapted to take its arguments in one array. */
   public static MethodHandle constructor(Class<?> type) {
     Class<?>[] types =
         Arrays.stream(type.getRecordComponents())
@@ -38,7 +38,7 @@ public final class Reflected {
   }
 
   /**
-   * A new record.
+   * Creates a record.
    *
    * @throws IllegalArgumentException when its constructor refuses a value
    */
@@ -50,7 +50,7 @@ public final class Reflected {
     }
   }
 
-  /** The value of a component that nobody has set. */
+  /** Returns the default value of a type: null, 0 or false. */
   static @Nullable Object nothing(Class<?> type) {
     if (!type.isPrimitive()) {
       return null;

@@ -12,15 +12,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists, sets and maps: a field for each element, but numbers all in one.
+ * The format of lists, sets and maps. Each element is written as its own field, except that numbers
+ * are written together in one field.
  *
- * @param elements of a value
- * @param of the value of these elements
+ * @param elements returns the elements of a collection
+ * @param of builds the collection from its elements
  */
 record RepeatedFormat(
     ValueFormat element, Function<Object, Iterable<?>> elements, Function<List<Object>, Object> of)
     implements ValueFormat {
-  /** Of a map. A key that comes twice is refused. */
+  /** Creates the format of a map. A duplicate key is refused when the map is read. */
   static RepeatedFormat ofMap(ValueFormat key, ValueFormat value) {
     return new RepeatedFormat(
         new Entries(key, value), map -> ((Map<?, ?>) map).entrySet(), RepeatedFormat::map);
@@ -54,7 +55,7 @@ record RepeatedFormat(
   }
 
   @Override
-  @SuppressWarnings("unchecked") // it is what this method gave
+  @SuppressWarnings("unchecked") // this method created the list
   public Object read(CodedInputStream in, int tag, @Nullable Object before) throws IOException {
     List<Object> all = before == null ? new ArrayList<>() : (List<Object>) before;
     if (element instanceof Numbers numbers
@@ -71,12 +72,12 @@ record RepeatedFormat(
   }
 
   @Override
-  @SuppressWarnings("unchecked") // it is what the method above gave
+  @SuppressWarnings("unchecked") // the method read created the list
   public Object finish(@Nullable Object read) {
     return of.apply(read == null ? List.of() : (List<Object>) read);
   }
 
-  /** Entries of a map as messages of two fields. */
+  /** The format of a map entry, which is a message with a key field and a value field. */
   record Entries(ValueFormat key, ValueFormat value) implements ValueFormat {
     @Override
     public void write(Octets out, int field, Object of, boolean always) {

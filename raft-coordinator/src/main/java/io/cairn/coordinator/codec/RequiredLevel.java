@@ -14,30 +14,30 @@ import java.lang.reflect.RecordComponent;
 import java.util.Map;
 
 /**
- * The format level that a cluster must have before an event may be written: the highest {@link
- * Field#level} of its kind, and of the fields, enum constants and settings that its bytes would
- * hold. A field that is absent or {@link Field#ignorable} requires nothing.
+ * The format level that a cluster must have before an event may be written. It is the highest
+ * {@link Field#level} of the event's type, and of the fields, enum constants and settings that
+ * would be written. A field that is absent or {@link Field#ignorable} requires no level.
  *
- * <p>It is found by reflection for each event, which suits commands but not acks. Pure, for any
- * thread.
+ * <p>The level is computed by reflection for each event, which is fast enough for commands but not
+ * for acks. This class has no side effects.
  *
- * @param feature what requires the level, in words for a user; empty at the first level
+ * @param feature the feature that requires the level, in words for a user; empty at the first level
  */
 public record RequiredLevel(int level, String feature) {
   private static final RequiredLevel FIRST = new RequiredLevel(FormatLevel.FIRST, "");
   private static final int EXPECTED_BYTES = 64;
 
-  /** The level that this event requires. */
+  /** Returns the level that this event requires. */
   public static RequiredLevel of(Event event) {
     return ofKind(event.getClass()).max(ofValue(TypeFormats.of(event.getClass(), null), event));
   }
 
-  /** The level that every record of this kind requires, whatever its fields hold. */
+  /** Returns the level that every record of this type requires, whatever its fields hold. */
   public static RequiredLevel ofKind(Class<?> kind) {
     return declared(kind, kind.getSimpleName());
   }
 
-  /** The level from which a constant of an enum is written. */
+  /** Returns the level from which an enum constant may be written. */
   static RequiredLevel ofConstant(Enum<?> constant) {
     if (constant instanceof Setting setting) {
       return FIRST.max(new RequiredLevel(setting.level(), setting.shown()));
@@ -49,7 +49,7 @@ public record RequiredLevel(int level, String feature) {
     }
   }
 
-  /** The higher of the two; this one if their levels are equal. */
+  /** Returns the higher of the two, or this one if their levels are equal. */
   public RequiredLevel max(RequiredLevel other) {
     return other.level > level ? other : this;
   }
@@ -71,7 +71,7 @@ public record RequiredLevel(int level, String feature) {
         highest = highest.max(ofValue(repeated.element(), element));
       }
     } else if (value instanceof Event.AckRun run) {
-      for (Ack ack : run.acks()) { // its columns are the fields of these two records
+      for (Ack ack : run.acks()) { // its columns hold the fields of these two records
         highest = highest.max(ofRecord(RecordFormat.of(SnapshotHandle.class), ack.handle()));
         highest = highest.max(ofRecord(RecordFormat.of(SnapshotStats.class), ack.stats()));
       }
@@ -99,7 +99,10 @@ public record RequiredLevel(int level, String feature) {
     return highest;
   }
 
-  /** Asks the writer itself, so that this cannot disagree with it on what is left out. */
+  /**
+   * Returns whether the field would be written. It asks the writer itself, so that the two cannot
+   * disagree.
+   */
   private static boolean isWritten(RecordFormat.Leaf leaf, Object value) {
     Octets bytes = new Octets(EXPECTED_BYTES);
     leaf.format().write(bytes, leaf.field(), value, false);

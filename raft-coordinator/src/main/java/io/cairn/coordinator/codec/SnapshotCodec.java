@@ -14,9 +14,9 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * The whole state as a stream: magic {@code CRNSNAP1}, {@link SnapshotRecords}, CRC32C of all that.
- * The last record holds the state's hash, which is compared after reading. Buffering is the
- * caller's.
+ * Writes and reads the whole replicated state as a Raft snapshot. A snapshot has the magic {@code
+ * CRNSNAP1}, the {@link SnapshotRecords}, and a CRC32C of both. The last record holds the state's
+ * hash, which is verified after reading. The caller must buffer the streams.
  */
 public final class SnapshotCodec {
   private static final String MAGIC_TEXT = "CRNSNAP1";
@@ -24,7 +24,7 @@ public final class SnapshotCodec {
 
   private SnapshotCodec() {}
 
-  /** Writes the state; does not close the stream. */
+  /** Writes the state, and leaves the stream open. */
   public static void write(ClusterState state, OutputStream stream) throws IOException {
     CheckedOutputStream out = new CheckedOutputStream(stream, new CRC32C());
     out.write(MAGIC);
@@ -34,10 +34,11 @@ public final class SnapshotCodec {
   }
 
   /**
-   * Reads a state; does not close the stream.
+   * Reads a state, and leaves the stream open.
    *
-   * @throws io.cairn.encoding.format.NewerFormatException when a newer release has written it
-   * @throws IOException when it is damaged or cut off; no part of it may be used
+   * @throws io.cairn.encoding.format.NewerFormatException if a newer release has written the
+   *     snapshot
+   * @throws IOException if the snapshot is damaged or truncated; no part of it may then be used
    */
   public static ClusterState read(InputStream stream) throws IOException {
     CheckedInputStream in = new CheckedInputStream(stream, new CRC32C());

@@ -21,10 +21,14 @@ import io.cairn.protocol.FormatLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a state from records. One use, one thread. Throws IllegalArgumentException on nonsense.
+ * Builds a state from the records of a snapshot. An instance is used once, by one thread. It throws
+ * IllegalArgumentException for invalid records.
  */
 final class SnapshotReader {
-  /** From format level 2 on: a release that knows no levels must not take it for its own. */
+  /**
+   * The version of snapshots from format level 2 on. It makes a release that knows no levels refuse
+   * them.
+   */
   static final int VERSION = 2;
 
   static final int FIRST_VERSION = 1;

@@ -22,14 +22,17 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * The records of a snapshot: each is a message with its length before it as a varint, in which the
- * field of its kind holds it. The first is a header, the last an end. A job is followed by its
- * attempt, the tasks of that, its checkpoints, each with its tasks' rows, and its segments.
+ * Writes and reads the records of a snapshot. Each record is a message that is preceded by its
+ * length as a varint. The message has a single field, whose number tells the record's type.
+ *
+ * <p>The first record is a header, and the last is an end marker. Each job is followed by its
+ * attempt, the attempt's tasks, its checkpoints with their task rows, and its segments.
  */
 @Reserved("12 to 16, 20 to 29")
 final class SnapshotRecords {
   /**
-   * Longest record: an attempt of 10,000 tasks with placements of up to 60 bytes, many times over.
+   * The longest record. It is many times the size of an attempt with 10,000 placements of up to 60
+   * bytes.
    */
   static final int MAX_BYTES = 16 << 20;
 
@@ -56,7 +59,7 @@ final class SnapshotRecords {
 
   private SnapshotRecords() {}
 
-  /** What the cluster has once; the format level is 0 while it is the first. */
+  /** The fields that exist once per cluster. The first format level is stored as 0. */
   @Field(1)
   record Header(
       @Field(1) int version,
@@ -75,7 +78,10 @@ final class SnapshotRecords {
       @Field(1) List<SegmentPath> condemned,
       @Field(value = 2, level = 5) List<SegmentPath> missing) {}
 
-  /** How many records are before this one, and the hash of the state that they describe. */
+  /**
+   * The last record. It holds the number of records before it, and the hash of the state that they
+   * describe.
+   */
   @Field(10)
   record End(@Field(1) long records, @Field(value = 2, fixed = true) long stateHash) {}
 
@@ -88,7 +94,7 @@ final class SnapshotRecords {
     out.write(message.toArray());
   }
 
-  /** One of the records above. */
+  /** Reads the next record, which is one of the {@link #KINDS}. */
   static Object read(InputStream in) throws IOException {
     int first = in.read();
     if (first < 0) {

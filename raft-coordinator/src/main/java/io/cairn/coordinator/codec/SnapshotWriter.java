@@ -12,9 +12,9 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes a state as records. One use, one thread. */
+/** Writes a state as the records of a snapshot. An instance is used once, by one thread. */
 final class SnapshotWriter {
-  /** Most paths in one record: 1,000 of about 100 bytes. */
+  /** The most paths in one record. A path has about 100 bytes. */
   private static final int PATHS_PER_RECORD = 1_000;
 
   private final OutputStream out;
@@ -24,9 +24,9 @@ final class SnapshotWriter {
     this.out = out;
   }
 
-  /** Writes all but the end; the number of records. */
+  /** Writes all records except the end marker, and returns their number. */
   long write(ClusterState state) throws IOException {
-    // Left out while it is the first: the bytes are those of a release that knows no levels.
+    // The first level is left out, so that a release that knows no levels can read the snapshot.
     int format = state.members().format();
     int level = format == FormatLevel.FIRST ? 0 : format;
     put(

@@ -11,11 +11,12 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * A record that is written in the place of another, whose form is not that of its fields. Pure.
+ * Maps a type to a substitute record that is stored in its place. It is needed if the type's
+ * components differ from its stored fields.
  *
- * @param type of the record that is written
- * @param to the written one
- * @param from the written one
+ * @param type the substitute's type
+ * @param to converts a value to its substitute
+ * @param from converts a substitute back to the value
  */
 record StandIn(Class<?> type, Function<Object, Object> to, Function<Object, Object> from) {
   private static final StandIn PARTS =
@@ -27,7 +28,7 @@ record StandIn(Class<?> type, Function<Object, Object> to, Function<Object, Obje
           checkpoint -> ForeignCodec.stored((ForeignCheckpoint) checkpoint),
           stored -> ForeignCodec.read((ForeignCodec.Stored) stored));
 
-  /** That of a type; null: it is written itself. */
+  /** Returns the substitute for a type, or null if the type is stored directly. */
   static @Nullable StandIn of(Class<?> type) {
     if (type == RegionAttempts.class) {
       return PARTS;
@@ -36,9 +37,10 @@ record StandIn(Class<?> type, Function<Object, Object> to, Function<Object, Obje
   }
 
   /**
-   * The parts of an attempt.
+   * The stored form of the attempts of a job's failover regions.
    *
-   * @param whole NONE: all began with the attempt itself
+   * @param whole the attempt of the regions that are not listed, or NONE if all regions started
+   *     with the current attempt
    */
   record Parts(@Field(11) Attempt whole, @Field(12) List<Part> apart) {
     record Part(@Field(1) int part, @Field(2) Attempt attempt, @Field(3) boolean down) {}

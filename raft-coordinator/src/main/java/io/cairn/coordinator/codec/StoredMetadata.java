@@ -10,20 +10,20 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.List;
 
 /**
- * What a checkpoint's metadata file says.
+ * The content of a checkpoint's metadata file.
  *
- * @param version of the format
- * @param clusterId of the cluster that took it
- * @param job in that cluster
- * @param spec of the job
- * @param checkpoint its id
- * @param attempt that took it
- * @param kind why
- * @param requestedWallMillis when, for display
- * @param handles one per task, in task order
- * @param floors counters to be raised above when it is restored elsewhere
- * @param savepoint its name; empty when it is no savepoint. With a name, the handles' paths are
- *     relative to the directory of the file, else to the job's root
+ * @param version the version of the file format
+ * @param clusterId the id of the cluster that took the checkpoint
+ * @param job the job's id in that cluster
+ * @param spec the job's specification
+ * @param checkpoint the checkpoint's id
+ * @param attempt the attempt that took it
+ * @param kind why it was requested
+ * @param requestedWallMillis the time of the request, for display
+ * @param handles one handle per task, in task order
+ * @param floors the id counters that another cluster must exceed when it restores the checkpoint
+ * @param savepoint the savepoint's name; empty for other checkpoints. The paths in the handles are
+ *     relative to this file's directory for a savepoint, and to the job's root otherwise
  */
 public record StoredMetadata(
     @Field(1) int version,
@@ -37,7 +37,7 @@ public record StoredMetadata(
     @Field(9) List<SnapshotHandle> handles,
     @Field(10) Floors floors,
     @Field(11) String savepoint) {
-  /** The newest of each that the cluster had given when it was requested. */
+  /** The newest ids that the cluster had allocated when the checkpoint was requested. */
   public record Floors(
       @Field(1) long job,
       @Field(2) CheckpointId checkpoint,

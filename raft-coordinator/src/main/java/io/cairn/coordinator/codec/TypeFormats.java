@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the format of a component's type. */
+/** Chooses the {@link ValueFormat} for the type of a record component. */
 final class TypeFormats {
   private static final ValueFormat.Texts PATHS =
       new ValueFormat.Texts(path -> ((SegmentPath) path).bytes(), SegmentPath::new);
@@ -28,9 +28,9 @@ final class TypeFormats {
   private TypeFormats() {}
 
   /**
-   * The format of a type.
+   * Returns the format of a type.
    *
-   * @param field what is said beside the component, if anything is
+   * @param field the component's annotation, or null if it has none
    */
   static ValueFormat of(Type type, @Nullable Field field) {
     if (type instanceof ParameterizedType generic) {
@@ -90,7 +90,10 @@ final class TypeFormats {
     return set;
   }
 
-  /** A message; but a record of one component without a field is what that component is. */
+  /**
+   * Returns the format of a record, which is normally a message. A wrapper with a single component
+   * and no annotation, such as an id, is stored like that component.
+   */
   private static ValueFormat ofRecord(Class<?> type, @Nullable Field field) {
     StandIn other = StandIn.of(type);
     if (other != null) {
@@ -140,7 +143,7 @@ final class TypeFormats {
     return ofConstant(type, absent);
   }
 
-  @SuppressWarnings({"unchecked", "rawtypes"}) // the class is that of an enum with codes
+  @SuppressWarnings({"unchecked", "rawtypes"}) // the type is an enum that implements Coded
   private static ValueFormat ofConstant(Class<?> type, long absent) {
     if (!type.isEnum() || !Coded.class.isAssignableFrom(type)) {
       throw new IllegalStateException("no format for " + type);

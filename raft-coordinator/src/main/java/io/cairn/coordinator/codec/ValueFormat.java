@@ -9,24 +9,30 @@ import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** How values of one type are a field of a protobuf message. Pure, for any thread. */
+/**
+ * Writes and reads the values of one Java type as a field of a protobuf message. Implementations
+ * have no side effects, and any thread may call them.
+ */
 interface ValueFormat {
-  /** Writes the field; unless {@code always}, not when its absence says the same. */
+  /** Writes the field. A default value is left out, unless {@code always} is true. */
   void write(Octets out, int field, Object value, boolean always);
 
   /**
-   * Reads what follows the tag.
+   * Reads the value that follows the tag.
    *
-   * @param before what this gave for an earlier field of the same message, for those that come
-   *     often
+   * @param before this method's result for the previous occurrence of a repeated field, or null for
+   *     the first occurrence
    * @throws IllegalArgumentException when the value is out of bounds
    */
   Object read(CodedInputStream in, int tag, @Nullable Object before) throws IOException;
 
-  /** The value, when all of its message was read; null: there was no such field. */
+  /**
+   * Returns the final value once the whole message has been read. {@code read} is null if the field
+   * was absent.
+   */
   Object finish(@Nullable Object read);
 
-  /** Refuses what is of another type. */
+  /** Throws if the tag has another wire type than expected. */
   static void expect(int wireType, int tag) throws IOException {
     if (WireFormat.getTagWireType(tag) != wireType) {
       throw new IOException("field " + WireFormat.getTagFieldNumber(tag) + " is of another type");
@@ -34,10 +40,10 @@ interface ValueFormat {
   }
 
   /**
-   * Numbers, and what is one: flags, constants with a code, ids.
+   * The format of values that are stored as numbers: integers, booleans, enum constants and ids.
    *
-   * @param absent what is not written
-   * @param bytes 4 or 8; 0: as few as it needs
+   * @param absent the default value, which is not written
+   * @param bytes the fixed width of 4 or 8 bytes, or 0 for a varint
    */
   record Numbers(ToLongFunction<Object> to, LongFunction<Object> from, long absent, int bytes)
       implements ValueFormat {
@@ -66,7 +72,7 @@ interface ValueFormat {
       }
     }
 
-    /** Without a tag, as many numbers in one field are. */
+    /** Writes the value without a tag, for a field that holds many numbers. */
     void put(Octets out, Object value) {
       put(out, to.applyAsLong(value));
     }
@@ -77,7 +83,7 @@ interface ValueFormat {
       return take(in);
     }
 
-    /** Without a tag. */
+    /** Reads a value without a tag. */
     Object take(CodedInputStream in) throws IOException {
       return from.apply(
           switch (bytes) {
@@ -93,9 +99,9 @@ interface ValueFormat {
     }
   }
 
-  /** Texts and what is one: names, paths. */
+  /** The format of values that are stored as strings, such as names and paths. */
   record Texts(Function<Object, byte[]> to, Function<String, Object> from) implements ValueFormat {
-    /** Plain ones. */
+    /** The format of plain strings. */
     static final Texts PLAIN =
         new Texts(text -> ((String) text).getBytes(StandardCharsets.UTF_8), text -> text);
 
@@ -119,7 +125,7 @@ interface ValueFormat {
     }
   }
 
-  /** Octets. */
+  /** The format of values that are stored as bytes. */
   record Bytes(Function<Object, byte[]> to, Function<byte[], Object> from) implements ValueFormat {
     @Override
     public void write(Octets out, int field, Object value, boolean always) {
@@ -142,10 +148,10 @@ interface ValueFormat {
   }
 
   /**
-   * Messages within a message.
+   * The format of values that are stored as nested messages.
    *
-   * @param to the record that is written for a value
-   * @param sparse whether one that says nothing is left out
+   * @param to converts a value to the record that is written
+   * @param sparse whether an empty message is left out
    */
   record Messages(
       RecordFormat content,

@@ -1,12 +1,13 @@
 /**
- * Translates between the coordinator's records and the bytes of log, snapshots, metadata files and
- * messages. The numbers of the fields stand beside the components of the records ({@link
- * io.cairn.coordinator.checkpoint.value.Field}); what comes out of a decoder has passed their
- * constructors. Only runs of acks are written by hand, as columns. The whole schema is in {@code
- * docs/coordinator.proto}, which a test generates from these formats.
+ * Converts the coordinator's records to and from the bytes of the log, of snapshots, of metadata
+ * files and of messages. The field numbers are annotations on the record components ({@link
+ * io.cairn.coordinator.checkpoint.value.Field}). Every decoded value has passed its record's
+ * constructor. Only runs of acks have a hand-written encoding. A test generates the whole schema as
+ * {@code docs/coordinator.proto}.
  *
- * <p>Pure and stateless, any thread. It knows protobuf and {@code checkpoint}; it must not know
- * Raft, sockets, files or the blob store. Begin with {@link io.cairn.coordinator.codec.LogCodec}.
+ * <p>This package has no state and no side effects, and any thread may use it. It knows protobuf
+ * and the package {@code checkpoint}. It must not know Raft, sockets, files or the blob store.
+ * Begin with {@link io.cairn.coordinator.codec.LogCodec}.
  */
 @NullMarked
 package io.cairn.coordinator.codec;

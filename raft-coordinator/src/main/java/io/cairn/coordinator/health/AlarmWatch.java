@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Judges the cluster every few seconds, also when nobody looks: for the metric {@code
- * cairn_verdict}, and so that the leader's log tells when users began to lose something, and when
- * that was over. On a thread of its own.
+ * Runs the health check every few seconds on its own thread, even if no client asks for it. The
+ * result feeds the metric {@code cairn_verdict}. The leader also logs when a critical alarm begins
+ * and when it ends.
  */
 public final class AlarmWatch {
   private static final Logger log = LoggerFactory.getLogger(AlarmWatch.class);
@@ -57,7 +57,7 @@ public final class AlarmWatch {
     return now.alarms().isEmpty() ? 0 : now.isCritical() ? 2 : 1;
   }
 
-  /** Bounded by the limits of {@link HealthCheck}. */
+  /** Runs one health check. The time limits of {@link HealthCheck} bound the wait. */
   private void look() {
     last =
         health
@@ -67,7 +67,10 @@ public final class AlarmWatch {
     tell(last);
   }
 
-  /** The output of one job may wait for several stores, and each has its line in the log. */
+  /**
+   * Returns the part of an alarm's key that names the store. The output of one job may wait for
+   * several stores, and each of them gets its own log line.
+   */
   private static String store(Alarm alarm) {
     return alarm.kind() == AlarmKind.OUTPUT_WAITS ? " " + alarm.what() : "";
   }

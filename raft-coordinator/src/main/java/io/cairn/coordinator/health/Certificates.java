@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Processes that are silent because their certificates have ended. Pure. */
+/**
+ * Explains the alarms of processes that are unreachable because their TLS certificates have
+ * expired. This class has no side effects.
+ */
 public final class Certificates {
   private static final Map<AlarmKind, String> SILENT =
       Map.of(
@@ -19,7 +22,7 @@ public final class Certificates {
 
   private Certificates() {}
 
-  /** For the other coordinators. */
+  /** A peer with an expired certificate, as it is reported to the other coordinators. */
   public record ExpiredJson(String kind, String id, String end) {
     public static List<ExpiredJson> of(Optional<Tls> tls) {
       return tls.stream()
@@ -29,7 +32,7 @@ public final class Certificates {
     }
   }
 
-  /** The same alarms; those of such processes say so. */
+  /** Returns the alarms, with the expired certificate as the cause where that applies. */
   static List<Alarm> explained(List<Answer> answers, List<Alarm> alarms) {
     Map<PeerName, String> ends = new HashMap<>();
     for (ExpiredJson peer : Answer.rows(answers, "expiredPeers", ExpiredJson.class)) {

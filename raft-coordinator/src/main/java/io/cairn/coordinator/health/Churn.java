@@ -7,23 +7,26 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaders that follow each other faster than machines die: each is healthy, and given up because it
- * is heard too late.
+ * A report that leaders change more often than machines fail. Each leader is healthy, but it is
+ * replaced because its messages arrive too late.
  *
- * @param leaders that began in the last minute
- * @param latestMillis the longest that the replica which answers has heard another late in that
- *     time
- * @param what is wrong, why, and the way out; for a person
+ * @param leaders the number of leaders that started in the last minute
+ * @param latestMillis the longest delay of another coordinator's message that this replica saw in
+ *     that minute
+ * @param what the problem, its cause and the remedy, for people
  */
 public record Churn(int leaders, long latestMillis, String what) {
-  /** One loss and its successor, with a person who moves leadership, are no churn. */
+  /**
+   * The fewest leaders in a minute that count as churn. Two can be a failover and a manual
+   * transfer.
+   */
   static final int MANY = 3;
 
   private static final long LATELY_MILLIS = 60_000;
 
   /**
-   * Null when there is none. Leaders that a person moves, or that end one after the other in an
-   * upgrade, are none: nobody was heard late.
+   * Returns the churn, or null if there is none. Manual transfers and rolling upgrades do not
+   * count, because no messages are late during them.
    */
   public static @Nullable Churn of(ClusterState state, Ages ages, Lateness lateness) {
     int leaders = ages.leadersWithin(LATELY_MILLIS, state);
@@ -43,7 +46,7 @@ public record Churn(int leaders, long latestMillis, String what) {
             latest / 1e3));
   }
 
-  /** In a few words. */
+  /** Returns the cause in a few words. */
   String cause() {
     return String.format(
         Locale.ROOT,

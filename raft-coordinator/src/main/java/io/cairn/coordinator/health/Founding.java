@@ -12,17 +12,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Whether a cluster may be founded. Only when <em>every</em> member says that it holds nothing: a
- * majority is not enough, since a silent one may hold a cluster that the others have lost. Pure.
+ * Decides whether a new cluster may be founded. That is allowed only if <em>every</em> member
+ * reports that its log is empty. A majority is not enough, because an unreachable member may hold a
+ * cluster that the others have lost. This class has no side effects.
  */
 public final class Founding {
   private Founding() {}
 
   /**
-   * What a coordinator without a log tells people: that nobody leads is no loss yet. Empty when
-   * others have one.
+   * Returns the alarm of a cluster that is not founded yet. It explains why there is no leader. The
+   * result is empty if any coordinator has a log.
    *
-   * @param self its id
+   * @param self the id of this coordinator
    */
   static Optional<Alarm> alarm(String self, List<ReplicaComparison.Answer> answers) {
     Set<String> members = new TreeSet<>();
@@ -49,10 +50,10 @@ public final class Founding {
   }
 
   /**
-   * Why the cluster is not founded now; empty when it may be.
+   * Returns why the cluster cannot be founded now, or an empty result if it can.
    *
-   * @param members Raft addresses of all members, as configured here
-   * @param others by id, what each of the other members says of itself; empty: no answer
+   * @param members the Raft addresses of all members, as configured on this coordinator
+   * @param others the status of each other member by its id; empty for a member that did not answer
    */
   public static Optional<String> obstacle(
       Set<String> members, Map<String, Optional<JsonNode>> others) {

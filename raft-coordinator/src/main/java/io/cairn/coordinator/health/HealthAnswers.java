@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a round of {@link HealthCheck} found out, and the answers that say so, made once. */
+/** The result of one round of {@link HealthCheck}. It builds each of its HTTP replies only once. */
 final class HealthAnswers {
   private final Cluster cluster;
   private final ReplicaStatus self;
@@ -30,7 +30,10 @@ final class HealthAnswers {
   private @Nullable Reply healthReply;
   private @Nullable Reply membersReply;
 
-  /** {@code confirmed}: a majority took part. */
+  /**
+   * Evaluates the answers of the coordinators. {@code confirmed} says whether a majority took part
+   * in the round.
+   */
   HealthAnswers(
       Cluster cluster,
       ReplicaStatus self,
@@ -52,18 +55,18 @@ final class HealthAnswers {
     alarms.addAll(Links.alarms(answers, now));
     Founding.alarm(cluster.members().selfId(), answers)
         .ifPresent(
-            founding -> { // who is silent has not been lost: it was never there
+            founding -> { // an unreachable member has not started yet, so it is not lost
               Set<AlarmKind> lost = Set.of(AlarmKind.NO_LEADER, AlarmKind.COORDINATOR);
               alarms.removeIf(alarm -> lost.contains(alarm.kind()));
               alarms.add(founding);
             });
-    // A refusal has the last word: who is refused has shown a certificate that counts.
+    // A refusal overrides an expired certificate: an agent that was refused has shown a valid one.
     List<Alarm> explained = Certificates.explained(answers, disks.explained(answers, alarms));
     explained = Refusals.explained(answers, explained, now);
     this.verdict = RankedAlarms.of(UploadTroubles.explained(answers, explained));
   }
 
-  /** What needs attention. */
+  /** Returns all alarms, ranked by severity. */
   RankedAlarms verdict() {
     return verdict;
   }

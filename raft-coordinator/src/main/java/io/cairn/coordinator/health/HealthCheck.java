@@ -23,22 +23,27 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A round of consensus, then every replica is asked for the state's hash at the index that it led
- * to. Ends within {@link Limits#judgement}, whoever hangs, and at once where no majority can
- * answer. Those who ask before it begins share it.
+ * Checks the health of the cluster. It makes a linearizable read, and then asks every replica for
+ * its state hash at the index of that read.
+ *
+ * <p>A check ends within {@link Limits#judgement}, even if coordinators hang. It ends at once if no
+ * majority is running. Requests that arrive before a round begins share that round.
  */
 public final class HealthCheck {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** For a replica that is well: it applies within milliseconds. */
+  /** The longest wait for another replica. A healthy one applies entries within milliseconds. */
   private static final Duration ANSWER = Duration.ofMillis(1_300);
 
   private static final Duration SHORTEST = Duration.ofMillis(150);
 
-  /** A round of consensus takes less, unless an election goes on or somebody is dead. */
+  /**
+   * A linearizable read takes less than this, unless an election is running or coordinators are
+   * down.
+   */
   private static final long CALM_MILLIS = 500;
 
-  /** It costs all members, and many may look at once. */
+  /** Limits the rate of rounds. Each round loads all members, and many clients may ask at once. */
   private static final SharedRounds.Pace PACE = new SharedRounds.Pace(Duration.ofMillis(250), 4);
 
   private final Cluster cluster;
@@ -60,7 +65,10 @@ public final class HealthCheck {
     this.stale = rounds(false);
   }
 
-  /** Begins them on the clock's thread, which that does not keep from its work. */
+  /**
+   * Creates the scheduler of rounds. A round is started on the timer's thread, which is safe
+   * because starting it does not block.
+   */
   private SharedRounds<HealthAnswers> rounds(boolean confirmed) {
     return new SharedRounds<>(
         PACE,
@@ -69,12 +77,15 @@ public final class HealthCheck {
         System::nanoTime);
   }
 
-  /** 200 when a quorum decides; {@code status} says whether all is well. */
+  /**
+   * Answers {@code GET /health}. The HTTP status is 200 whenever a majority is available, and the
+   * field {@code status} says whether the cluster is healthy.
+   */
   public CompletableFuture<Reply> health(Call call) {
     return judged(call).thenApplyAsync(HealthAnswers::health, readers);
   }
 
-  /** Every member with what is known of it. */
+  /** Answers {@code GET /members} with the status of every coordinator. */
   public CompletableFuture<Reply> members(Call call) {
     return judged(call).thenApplyAsync(HealthAnswers::members, readers);
   }
@@ -84,9 +95,9 @@ public final class HealthCheck {
   }
 
   /**
-   * What a round finds out.
+   * Returns the result of the next round.
    *
-   * @param alone without a majority's consent: what this replica knows by itself
+   * @param alone whether to skip the linearizable read and use this replica's local state
    */
   CompletableFuture<HealthAnswers> judged(boolean alone) {
     SharedRounds<HealthAnswers> rounds = alone ? stale : linearizable;
@@ -112,8 +123,9 @@ public final class HealthCheck {
   }
 
   /**
-   * Fails as soon as it is sure that there is no majority: on a busy machine a replica waits long
-   * for a leader, but no process that is gone will be one.
+   * Makes a linearizable read that fails as soon as it is certain that no majority is running. On a
+   * busy machine a replica waits a long time for a leader, and that wait is pointless if the other
+   * processes are gone.
    */
   private CompletableFuture<ClusterState> confirm() {
     CompletableFuture<ClusterState> read = cluster.replica().readLinearizable().copy();
@@ -159,7 +171,7 @@ public final class HealthCheck {
       asked.add(
           peers
               .get(member.admin(), path, timeout)
-              // Also when a name is looked up for long, which the request's own limit is not for.
+              // The request's own timeout does not cover a slow lookup of the host name.
               .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
               .handle((view, failure) -> answer(member, view, failure)));
     }
@@ -176,7 +188,7 @@ public final class HealthCheck {
       ClusterMember member, @Nullable JsonNode status, @Nullable Throwable failure) {
     if (failure == null && status != null) {
       long now = System.currentTimeMillis();
-      long theirs = status.path("wallMillis").asLong(now); // an older release does not say it
+      long theirs = status.path("wallMillis").asLong(now); // older releases do not send it
       return new Answer(member, status, "", theirs - now);
     }
     String why =

@@ -23,21 +23,24 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What keeps the output of jobs from arriving. The leader judges it and remembers it; whoever
- * answers for the cluster's health makes alarms of what the leader says. Not thread-safe.
+ * Tracks the problems that keep the output of jobs from arriving. The leader detects and remembers
+ * them. The coordinator that runs a health check turns the leader's list into alarms. This class is
+ * not thread-safe.
  */
 public final class JobTroubles {
-  /** Of some 700 bytes each at most, in every answer to another coordinator. */
+  /**
+   * The most problems in a status answer to another coordinator. Each takes up to about 700 bytes.
+   */
   private static final int MOST = 300;
 
   private Map<JobId, TroubleMemory> jobs = Map.of();
 
   /**
-   * A trouble, for the other coordinators and in the HTTP API.
+   * A problem as it is shown to the other coordinators and in the HTTP API.
    *
-   * @param kind that of its alarm
-   * @param operator empty if it concerns the whole job
-   * @param next what a person can do
+   * @param kind the kind of its alarm
+   * @param operator the affected operator; empty if the whole job is affected
+   * @param next the remedy
    */
   public record TroubleJson(
       String job,
@@ -62,10 +65,10 @@ public final class JobTroubles {
   }
 
   /**
-   * Judges all jobs that have not ended, and forgets the others.
+   * Updates the problems of all jobs that have not ended, and forgets the other jobs.
    *
-   * @param nowMillis by a clock that only goes forward, as in all methods
-   * @param wallMillis since 1970
+   * @param nowMillis the time by a monotonic clock, as in all methods of this class
+   * @param wallMillis the time in milliseconds since 1970
    */
   public void judge(
       ClusterState state, Function<JobState, JobProgress> heard, long nowMillis, long wallMillis) {
@@ -88,7 +91,7 @@ public final class JobTroubles {
     jobs = next;
   }
 
-  /** Another coordinator leads. */
+  /** Forgets all problems, because this coordinator is not the leader. */
   public void forget() {
     jobs = Map.of();
   }
@@ -97,7 +100,7 @@ public final class JobTroubles {
     return jobs.getOrDefault(job, TroubleMemory.EMPTY).troubles(nowMillis);
   }
 
-  /** Those of all jobs, the critical ones first. */
+  /** Returns the problems of all jobs, the critical ones first. */
   public List<TroubleJson> all(ClusterState state, long nowMillis) {
     List<TroubleJson> all = new ArrayList<>();
     for (JobState job : state.jobs().values()) {
@@ -108,10 +111,11 @@ public final class JobTroubles {
   }
 
   /**
-   * An alarm for each trouble in the coordinators' answers. No other alarm of a job replaces them,
-   * since only they name the server. A kind that only a newer release knows is left out.
+   * Returns an alarm for each problem in the coordinators' answers. Other alarms of the job never
+   * replace these, because only these name the affected server. A kind that only a newer release
+   * knows is left out.
    *
-   * @param now in milliseconds since 1970, by the clock of the log
+   * @param now the time in milliseconds since 1970, by the {@link LogClock}
    */
   static List<Alarm> alarms(List<Answer> answers, long now) {
     List<Alarm> alarms = new ArrayList<>();

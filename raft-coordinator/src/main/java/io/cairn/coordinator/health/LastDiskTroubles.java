@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What coordinators have last said of their disks: one whose disk is full ends soon, and then
- * cannot say why. Thread-safe; a row for each member.
+ * Remembers the disk problem that each coordinator reported last. A coordinator with a full disk
+ * soon halts, and can then no longer say why. This class is thread-safe.
  */
 final class LastDiskTroubles {
   private final Map<String, String> rows = new ConcurrentHashMap<>();
 
-  /** Takes in what they say now. */
+  /** Records the disk problems in the newest answers. */
   void heard(List<Answer> answers) {
     for (Answer answer : answers) {
       JsonNode status = answer.status();
@@ -30,7 +30,10 @@ final class LastDiskTroubles {
     }
   }
 
-  /** The same alarms; those of who is silent since say so. */
+  /**
+   * Returns the alarms, with the disk as the cause for each unreachable coordinator that reported a
+   * disk problem last.
+   */
   List<Alarm> explained(List<Answer> answers, List<Alarm> alarms) {
     return alarms.stream()
         .map(

@@ -12,14 +12,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Agents that do not reach each other. The leader alone hears it. Any thread. */
+/**
+ * Reports pairs of agents that cannot connect to each other. Only the leader learns of them, from
+ * heartbeats. This class is thread-safe.
+ */
 public final class Links {
   private static final int MOST = 100;
 
   private final ReplicatedState replica;
   private final FailedLinks heard;
 
-  /** For the other coordinators; {@code address} is that of {@code to}. */
+  /**
+   * A failed connection, as it is reported to the other coordinators. {@code address} is the
+   * address of {@code to}.
+   */
   record LinkJson(String from, String to, String address, long forMillis, String why) {}
 
   public Links(ReplicatedState replica, FailedLinks heard) {
@@ -27,7 +33,7 @@ public final class Links {
     this.heard = heard;
   }
 
-  /** As far as this coordinator hears of them: empty where none leads. */
+  /** Returns the failed connections. The list is empty unless this coordinator is the leader. */
   public List<LinkJson> failed() {
     List<LinkJson> all = new ArrayList<>();
     for (AgentState from : replica.state().agents().values()) {
@@ -50,10 +56,10 @@ public final class Links {
   }
 
   /**
-   * One for each pair.
+   * Returns one alarm for each pair of agents.
    *
-   * @param answers of all coordinators
-   * @param now in milliseconds since 1970, by the clock of the log
+   * @param answers the answers of all coordinators
+   * @param now the time in milliseconds since 1970, by the {@link LogClock}
    */
   static List<Alarm> alarms(List<Answer> answers, long now) {
     List<Alarm> alarms = new ArrayList<>();

@@ -3,9 +3,10 @@ package io.cairn.coordinator.health;
 import java.util.function.LongSupplier;
 
 /**
- * What time it is by the clock of the log, for "since when" in the replicated state: the clocks of
- * two coordinators may differ, and no alarm should come from that. The log tells the time with each
- * entry; in between it goes on by this process's measure. Thread-safe.
+ * The current time according to the Raft log. The timestamps in the replicated state come from the
+ * leader's clock, which may differ from this coordinator's clock, and that difference must not
+ * cause an alarm. Each log entry carries a time. Between entries, this clock advances with the
+ * local monotonic clock. This class is thread-safe.
  */
 final class LogClock {
   private final LongSupplier nanoClock;
@@ -17,9 +18,9 @@ final class LogClock {
   }
 
   /**
-   * The time in milliseconds since 1970.
+   * Returns the time in milliseconds since 1970.
    *
-   * @param wallMillis newest time in the log
+   * @param wallMillis the newest time in the log
    */
   synchronized long now(long wallMillis) {
     long nanos = nanoClock.getAsLong();

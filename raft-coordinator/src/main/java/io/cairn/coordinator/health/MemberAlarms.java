@@ -10,21 +10,28 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What needs attention of the coordinators themselves, and of the store as they see it. Pure. */
+/**
+ * Raises the alarms about the coordinators themselves, their disks and their access to the blob
+ * store. This class has no side effects.
+ */
 final class MemberAlarms {
-  /** An answer takes a fraction of a second to come; people don't mind so much. */
+  /**
+   * The largest tolerated clock difference. The measurement includes the travel time of an answer,
+   * and a smaller difference bothers no user.
+   */
   private static final long MAX_CLOCK_MILLIS = 2_000;
 
   private MemberAlarms() {}
 
   /**
-   * The alarms, in no order.
+   * Returns the alarms, in no particular order.
    *
-   * @param members as they were judged
-   * @param answers by which they were judged
-   * @param churn null where leaders stay
-   * @param confirmed whether a majority took part: then silence proves nothing against it
-   * @param now in milliseconds since 1970, by the clock of the log
+   * @param members the health of each member
+   * @param answers the answers from which that health was derived
+   * @param churn a report of too frequent leader changes, or null if there is none
+   * @param confirmed whether a majority took part in the check; if so, missing answers do not mean
+   *     that the majority is lost
+   * @param now the time in milliseconds since 1970, by the {@link LogClock}
    */
   static List<Alarm> of(
       List<ReplicaComparison.MemberHealth> members,
@@ -45,7 +52,7 @@ final class MemberAlarms {
             .count();
     long spare = (members.size() - 1) / 2 - silent;
     boolean lost = spare < 0 && !confirmed;
-    // Who hears nobody may believe for a while that the last leader still leads.
+    // An isolated replica may believe for a while that the last leader still leads.
     if (lost || members.stream().noneMatch(member -> member.role().equals("LEADER"))) {
       alarms.add(
           Alarm.critical(AlarmKind.NO_LEADER, "cluster", "no coordinator leads")
@@ -64,7 +71,10 @@ final class MemberAlarms {
     return alarms;
   }
 
-  /** Nothing is decided by them; but what people see is dated by the leader's. */
+  /**
+   * Adds alarms for wrong clocks. No decision depends on a wall clock, but the times that users see
+   * come from the leader's clock.
+   */
   private static void ofClocks(List<ReplicaComparison.Answer> answers, List<Alarm> alarms) {
     List<ReplicaComparison.Answer> known =
         answers.stream()
@@ -149,7 +159,10 @@ final class MemberAlarms {
     };
   }
 
-  /** The log goes on for a while in the room that it has; then the coordinator ends. */
+  /**
+   * Adds alarms for unwritable disks. The log keeps working for a while in preallocated space, and
+   * then the coordinator halts.
+   */
   private static void ofDisks(
       List<ReplicaComparison.MemberHealth> members,
       List<ReplicaComparison.Answer> answers,
@@ -168,14 +181,20 @@ final class MemberAlarms {
     }
   }
 
-  /** Null where there is none, and where a coordinator is too old to know. */
+  /**
+   * Returns the reported problem. The result is null if there is none, or if the coordinator's
+   * release does not report it.
+   */
   private static @Nullable JsonNode trouble(ReplicaComparison.Answer answer, String with) {
     JsonNode status = answer.status();
     JsonNode trouble = status == null ? null : status.get(with);
     return trouble == null || trouble.isNull() ? null : trouble;
   }
 
-  /** The leader's sight decides: without the store it completes no checkpoint. */
+  /**
+   * Adds alarms for the blob store. The alarm is critical if the leader is affected, because the
+   * leader then completes no checkpoint.
+   */
   private static void ofStore(
       List<ReplicaComparison.MemberHealth> members,
       List<ReplicaComparison.Answer> answers,
@@ -201,7 +220,7 @@ final class MemberAlarms {
       leaders = leads ? alarm : leaders;
       found.add(alarm);
     }
-    // What the leader says is enough where it says it too.
+    // If the leader has the problem too, its alarm is enough.
     alarms.addAll(leaders == null ? found : List.of(leaders));
   }
 }

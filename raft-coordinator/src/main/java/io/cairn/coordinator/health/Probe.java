@@ -17,27 +17,34 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether something that this coordinator stands on is well, the blob store or its disk: it is
- * tried again and again. The coordinator would learn the same from its work, but late: a leader
- * uses the store for checkpoints only, a follower not at all; and the log writes into room that it
- * took before the disk was full.
+ * Regularly tests the blob store or this coordinator's disk. Normal work would reveal a problem too
+ * late. A leader uses the store only for checkpoints, and a follower does not use it at all. The
+ * log writes into space that it allocated before the disk was full.
  *
- * <p>Clients of stores may hang for minutes, and so may disks. So the question has a thread of its
- * own, and how long it has been waiting is an answer too. Any thread may look.
+ * <p>A store's client or a disk may hang for minutes. So the test runs on its own thread, and a
+ * test that takes too long counts as a problem too. Any thread may read the result.
  */
 public final class Probe {
   private static final long PAUSE_MILLIS = 2_000;
 
-  /** One that is busy answers later than usual; this is no trouble yet. */
+  /**
+   * A test that takes longer than this counts as a problem. A shorter delay may only mean high
+   * load.
+   */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(4);
 
-  /** One failure of a store may be a NameNode that hands over. */
+  /**
+   * The failures in a row that count as a problem of the store. A single one may be a NameNode
+   * failover.
+   */
   private static final int FAILURES_OF_STORE = 2;
 
-  /** More than a file system keeps beside the name of a file, without a block of its own. */
+  /**
+   * The size of the test file. It is too large for a file system to store it without a data block.
+   */
   private static final int DISK_BYTES = 16 * 1024;
 
-  /** With less, the probe's own file may fit and the next snapshot not. */
+  /** The least free space. With less, the test file may fit while the next snapshot does not. */
   private static final long LEAST_FREE_BYTES = 1 << 20;
 
   private final Question question;
@@ -52,17 +59,18 @@ public final class Probe {
   private boolean waits;
   private String lasting = "";
 
-  /** What is tried; by the probe's thread. */
+  /** The test, which runs on the probe's thread. */
   private interface Question {
-    /** What is wrong; empty when all is well. */
+    /** Returns what is wrong, or an empty string if the test passed. */
     String ask() throws IOException;
   }
 
   /**
-   * Trouble.
+   * A problem that the probe has found.
    *
-   * @param forMillis how long it has lasted; the clocks of coordinators may differ
-   * @param why for a person
+   * @param forMillis how long it has lasted; this is a duration because the clocks of coordinators
+   *     may differ
+   * @param why the description, for people
    */
   public record Trouble(long forMillis, String why) {}
 
@@ -74,9 +82,9 @@ public final class Probe {
     this.name = name;
   }
 
-  /** Of a blob store: asks for one small file. Does not ask yet. */
+  /** Creates a probe that looks for one small file in a blob store. The probe is not started. */
   public static Probe ofStore(BlobStore store, LongSupplier nanoClock) {
-    // Where another disk was mounted nothing fails, and everything is gone.
+    // If another disk is mounted in the store's place, no call fails, but all files are gone.
     boolean[] wasThere = {false};
     Question question =
         () -> {
@@ -88,7 +96,7 @@ public final class Probe {
     return new Probe("store-probe", question, FAILURES_OF_STORE, nanoClock);
   }
 
-  /** Of the disk that this directory is on: writes a new file there, and deletes it. */
+  /** Creates a probe that writes and deletes a file in this directory. */
   public static Probe ofDisk(Path directory, LongSupplier nanoClock) {
     Path file = directory.resolve("probe");
     return new Probe("disk-probe", () -> write(file), 1, nanoClock);
@@ -107,7 +115,7 @@ public final class Probe {
     }
     File directory = file.toAbsolutePath().resolveSibling("").toFile();
     long free = directory.getUsableSpace();
-    boolean isKnown = directory.getTotalSpace() > 0; // some file systems do not say
+    boolean isKnown = directory.getTotalSpace() > 0; // some file systems do not report their size
     return isKnown && free < LEAST_FREE_BYTES ? "No space left but " + free / 1024 + " KiB" : "";
   }
 
@@ -115,7 +123,7 @@ public final class Probe {
     return new Repeated("probe", this::ask).start(name, 0, PAUSE_MILLIS);
   }
 
-  /** Null when all is well. */
+  /** Returns the current problem, or null if there is none. */
   public synchronized @Nullable Trouble trouble() {
     long now = nanoClock.getAsLong();
     if (waits && now - askedAtNanos >= SILENCE_NANOS) {
@@ -128,17 +136,20 @@ public final class Probe {
     return new Trouble(TimeUnit.NANOSECONDS.toMillis(now - since), why);
   }
 
-  /** Asks once. */
+  /** Runs the test once. */
   void ask() {
     begun();
     try {
       ended(question.ask());
-    } catch (IOException | RuntimeException e) { // clients of stores throw both when in trouble
+    } catch (IOException | RuntimeException e) { // clients of stores throw both kinds
       ended(words(e));
     }
   }
 
-  /** From now on there is trouble: what a question finds, or else this. */
+  /**
+   * Reports a problem from now on. Its cause is the test's failure if there is one, or else {@code
+   * why}.
+   */
   public void failedForGood(String why) {
     synchronized (this) {
       lasting = failure.isEmpty() ? why : failure;
@@ -146,7 +157,7 @@ public final class Probe {
     ask();
   }
 
-  /** The reason without the file, as far as there is one. */
+  /** Returns the exception's reason without the file name. */
   private static String words(Exception e) {
     String why = e instanceof FileSystemException failed ? failed.getReason() : e.getMessage();
     return why == null ? e.getClass().getSimpleName() : why;

@@ -7,14 +7,15 @@ import io.cairn.coordinator.leader.RefusedAgents.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Agents that are not there because they were refused. Pure. */
+/** Raises alarms for agents whose registration was refused. This class has no side effects. */
 final class Refusals {
   private Refusals() {}
 
   /**
-   * The same alarms; those of such agents say so, and who was never there has one too.
+   * Returns the alarms with one for each refused agent, even if it was never registered. That alarm
+   * replaces the one that says the agent is lost.
    *
-   * @param now in milliseconds since 1970, by the clock of the log
+   * @param now the time in milliseconds since 1970, by the {@link LogClock}
    */
   static List<Alarm> explained(List<Answer> answers, List<Alarm> alarms, long now) {
     List<Alarm> explained = new ArrayList<>(alarms);
@@ -22,7 +23,7 @@ final class Refusals {
       String id = refusal.agent();
       explained.removeIf(
           alarm -> alarm.kind() == AlarmKind.AGENT_LOST && alarm.subject().equals(id));
-      // What helps is after the last colon.
+      // The remedy follows the last colon.
       String why = refusal.why();
       int colon = why.lastIndexOf(": ");
       explained.add(

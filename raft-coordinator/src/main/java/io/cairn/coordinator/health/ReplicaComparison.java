@@ -13,37 +13,39 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the other replicas against this one at a common index. Pure but for the group's hashes.
+ * Compares the other replicas with this one at a common log index. It has no side effects, and
+ * reads this replica's recent state hashes from the Raft group.
  */
 public final class ReplicaComparison {
   private static final ObjectMapper LENIENT =
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
-  /** What a replica looks like from here. */
+  /** The result of the comparison for one replica. */
   enum Verdict {
-    /** Its state is equal at a common index. */
+    /** The replica has the same state at a common index. */
     OK,
-    /** It has not applied what is committed, though it was given time. */
+    /** The replica has not applied the committed entries, although it was given time. */
     LAGS,
-    /** It answers, but no index is known to both any more. */
+    /** The replica answers, but the two replicas no longer have a hash for a common index. */
     NOT_COMPARED,
-    /** It holds nothing: it waits for the log. */
+    /** The replica's log is empty, and it waits for the leader to send entries. */
     EMPTY,
-    /** It does not answer. */
+    /** The replica does not answer. */
     UNREACHABLE,
-    /** It belongs to another cluster, or is another member. */
+    /** The replica belongs to another cluster, or has another id than expected. */
     FOREIGN,
-    /** Its state is another at the same index: a broken invariant. */
+    /** The replica has a different state at the same index, which is a broken invariant. */
     DIFFERS
   }
 
   /**
-   * One replica.
+   * The health of one replica.
    *
    * @param role LEADER, FOLLOWER or NOT_VOTING
-   * @param lag entries that it has yet to apply, seen from the one that answers
-   * @param stateHash at the compared index, else at its own; empty when unknown
-   * @param detail for a person; empty when all is well
+   * @param lag the number of entries that it has yet to apply, as seen from the coordinator that
+   *     answers
+   * @param stateHash the hash of its state; empty if unknown
+   * @param detail an explanation for people; empty if the replica is healthy
    */
   public record MemberHealth(
       String id,
@@ -60,9 +62,9 @@ public final class ReplicaComparison {
       String detail) {}
 
   /**
-   * An answer to {@link ReplicaRoute}, or why there is none.
+   * A coordinator's answer from {@link ReplicaRoute}, or the reason why it gave none.
    *
-   * @param clockAheadMillis so much its clock was ahead of this one's when the answer came
+   * @param clockAheadMillis how far its clock was ahead of the local clock when the answer arrived
    */
   record Answer(
       ClusterMember member, @Nullable JsonNode status, String failure, long clockAheadMillis) {
@@ -71,7 +73,8 @@ public final class ReplicaComparison {
     }
 
     /**
-     * The rows of a list in all answers. An older release lacks lists, a newer one has more fields.
+     * Returns the rows of the named list from all answers. An older release may lack the list, and
+     * a newer one may send more fields.
      */
     static <R> List<R> rows(List<Answer> answers, String list, Class<R> type) {
       List<R> rows = new ArrayList<>();
@@ -88,7 +91,7 @@ public final class ReplicaComparison {
   private final ReplicaStatus self;
   private final String leader;
 
-  /** Against this replica as it was at a moment. */
+  /** Creates a comparison with the given status of this replica. */
   ReplicaComparison(Cluster cluster, ReplicaStatus self) {
     this.cluster = cluster;
     this.self = self;
@@ -174,7 +177,8 @@ public final class ReplicaComparison {
       return "LEADER";
     }
     List<HostPort> voters = self.voters();
-    // None is known before the first entry after a start is applied: then all that are named vote.
+    // After a start, no voters are known until the first entry is applied. Until then all members
+    // count as voters.
     return voters.isEmpty() || voters.contains(member.raft()) ? "FOLLOWER" : "NOT_VOTING";
   }
 }

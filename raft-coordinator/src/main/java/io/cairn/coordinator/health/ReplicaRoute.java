@@ -20,11 +20,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this replica knows of itself, without asking any other: for the others, who compare. It may
- * be asked for the state's hash at an index, and then waits a while until it has come so far.
+ * Answers {@code GET /replica} with this replica's own status, without asking other coordinators.
+ * The other coordinators use it for their health checks. A caller may ask for the state hash at a
+ * log index, and the answer then waits briefly until that index is applied.
  */
 public final class ReplicaRoute {
-  /** A replica that is alive applies what is committed within milliseconds. */
+  /**
+   * The longest wait for an index. A healthy replica applies committed entries within milliseconds.
+   */
   static final long MAX_WAIT_MILLIS = 1_000;
 
   private static final long PAUSE_MILLIS = 10;
@@ -34,7 +37,10 @@ public final class ReplicaRoute {
   private final Executor executor;
   private volatile boolean stuck;
 
-  /** {@code sights}: what this coordinator alone sees, for alarms; by the name in the answer. */
+  /**
+   * Creates the route. {@code sights} supplies the observations that only this coordinator can
+   * make, by their field names in the answer.
+   */
   public ReplicaRoute(
       Cluster cluster, Map<String, Supplier<@Nullable Object>> sights, Executor executor) {
     this.cluster = cluster;
@@ -50,7 +56,10 @@ public final class ReplicaRoute {
     return answer;
   }
 
-  /** It applies nothing any more, so nobody who asks is kept waiting for that. */
+  /**
+   * Reports that this replica has stopped applying entries, so that callers no longer wait for an
+   * index.
+   */
   public void getsNoFurther() {
     stuck = true;
   }
@@ -70,7 +79,7 @@ public final class ReplicaRoute {
     }
   }
 
-  /** Without waiting, for this coordinator's own use. */
+  /** Returns the status at once. This coordinator's own health check calls it directly. */
   Map<String, Object> view(ReplicaStatus status, long index) {
     Map<String, Object> view = new LinkedHashMap<>();
     view.put("id", cluster.members().selfId());

@@ -9,7 +9,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Jobs that have something to do and do nothing, as the leader says. Pure. */
+/**
+ * Raises alarms for jobs that have work but make no progress, according to the leader. This class
+ * has no side effects.
+ */
 public final class StandstillAlarms {
   private StandstillAlarms() {}
 
@@ -21,13 +24,14 @@ public final class StandstillAlarms {
   public record StandstillJson(String job, long forMillis, String why) {}
 
   /**
-   * Adds them to what is known of jobs. A job has one alarm, the worst: what is critical says more
-   * than that nothing moves, and a warning says less. That no checkpoint completes says less too:
-   * it names a task that waits, and not the one that it waits for.
+   * Returns the alarms with those for stalled jobs added. A job keeps only its most informative
+   * alarm. A critical alarm takes precedence over the stall, and the stall takes precedence over a
+   * warning. The stall also replaces the alarm that no checkpoint completes, which names a waiting
+   * task and not the cause.
    *
-   * @param answers of all coordinators
-   * @param alarms of the jobs
-   * @param now in milliseconds since 1970, by the clock of the log
+   * @param answers the answers of all coordinators
+   * @param alarms the alarms of the jobs so far
+   * @param now the time in milliseconds since 1970, by the {@link LogClock}
    */
   static List<Alarm> with(List<Answer> answers, List<Alarm> alarms, long now) {
     Set<String> worse = new HashSet<>();

@@ -14,19 +14,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Why the store does not take what tasks upload. They try again and again, so that the state says
- * only that they upload; the leader hears the cause from the agents. Pure.
+ * Adds the cause to the alarms of checkpoints whose uploads the blob store refuses. Tasks keep
+ * retrying, so the replicated state only shows that they are uploading. The leader learns the cause
+ * from heartbeats. This class has no side effects.
  */
 public final class UploadTroubles {
   private static final int MOST = 100;
 
-  /** Those of a job that wait for an upload. */
+  /** The kinds of alarm that a failing upload can cause. */
   private static final Set<AlarmKind> WAITING =
       Set.of(AlarmKind.NO_CHECKPOINT, AlarmKind.CHECKPOINT_LATE);
 
   private UploadTroubles() {}
 
-  /** For the other coordinators: one for each job. */
+  /** The upload error of one job, as it is reported to the other coordinators. */
   public record TroubleJson(String job, String why) {
     public static List<TroubleJson> of(LiveProgress live, ClusterState state) {
       List<TroubleJson> troubles = new ArrayList<>();
@@ -52,7 +53,7 @@ public final class UploadTroubles {
     }
   }
 
-  /** The same alarms; those of jobs that wait for such an upload say so. */
+  /** Returns the alarms, with the upload error as the cause where that applies. */
   static List<Alarm> explained(List<Answer> answers, List<Alarm> alarms) {
     Map<String, String> causes = new HashMap<>();
     Answer.rows(answers, "uploadTroubles", TroubleJson.class)

@@ -16,7 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets requests in: first who it is, then whether they may. Before any body is read. Any thread.
+ * Authenticates and authorizes HTTP requests before their bodies are read. This class is
+ * thread-safe.
  */
 public final class AccessControl {
   private static final String JSON = "application/json";
@@ -30,9 +31,9 @@ public final class AccessControl {
   }
 
   /**
-   * Who sent this.
+   * Returns the sender of the request.
    *
-   * @throws ProblemException 401 when that is not known; the log says from where
+   * @throws ProblemException with status 401 if the sender is unknown; the remote address is logged
    */
   public Caller authenticate(Request request) {
     Authentication.Verdict verdict = judge(request);
@@ -52,7 +53,7 @@ public final class AccessControl {
     return Caller.of(request, sender);
   }
 
-  /** As {@link #authenticate}, for figures, which may be for everybody. */
+  /** Authenticates a request for the metrics, unless the metrics are configured to be public. */
   public void authenticateForMetrics(Request request) {
     if (!access.openMetrics()) {
       authorize(authenticate(request), Role.VIEWER);
@@ -60,9 +61,9 @@ public final class AccessControl {
   }
 
   /**
-   * Whether they may.
+   * Checks that the caller has the needed role.
    *
-   * @throws ProblemException 403 when they may not
+   * @throws ProblemException with status 403 if the caller lacks the role
    */
   public void authorize(Caller caller, Role needed) {
     Principal principal = caller.principal();
@@ -78,7 +79,10 @@ public final class AccessControl {
     }
   }
 
-  /** Whether whoever opened a stream may still look: a token may have been revoked since. */
+  /**
+   * Returns a check of whether the request's credentials are still valid. A token may be revoked
+   * while a stream is open.
+   */
   public BooleanSupplier stillKnown(Request request) {
     String authorization = request.getHeaders().get(HttpHeader.AUTHORIZATION);
     X500Principal subject = subject(request);
@@ -86,10 +90,10 @@ public final class AccessControl {
   }
 
   /**
-   * A page of another origin must not give commands through the browser of somebody who may.
-   * Programs send no Origin.
+   * Refuses requests from web pages of another origin. Such a page could otherwise send commands
+   * through the browser of an authorized user. Programs send no Origin header, and are let through.
    *
-   * @throws ProblemException 403 when it is one
+   * @throws ProblemException with status 403 if the request comes from another origin
    */
   public static void requireSameOrigin(Request request) {
     String origin = request.getHeaders().get(HttpHeader.ORIGIN);
@@ -101,8 +105,8 @@ public final class AccessControl {
   }
 
   /**
-   * A body that says to be something else than JSON is refused: so pages of other origins, which
-   * browsers let send forms and texts anywhere, cannot give commands.
+   * Refuses a body whose content type is not JSON. Browsers let any page send forms and plain text
+   * to any server, so accepting those types would let pages of other origins send commands.
    */
   public static void requireJson(Call call) {
     String type = call.caller().contentType();
@@ -120,7 +124,10 @@ public final class AccessControl {
         .judge(request.getHeaders().get(HttpHeader.AUTHORIZATION), subject(request));
   }
 
-  /** Of the certificate that TLS has verified; null without TLS, or without a certificate. */
+  /**
+   * Returns the subject of the verified client certificate, or null without TLS or without a
+   * certificate.
+   */
   private static @Nullable X500Principal subject(Request request) {
     Object session = request.getAttribute(EndPoint.SslSessionData.ATTRIBUTE);
     X509Certificate[] certificates =

@@ -7,27 +7,29 @@ import java.net.http.HttpRequest;
 import java.util.Optional;
 
 /**
- * How the HTTP interface knows who asks, and how this coordinator says so to the others.
+ * The credentials of the HTTP interface: how it authenticates callers, and how this coordinator
+ * authenticates itself to the other coordinators.
  *
- * @param authentication of those who ask
- * @param own what this coordinator shows to others; empty when a certificate does, or nobody asks
- * @param openMetrics whether figures are for everybody
+ * @param authentication checks the credentials of callers
+ * @param own the secret that this coordinator sends to the others; empty if its certificate
+ *     identifies it, or if authentication is off
+ * @param openMetrics whether the metrics can be read without credentials
  */
 public record AdminAccess(
     Authentication authentication, Optional<SecretFile> own, boolean openMetrics) {
 
-  /** Nobody is asked. */
+  /** Returns settings that require no authentication. */
   public static AdminAccess off() {
     return new AdminAccess(Authentication.off(), Optional.empty(), true);
   }
 
-  /** As configured. */
+  /** Returns the settings from the configuration file. */
   public static AdminAccess of(SecuritySettings settings) {
     return new AdminAccess(
         settings.authentication(), settings.coordinatorSecret(), settings.openMetrics());
   }
 
-  /** Puts what this coordinator shows into a request to another. */
+  /** Adds this coordinator's secret to a request for another coordinator. */
   public HttpRequest signed(HttpRequest request) {
     return own.map(
             secret ->

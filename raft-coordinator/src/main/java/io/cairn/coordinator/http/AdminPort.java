@@ -20,7 +20,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the HTTP server and its connector, with TLS or without. */
+/** Creates the HTTP server and its connector, with or without TLS. */
 public final class AdminPort {
   private static final Logger log = LoggerFactory.getLogger(AdminPort.class);
 
@@ -40,8 +40,9 @@ public final class AdminPort {
   }
 
   /**
-   * With TLS a client may show a certificate, and need not; one that does not count ends the
-   * handshake. What was shown is in the request's attribute {@code EndPoint.SslSessionData}.
+   * Creates the connector. With TLS, a client certificate is optional, but an invalid one ends the
+   * handshake. The certificate is available in the request's attribute {@code
+   * EndPoint.SslSessionData}.
    */
   public static ServerConnector connector(Server server, HostPort address, Optional<Tls> tls) {
     HttpConfiguration http = new HttpConfiguration();
@@ -59,8 +60,8 @@ public final class AdminPort {
   }
 
   private static ServerConnector secure(Server server, HttpConfiguration http, Tls tls) {
-    // People come by other names too, through a tunnel or a mapped port: what the certificate says
-    // of the host is the client's business.
+    // Clients may use other host names, through a tunnel or a mapped port. So it is left to the
+    // client to check the host name against the certificate.
     http.addCustomizer(new SecureRequestCustomizer(false));
     SslContextFactory.Server contexts = new SslContextFactory.Server();
     contexts.setSslContext(tls.context(Peers.ANY));
@@ -81,12 +82,12 @@ public final class AdminPort {
   private static void reload(SslContextFactory.Server contexts, Tls tls) {
     try {
       contexts.reload(factory -> factory.setSslContext(tls.context(Peers.ANY)));
-    } catch (Exception e) { // the signature of Jetty's life cycle
+    } catch (Exception e) { // Jetty's life cycle declares Exception
       log.warn("the admin port keeps the certificate that it has: {}", e.toString());
     }
   }
 
-  /** One line for each handshake that fails, within bounds. */
+  /** Logs one line for each failed handshake, at a limited rate. */
   private static final class Refusals implements SslHandshakeListener {
     private final Complaints complaints = new Complaints(System::nanoTime);
 
@@ -99,7 +100,10 @@ public final class AdminPort {
       }
     }
 
-    /** It went away in the middle, as a probe does, or a client whose time was up. */
+    /**
+     * Returns whether the peer disconnected during the handshake, as port probes and clients that
+     * time out do.
+     */
     private static boolean isGone(Throwable failure) {
       Throwable cause = failure.getCause();
       return cause != null

@@ -12,11 +12,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Who did what, when, from where, and what came of it: a line of JSON for each request that asks
- * for a change, on every coordinator that has a hand in it. Any thread.
+ * Writes one line of JSON for each request that asks for a change. The line says who asked, when,
+ * from where, and with which result. Every coordinator that handles or forwards the request writes
+ * its own line. This class is thread-safe.
  */
 public final class AuditLog {
-  /** Of a request's body, in a line; the rest is cut off. */
+  /** The most characters of a request's body that a line holds. The rest is cut off. */
   public static final int MAX_BODY = 4_096;
 
   private static final String ARGUMENTS = "arguments";
@@ -34,7 +35,7 @@ public final class AuditLog {
     this.lines = lines;
   }
 
-  /** Notes a request that was answered. */
+  /** Records a request and its reply. */
   public void answered(Call call, Reply reply, long tookMillis) {
     JsonNode body = parse(call.body());
     ObjectNode line = JSON.createObjectNode();
@@ -72,7 +73,10 @@ public final class AuditLog {
     lines.accept(VisibleText.json(line.toString()));
   }
 
-  /** A job's arguments by name only, as their values may be secrets; so may be what is no JSON. */
+  /**
+   * Returns the request body for the log. The values of job arguments are left out, because they
+   * may be secrets. A body that is not JSON is left out for the same reason.
+   */
   private static JsonNode request(JsonNode body, String text) {
     if (!body.isObject()) {
       String what = text.isEmpty() ? "" : text.length() + " characters, no JSON object";

@@ -9,8 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Comes when Jetty itself refuses a request: what came was no HTTP. One log line, and a problem as
- * for any other refusal; Jetty closes the connection. Any thread.
+ * Handles requests that Jetty itself refuses because they are not valid HTTP. It logs one line and
+ * answers with a {@link Problem}, as for any other refusal. Jetty then closes the connection. This
+ * class is thread-safe.
  */
 final class BadHttp extends ErrorHandler {
   private static final Logger LOG = LoggerFactory.getLogger(BadHttp.class);
@@ -33,12 +34,15 @@ final class BadHttp extends ErrorHandler {
     return true;
   }
 
-  /** 501 and 505 are about what the client sent too: a coding, or a version, that nobody knows. */
+  /**
+   * Maps 501 and 505 to 400, because an unknown encoding or HTTP version is also the client's
+   * fault.
+   */
   private static int statusOf(int jettys) {
     return jettys < 400 || jettys == 501 || jettys == 505 ? 400 : jettys;
   }
 
-  /** What a status of Jetty's own is called. */
+  /** Returns the problem code for a status that Jetty chose. */
   static String code(int status) {
     return switch (status) {
       case 413 -> "too-large";

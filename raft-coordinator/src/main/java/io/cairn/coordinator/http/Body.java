@@ -35,9 +35,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON of a command, read into records. Strict: a missing field, a wrong type, a blank text or
- * a field that the record lacks is a 400 that names it. Every command may say {@code requestId} and
- * {@code who} beside its own fields.
+ * The JSON body of a command, which can be read into a record. Parsing is strict: a missing field,
+ * an unknown field, a wrong type or a blank string gives status 400 with the field's name. Every
+ * command may have {@code requestId} and {@code who} in addition to its own fields.
  */
 public final class Body {
   private static final int LONGEST_SHOWN = 80;
@@ -58,7 +58,10 @@ public final class Body {
           .annotationIntrospector(new Strict())
           .build();
 
-  /** A field that may be absent, as flags always may. Then it is empty, 0, or else null. */
+  /**
+   * Marks an optional field. If it is absent, its value is empty, 0 or null, depending on its type.
+   * Boolean fields are always optional.
+   */
   @Retention(RetentionPolicy.RUNTIME)
   public @interface MayLack {}
 
@@ -83,7 +86,7 @@ public final class Body {
     return new Body(call.body(), call.caller().principal());
   }
 
-  /** Reads and writes one that nobody has sent: Jackson takes 50 ms for its first record. */
+  /** Warms up Jackson with a sample body, because Jackson takes 50 ms for its first record. */
   public static void rehearse() {
     ObjectNode sample = object("{\"text\": \"a\", \"number\": 1, \"numbers\": {\"a\": 1}}");
     var unused = new Body(sample.toString(), Principal.ANYBODY).as(Sample.class);
@@ -102,17 +105,20 @@ public final class Body {
     }
   }
 
-  /** A command that is repeated with the same one has the same answer. */
+  /** Returns the request id. A command that is repeated with the same id gets the same answer. */
   public String requestId() {
     return name("requestId", sender.requestId());
   }
 
-  /** Who gives the command: by name when that is proved, else as the body says. */
+  /**
+   * Returns who sent the command: the authenticated name if there is one, or else the body's field
+   * {@code who}.
+   */
   public String who() {
     return principal.isKnown() ? principal.name() : name("who", sender.who());
   }
 
-  /** The same, where nobody has to say it. */
+  /** Works like {@link #who}, but returns {@code unknown} if the sender gave no name. */
   public String whoOr(String unknown) {
     return principal.isKnown() || !sender.who().isEmpty() ? who() : unknown;
   }
@@ -126,7 +132,7 @@ public final class Body {
   }
 
   /**
-   * The command's own fields.
+   * Reads the command's own fields into a record.
    *
    * @throws IllegalArgumentException when a record's constructor refuses them
    */
@@ -134,13 +140,13 @@ public final class Body {
     return read(own, type);
   }
 
-  /** This, of a command that has no fields of its own. */
+  /** Checks that the command has no fields of its own, and returns this body. */
   public Body empty() {
     var unused = as(Nothing.class);
     return this;
   }
 
-  /** For a value that only its command can judge. */
+  /** Returns the error for a field whose value the command finds invalid. */
   public static ProblemException wrong(String field, String what) {
     return ProblemException.of(400, "invalid-field", field + ": " + what);
   }
@@ -195,7 +201,7 @@ public final class Body {
     return Collection.class.isAssignableFrom(type) ? "a list" : "an object";
   }
 
-  /** Tells Jackson of {@link MayLack}, and that no field is blank. */
+  /** Makes Jackson honour {@link MayLack} and refuse blank strings. */
   private static final class Strict extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1L;
 

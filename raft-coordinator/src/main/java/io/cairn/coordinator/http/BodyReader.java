@@ -7,7 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.io.Content;
 
-/** Collects a small body without blocking a thread; bounded whatever its headers say. */
+/**
+ * Reads a small request body without blocking a thread. The size is limited, whatever the headers
+ * say.
+ */
 public final class BodyReader implements Runnable {
   private final Content.Source source;
   private final int maxBytes;
@@ -25,7 +28,7 @@ public final class BodyReader implements Runnable {
     return reader.whole;
   }
 
-  /** Takes what is there; Jetty calls it again when more is. */
+  /** Reads the available data. Jetty calls this method again when more has arrived. */
   @Override
   public void run() {
     while (true) {

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A request whose body has been read.
+ * An HTTP request whose body has been read.
  *
- * @param path the raw path with its query, to pass the request on
+ * @param path the raw path with its query, for forwarding the request
  * @param segments the decoded path below {@code /api/v1}
- * @param query the decoded query; of repeated names the last
- * @param body at most {@link Limits#MAX_JSON_BYTES}
- * @param caller who asks
+ * @param query the decoded query; if a name is repeated, its last value counts
+ * @param body the body, of at most {@link Limits#MAX_JSON_BYTES} bytes
+ * @param caller the sender of the request
  */
 public record Call(
     String method,
@@ -19,22 +19,28 @@ public record Call(
     Map<String, String> query,
     String body,
     Caller caller) {
-  /** Whether another coordinator passed it on: it is not passed on again. */
+  /**
+   * Returns whether another coordinator forwarded the request. Such a request is not forwarded
+   * again.
+   */
   public boolean forwarded() {
     return !caller.via().isEmpty();
   }
 
-  /** The segment at a place that the route has checked to be there. */
+  /** Returns a segment of the path. The route has already checked that the segment exists. */
   public String segment(int index) {
     return segments.get(index);
   }
 
-  /** Whether a person typed the job: then a question that means two jobs gets no answer. */
+  /**
+   * Returns whether a person typed the job's name or id. If so, a query that matches two jobs is
+   * refused.
+   */
   boolean fromPerson() {
     return query.containsKey("typed");
   }
 
-  /** Whether the caller is content with what this replica happens to know. */
+  /** Returns whether the caller accepts this replica's local state, which may be out of date. */
   public boolean wantsStale() {
     String consistency = query.getOrDefault("consistency", "linearizable");
     return switch (consistency) {

@@ -13,24 +13,24 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;
 
 /**
- * Who sent a request. Without authentication that is what they say.
+ * The sender of an HTTP request. Without authentication, the sender's own statement is believed.
  *
- * @param address of the one who asked first, {@code host:port}
- * @param who the name of the principal; of one who is not known what the header {@value #WHO} says,
- *     empty when it is absent. Bodies with a field {@code who} say it there
- * @param via the member that passed it on; empty when it came directly
- * @param contentType of the body; empty when it is not said
- * @param principal who that is, once it is proved, and what they may
+ * @param address the address of the original client, as {@code host:port}
+ * @param who the principal's name; without authentication, the value of the header {@value #WHO},
+ *     which may be empty. A command can give the name in its field {@code who} instead
+ * @param via the coordinator that forwarded the request; empty if the request came directly
+ * @param contentType the content type of the body; empty if none was given
+ * @param principal the authenticated identity and its role
  */
 public record Caller(
     String address, String who, String via, String contentType, Principal principal) {
-  /** Names the person or program that asks. */
+  /** The header that names the person or program that sends the request. */
   public static final String WHO = "Cairn-Who";
 
-  /** Names the address of the one who asked the member that passes a request on. */
+  /** The header in which a forwarding coordinator gives the original client's address. */
   public static final String ADDRESS = "Cairn-Caller";
 
-  /** Names whom a coordinator asks for, and their role. */
+  /** The header in which a forwarding coordinator gives the original client's name and role. */
   public static final String PRINCIPAL = "Cairn-Principal";
 
   /** Names the member that passed the request on. */
@@ -39,7 +39,7 @@ public record Caller(
   private static final Pattern NAMED = Pattern.compile("(\\S+) ([a-z]+)");
   private static final int MAX_LENGTH = 255;
 
-  /** Cuts what is too long; what is not printable ASCII stands there by its code. */
+  /** Shortens long values, and escapes characters that are not printable ASCII. */
   public Caller {
     address = plain(address);
     who = plain(who);
@@ -47,15 +47,16 @@ public record Caller(
     contentType = plain(contentType);
   }
 
-  /** Without authentication. */
+  /** Creates a caller that is not authenticated. */
   public Caller(String address, String who, String via, String contentType) {
     this(address, who, via, contentType, Principal.ANYBODY);
   }
 
   /**
-   * Reads the headers.
+   * Reads the caller from the request's headers.
    *
-   * @param sender who sent it: a person's word about others is not taken, a coordinator's is
+   * @param sender the authenticated sender; only a coordinator may act on behalf of another
+   *     principal
    */
   static Caller of(Request request, Principal sender) {
     String type = header(request, HttpHeader.CONTENT_TYPE.asString());
@@ -72,7 +73,10 @@ public record Caller(
     return new Caller(address, header(request, WHO), via, type, sender);
   }
 
-  /** On whose behalf a coordinator asks; itself, when it names nobody. */
+  /**
+   * Returns the principal on whose behalf a coordinator asks, or the coordinator itself if the
+   * header names none.
+   */
   private static Principal named(String header, Principal coordinator) {
     Matcher matcher = NAMED.matcher(header);
     if (!matcher.matches() || !Principal.NAME.matcher(matcher.group(1)).matches()) {
@@ -95,7 +99,7 @@ public record Caller(
     return field == null || field.getValue() == null ? "" : field.getValue();
   }
 
-  /** What may go into a header again. */
+  /** Returns the text in a form that can be sent in a header again. */
   private static String plain(String text) {
     String plain = VisibleText.ascii(text);
     return plain.length() > MAX_LENGTH ? plain.substring(0, MAX_LENGTH) : plain;

@@ -14,14 +14,14 @@ import org.eclipse.jetty.http.HttpException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a failed future means to the one who asked. */
+/** Translates exceptions into HTTP errors and into short texts for people. */
 public final class Failures {
   private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
 
-  /** Nobody listens there: the process is gone. */
+  /** The text for a refused connection, which means that the process is not running. */
   public static final String REFUSED = "connection refused";
 
-  /** What the JDK says when the other side, or what is in front of it, closes at once. */
+  /** The JDK's message when the peer, or a proxy in front of it, closes the connection at once. */
   private static final String NO_BYTES = "header parser received no bytes";
 
   private Failures() {}
@@ -77,7 +77,7 @@ public final class Failures {
     };
   }
 
-  /** Why another coordinator did not answer, in a few words. */
+  /** Returns in a few words why another coordinator did not answer. */
   public static String inShort(Throwable failure) {
     Throwable cause = Futures.unwrap(failure);
     if (cause instanceof HttpTimeoutException || cause instanceof TimeoutException) {

@@ -7,9 +7,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Counts and times requests. Any thread. */
+/** Counts and times HTTP requests. This class is thread-safe. */
 public final class HttpMeters {
-  /** What a client calls its method is up to it: others are counted together. */
+  /**
+   * The methods that get their own label. A client can send any method name, so all others share
+   * one label.
+   */
   private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PATCH", "DELETE");
 
   private final MeterRegistry registry;

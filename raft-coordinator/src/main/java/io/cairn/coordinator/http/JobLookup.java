@@ -9,29 +9,30 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the job that a path names: {@code 7} and {@code job-7} are ids, all else is a name.
+ * Finds the job that a request's path names. {@code 7} and {@code job-7} are ids, and anything else
+ * is a name.
  *
- * <p>But a job may be called {@code 7}, or {@code job-7}, and have another number: then {@code 7}
- * means two jobs. A command that took one of them would now and then end the wrong one, so it takes
- * neither. {@code id:7} and {@code name:7} never mean two, as no name has a colon.
+ * <p>A job may also be named {@code 7} or {@code job-7} and have another id. Then {@code 7} matches
+ * two jobs. A command that picked one of them could stop the wrong job, so it is refused. {@code
+ * id:7} and {@code name:7} are never ambiguous, because a name cannot contain a colon.
  */
 public final class JobLookup {
   private static final String PREFIX = "job-";
 
-  /** Before a number that is no name. */
+  /** The prefix that marks a number as an id. */
   public static final String ID = "id:";
 
   private static final String NAME = "name:";
 
-  /** No operator can be called so. */
+  /** The value that selects no operator. It is not a valid operator id. */
   private static final String NO_OPERATOR = "-";
 
   private JobLookup() {}
 
   /**
-   * For a command, or a person's question.
+   * Returns the job for a command, or for a query that a person typed.
    *
-   * @throws ProblemException when there is none, or when two are meant
+   * @throws ProblemException if no job or two jobs match
    */
   public static JobState find(ClusterState state, String typed) {
     JobState byId = byId(state, typed);
@@ -49,23 +50,24 @@ public final class JobLookup {
   }
 
   /**
-   * For a program's question: it took the number from a list of jobs, and must not fail when
-   * somebody gives another job that name.
+   * Returns the job for a program's query, and prefers the id to the name. The program took the id
+   * from a list of jobs, and must not fail when another job is given that number as its name.
    */
   static JobState findIdFirst(ClusterState state, String typed) {
     JobState byId = byId(state, typed);
     return known(byId == null ? byName(state, typed) : byId, typed);
   }
 
-  /** The job that the path of a question names. */
+  /** Returns the job that the path of a query names. */
   public static JobState asked(ClusterState state, Call call) {
     String typed = call.segment(1);
     return call.fromPerson() ? find(state, typed) : findIdFirst(state, typed);
   }
 
   /**
-   * Of which operators the tasks are wanted: of all, of the one that the question names, or, for
-   * {@code -}, of none. A job may have 10,000 tasks, of which nobody sees most.
+   * Returns a filter for the operators whose tasks a query wants. The parameter {@code operator}
+   * selects one operator, or none if it is {@code -}. Without it, all are selected. The filter
+   * matters because a job may have 10,000 tasks.
    */
   public static Predicate<OperatorNode> operators(Call call, JobGraph graph) {
     String id = call.query().get("operator");
@@ -78,7 +80,7 @@ public final class JobLookup {
     return node -> node.id().equals(id);
   }
 
-  /** Whether the job was found by its name. */
+  /** Returns whether the job was found by its name. */
   public static boolean isName(String typed, JobState found) {
     return typed.equals(found.spec().name()) || typed.startsWith(NAME);
   }
@@ -90,7 +92,7 @@ public final class JobLookup {
     return found;
   }
 
-  /** A number of 1 or more, or a 400 that names the field. */
+  /** Parses a number that is at least 1, or fails with status 400 and the field's name. */
   public static long positive(String field, String text) {
     try {
       long number = Long.parseLong(text);
@@ -98,7 +100,7 @@ public final class JobLookup {
         return number;
       }
     } catch (NumberFormatException e) {
-      // the same answer as for a negative number
+      // fall through to the same error as for a negative number
     }
     throw Body.wrong(field, "should be a number of 1 or more, is '" + text + "'");
   }

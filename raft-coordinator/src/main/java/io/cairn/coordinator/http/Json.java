@@ -22,9 +22,15 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A view that has been written: an answer, or a part of others. Immutable, for any thread. */
+/**
+ * A value that is already serialized as JSON. It can be a whole answer, or be embedded in another
+ * value. This class is immutable.
+ */
 public final class Json implements JsonSerializable {
-  /** Of records that are not this package's it is said here what is left out. */
+  /**
+   * The JSON writer. It configures here which fields to omit for records of other packages, which
+   * have no Jackson annotations.
+   */
   private static final ObjectMapper WRITER =
       JsonMapper.builder()
           .withConfigOverride(OperatorNode.class, without(Include.NON_DEFAULT))
@@ -36,7 +42,7 @@ public final class Json implements JsonSerializable {
 
   private final byte[] bytes;
 
-  /** Made when it is first part of another. */
+  /** The text for embedding. It is created on first use. */
   private volatile @Nullable SerializedString part;
 
   private Json(byte[] bytes) {
@@ -55,7 +61,7 @@ public final class Json implements JsonSerializable {
     }
   }
 
-  /** In UTF-8. */
+  /** Returns the JSON in UTF-8. */
   ByteBuffer bytes() {
     return ByteBuffer.wrap(bytes).asReadOnlyBuffer();
   }

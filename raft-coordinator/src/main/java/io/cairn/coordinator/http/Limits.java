@@ -3,56 +3,73 @@ package io.cairn.coordinator.http;
 import io.cairn.coordinator.replication.ReplicatedState;
 import java.time.Duration;
 
-/** The bounds of the HTTP interface. */
+/** The size and time limits of the HTTP interface. */
 public final class Limits {
-  /** A job of 10,000 tasks is described in far less. */
+  /** The largest JSON body. The description of a job with 10,000 tasks is far smaller. */
   public static final int MAX_JSON_BYTES = 1 << 20;
 
-  /** A job's jar with all that it brings. */
+  /** The largest jar of a job, including its dependencies. */
   public static final long MAX_JAR_BYTES = 256L << 20;
 
-  /** Within this every answer that needs consensus is there, be it an error. */
+  /** The time within which a request that needs consensus is answered, if only with an error. */
   public static final Duration CONSENSUS = Duration.ofMillis(2900);
 
-  /** For work that depends on what is in the blob store: a backstop, as its own limits end it. */
+  /**
+   * The time limit for work whose length depends on the blob store's content. It is only a
+   * backstop, because such work has its own limits.
+   */
   public static final Duration WORK = Duration.ofMinutes(30);
 
-  /** Threads that write jars to the blob store, and as many that fetch them from others. */
+  /**
+   * The number of threads that write uploaded jars. As many again fetch jars from other clusters'
+   * stores.
+   */
   public static final int JAR_THREADS = 2;
 
-  /** Each has a file open in the blob store, for which HDFS buffers up to 5 MiB. */
+  /**
+   * The most concurrent jar uploads. Each has an open file in the blob store, for which HDFS
+   * buffers up to 5 MiB.
+   */
   public static final int JARS_COMING = 16;
 
-  /** Less than this, 1 KiB/s, within {@link #JAR_SPEED_OVER} is no progress. */
+  /**
+   * An upload fails if fewer bytes than this arrive within {@link #JAR_SPEED_OVER}. That is 1
+   * KiB/s.
+   */
   public static final int LEAST_JAR_BYTES = 60 << 10;
 
   public static final Duration JAR_SPEED_OVER = Duration.ofSeconds(60);
 
-  /** Most rows of a list in one answer. */
+  /** The most rows of a list in one answer. */
   public static final int MAX_ROWS = 1000;
 
   private static final int PATIENCES = 3;
 
-  /** People are to know within 10 s, with what the command itself takes. */
+  /**
+   * The longest extension of a health check. Users should have the result within 10 s, including
+   * the CLI's own time.
+   */
   private static final Duration MOST_LONGER = Duration.ofSeconds(3);
 
   private Limits() {}
 
-  /** The same where the processors are so busy that an election takes longer. */
+  /**
+   * Returns {@link #CONSENSUS}, extended if the machines are so busy that elections take longer.
+   */
   public static Duration consensus(ReplicatedState replica) {
     return CONSENSUS.plus(longer(replica));
   }
 
   /**
-   * The same for whoever asks how the cluster is: where nothing was agreed on for so long, that is
-   * the answer.
+   * Returns the time limit of a health check. Its extension is capped, because a cluster that
+   * cannot agree for so long is unhealthy anyway.
    */
   public static Duration judgement(ReplicatedState replica) {
     Duration longer = longer(replica);
     return CONSENSUS.plus(longer.compareTo(MOST_LONGER) < 0 ? longer : MOST_LONGER);
   }
 
-  /** So much longer than usual an answer may take now. */
+  /** Returns how much longer than usual an answer may take at present. */
   public static Duration longer(ReplicatedState replica) {
     return replica.lateness().extra().multipliedBy(PATIENCES);
   }

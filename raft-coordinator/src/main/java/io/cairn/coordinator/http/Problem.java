@@ -3,13 +3,13 @@ package io.cairn.coordinator.http;
 import org.eclipse.jetty.http.HttpStatus;
 
 /**
- * An error as RFC 9457 wants it.
+ * An HTTP error in the format of RFC 9457.
  *
- * @param type {@code about:blank}: the title is that of the HTTP status
+ * @param type always {@code about:blank}, which means that the title is that of the HTTP status
  * @param title the HTTP status in words
  * @param status the HTTP status
  * @param detail what failed, with which value, and what to do; one line
- * @param code for programs; never changes its meaning
+ * @param code a stable identifier for programs, whose meaning never changes
  */
 public record Problem(String type, String title, int status, String detail, String code) {
   public static Problem of(int status, String code, String detail) {

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.http;
 
-/** A request that is answered with a {@link Problem}. */
+/** Thrown to answer a request with a {@link Problem}. */
 public final class ProblemException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -8,10 +8,10 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * An answer, ready to be written.
+ * An HTTP response that is ready to be written.
  *
- * @param contentType of the body
- * @param content of the body, in UTF-8; never changed
+ * @param contentType the content type of the body
+ * @param content the body in UTF-8, which is never changed
  */
 public record Reply(int status, String contentType, ByteBuffer content) {
   private static final String JSON_TYPE = "application/json";
@@ -20,7 +20,7 @@ public record Reply(int status, String contentType, ByteBuffer content) {
     this(status, contentType, UTF_8.encode(body));
   }
 
-  /** A position of the reader's own. */
+  /** Returns a read-only buffer with its own position. */
   @Override
   public ByteBuffer content() {
     return content.asReadOnlyBuffer();
@@ -30,17 +30,17 @@ public record Reply(int status, String contentType, ByteBuffer content) {
     return UTF_8.decode(content()).toString();
   }
 
-  /** 200 with a view as JSON. */
+  /** Returns status 200 with the view as JSON. */
   public static Reply ok(Object view) {
     return ok(Json.of(view));
   }
 
-  /** 200 with JSON that is there already. */
+  /** Returns status 200 with JSON that is already serialized. */
   public static Reply ok(Json json) {
     return new Reply(200, JSON_TYPE, json.bytes());
   }
 
-  /** 202: it goes on, and is to be asked for again. */
+  /** Returns status 202, which means that the work continues and the client should ask again. */
   public static Reply accepted(Object view) {
     return new Reply(202, JSON_TYPE, Json.of(view).bytes());
   }
@@ -49,7 +49,7 @@ public record Reply(int status, String contentType, ByteBuffer content) {
     return new Reply(problem.status(), "application/problem+json", Json.of(problem).bytes());
   }
 
-  /** Sends it; nobody is to keep it. */
+  /** Sends the response, and forbids caching it. */
   public void write(Response response, Callback callback) {
     response.setStatus(status);
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, contentType);

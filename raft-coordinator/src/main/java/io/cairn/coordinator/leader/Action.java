@@ -6,24 +6,29 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.List;
 
-/** One thing the leader should do. Each may be done twice, or by a leader that is no longer one. */
+/**
+ * One thing that the leader should do. Every action is safe to repeat, even by a coordinator that
+ * is no longer the leader.
+ */
 public sealed interface Action {
-  /** What it is about. */
+  /** Returns the key that identifies the action. */
   ActionKey key();
 
-  /** Puts an event into the log. */
+  /** Proposes an event to the log. */
   record Propose(ActionKey key, Event event) implements Action {}
 
-  /** Lets the state's elapsed time move: an entry without events. */
+  /** Advances the state's elapsed time with a log entry that has no events. */
   record Tick(ActionKey key) implements Action {}
 
-  /** Writes the pending metadata of a COMMITTING checkpoint, then says so in the log. */
+  /** Writes the pending metadata of a COMMITTING checkpoint, and then records that in the log. */
   record WritePending(ActionKey key, JobId job, CheckpointId checkpoint) implements Action {}
 
   /** Renames the pending metadata of a COMPLETED checkpoint. */
   record Publish(ActionKey key, JobId job, CheckpointId checkpoint) implements Action {}
 
-  /** Deletes what the log has condemned: metadata first, then segments; then says so in the log. */
+  /**
+   * Deletes condemned files, the metadata before the segments, and then records that in the log.
+   */
   record Delete(
       ActionKey key, JobId job, List<CheckpointId> checkpoints, List<SegmentPath> segments)
       implements Action {
@@ -34,10 +39,13 @@ public sealed interface Action {
     }
   }
 
-  /** Gives leadership to another coordinator, which may hear the agents that this one does not. */
+  /**
+   * Transfers the leadership to another coordinator, which may be able to reach the agents that
+   * this one cannot.
+   */
   record HandOver(ActionKey key) implements Action {}
 
-  /** Handles each case. */
+  /** Calls the method of {@code cases} that handles this kind of action. */
   default <R> R match(Cases<R> cases) {
     if (this instanceof Propose propose) {
       return cases.propose(propose);
@@ -54,9 +62,9 @@ public sealed interface Action {
   }
 
   /**
-   * One method per case: forgetting one does not compile.
+   * Has one method for each kind of action, so that a forgotten kind is a compile error.
    *
-   * @param <R> result
+   * @param <R> the type of the result
    */
   interface Cases<R> {
     /** See {@link Propose}. */

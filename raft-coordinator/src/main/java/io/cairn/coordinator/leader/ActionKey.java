@@ -9,14 +9,14 @@ import java.util.regex.Pattern;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * What an action is about. At most one action of a key is under way, and failures are counted by
- * it.
+ * Identifies an action. At most one action per key runs at a time, and failures are counted per
+ * key.
  *
- * @param kind what is done
- * @param subject to what: a job, a checkpoint of a job, an agent; as text
+ * @param kind the kind of action
+ * @param subject the job, checkpoint or agent that the action concerns, as text
  */
 public record ActionKey(Kind kind, String subject) {
-  /** What the leader can do. */
+  /** The kinds of actions. */
   public enum Kind {
     REQUEST,
     ABORT,
@@ -47,7 +47,7 @@ public record ActionKey(Kind kind, String subject) {
     return new ActionKey(kind, agent.value());
   }
 
-  /** A line of the log that says, in fields too, which job and checkpoint this is about. */
+  /** Adds the action's job and checkpoint to a log line as structured fields. */
   LoggingEventBuilder about(LoggingEventBuilder line) {
     Matcher named = JOB.matcher(subject);
     if (!named.matches()) {

@@ -12,33 +12,35 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * When each run of an agent was last heard, and whether it has a session now: memory of this
- * process, never replicated. The session server writes it, the leader's loop reads it.
+ * Records when each agent last sent a message, and whether it has a session. This information is
+ * local to the process and never replicated. The session server writes it, and the leader's loop
+ * reads it.
  *
- * <p>Thread-safe; holds one row per agent id.
+ * <p>This class is thread-safe. It holds one row per agent id.
  */
 public final class AgentLiveness {
   /**
-   * The last word of a run of an agent.
+   * The last contact with an agent.
    *
-   * @param incarnation which run
-   * @param nanos when, by the monotonic clock
+   * @param incarnation the agent's incarnation
+   * @param nanos the time of its last message, by the monotonic clock
    * @param connected whether its session is open
    */
   public record Heard(Incarnation incarnation, long nanos, boolean connected) {}
 
   /**
-   * What the last heartbeat of a run says of its agent.
+   * The status of an agent according to its last heartbeat.
    *
-   * @param stuckTasks slots held by user code that does not end, though its attempt is over
-   * @param diskFull whether its disk is full, or was lately
+   * @param stuckTasks the number of slots held by user code that keeps running although its attempt
+   *     is over
+   * @param diskFull whether its disk is full or was full recently
    * @param kept the snapshots on its disk
    */
   public record Said(int stuckTasks, boolean diskFull, KeptSnapshots kept) {
     static final Said NOTHING = new Said(0, false, KeptSnapshots.NONE);
   }
 
-  /** What a run of an agent can read. */
+  /** The newest format level that an incarnation of an agent can read. */
   private record Known(Incarnation incarnation, int format) {}
 
   private final Map<AgentId, Known> formats = new ConcurrentHashMap<>();
@@ -46,20 +48,29 @@ public final class AgentLiveness {
   private final LongSupplier nanoClock;
   private final Map<AgentId, Heard> rows = new ConcurrentHashMap<>();
 
-  /** From one message of an agent to its next. */
+  /** Measures the gaps between the messages of agents. */
   private final Patience pauses = new Patience(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
-  /** {@code nanoClock}: a monotonic clock, as {@link System#nanoTime()}. */
+  /**
+   * Creates an empty instance. {@code nanoClock} is a monotonic clock such as {@link
+   * System#nanoTime()}.
+   */
   public AgentLiveness(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
   }
 
-  /** Agents that have not been heard yet are taken to be as slow as this process at its start. */
+  /**
+   * Assumes that agents which have not been measured yet are as slow as this process was at its
+   * start.
+   */
   public void startedSlower(double times) {
     pauses.startedSlower(times, nanoClock.getAsLong());
   }
 
-  /** A message of this run of the agent came. Messages of an older run do not count. */
+  /**
+   * Records a message from this incarnation of the agent. Messages from an older incarnation are
+   * ignored.
+   */
   public void heard(AgentId agent, Incarnation incarnation) {
     long now = nanoClock.getAsLong();
     Heard last = rows.get(agent);
@@ -69,12 +80,15 @@ public final class AgentLiveness {
     put(agent, new Heard(incarnation, now, true));
   }
 
-  /** How long agents that live may be silent, as it was lately; at least a second. */
+  /**
+   * Returns how long a healthy agent may go without a message, judging by the recent gaps. The
+   * result is at least one second.
+   */
   public long silenceMillis() {
     return TimeUnit.NANOSECONDS.toMillis(pauses.nanos(nanoClock.getAsLong()));
   }
 
-  /** A heartbeat of this run came. */
+  /** Records the status from a heartbeat of this incarnation. */
   public void says(AgentId agent, Incarnation incarnation, Said said) {
     words.put(agent, Map.entry(incarnation, said));
   }
@@ -84,12 +98,15 @@ public final class AgentLiveness {
     return last != null && last.getKey().equals(incarnation) ? last.getValue() : Said.NOTHING;
   }
 
-  /** The newest format level that the run knows, as it said when its session began. */
+  /** Records the newest format level that the incarnation announced when its session began. */
   public void knows(AgentId agent, Incarnation incarnation, int format) {
     formats.put(agent, new Known(incarnation, format));
   }
 
-  /** As in {@link #knows}; empty when this process has not had a session with the run. */
+  /**
+   * Returns the level that {@link #knows} recorded, or an empty result if this process has had no
+   * session with the incarnation.
+   */
   public OptionalInt format(AgentId agent, Incarnation incarnation) {
     Known known = formats.get(agent);
     return known != null && known.incarnation().equals(incarnation)
@@ -97,7 +114,7 @@ public final class AgentLiveness {
         : OptionalInt.empty();
   }
 
-  /** The run's session has ended; what it said before stays remembered. */
+  /** Records that the incarnation's session has ended. The time of its last message is kept. */
   public void disconnected(AgentId agent, Incarnation incarnation) {
     rows.computeIfPresent(
         agent,
@@ -107,7 +124,7 @@ public final class AgentLiveness {
                 : row);
   }
 
-  /** The last word of this run; empty when this process never heard it. */
+  /** Returns the last contact with this incarnation, or an empty result if there has been none. */
   public Optional<Heard> of(AgentId agent, Incarnation incarnation) {
     return Optional.ofNullable(rows.get(agent))
         .filter(row -> row.incarnation().equals(incarnation));

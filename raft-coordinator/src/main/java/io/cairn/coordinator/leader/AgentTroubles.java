@@ -7,16 +7,22 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.Set;
 
-/** What does not get on, as the agents' heartbeats say. Any thread may ask. */
+/**
+ * The upload errors and connection failures that agents report in their heartbeats. Any thread may
+ * call it.
+ */
 @FunctionalInterface
 public interface AgentTroubles {
-  /** Nothing is known. */
+  /** An instance that reports no problems. */
   AgentTroubles NONE = (job, checkpoint, task) -> "";
 
-  /** The error of this task's last try, of which there will be another; empty if there is none. */
+  /**
+   * Returns the error of the task's last upload, which the task will retry, or an empty string if
+   * there is none.
+   */
   String trouble(JobId job, CheckpointId checkpoint, int task);
 
-  /** The agents that this one cannot connect to. */
+  /** Returns the agents that this agent cannot connect to. */
   default Set<AgentId> unreachable(AgentState from, ClusterState state) {
     return Set.of();
   }

@@ -20,17 +20,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job that has no live attempt gets one, when its delay is over, nothing of it is COMMITTING, no
- * agent is in doubt, and there are slots enough.
+ * Plans the start of attempts. A job without a live attempt gets one when its restart delay is
+ * over, none of its checkpoints is COMMITTING, no agent is in doubt, and there are enough slots.
  *
- * <p>A job that is HELD, as files of its checkpoint are lost, gets one too when an agent comes back
- * whose disk has a copy.
+ * <p>An agent is in doubt if it is REGISTERED but this leader gets no messages from it. Within one
+ * lease it either comes back with its tasks' local state, or is declared lost.
  *
- * <p>An agent is in doubt when it is REGISTERED and this leader does not hear it: for at most a
- * lease it may yet come back, with its tasks' local state, or be declared lost.
+ * <p>A job that is HELD because files of its checkpoint are lost is restarted when an agent with a
+ * local copy comes back.
  */
 final class AttemptDuties {
-  /** A connection of an agent is no event of the log; so often it is looked for. */
+  /**
+   * How often to check whether an agent in doubt has connected. Polling is needed because a
+   * connection is not an event in the log.
+   */
   private static final long DOUBT_POLL_MILLIS = 50;
 
   private AttemptDuties() {}
@@ -69,8 +72,9 @@ final class AttemptDuties {
   }
 
   /**
-   * On a full disk, or on agents that do not reach each other, only where there is no other room or
-   * where copies are that the store lacks: the job would fail again and again.
+   * Places the job's tasks. It avoids agents with a full disk and agents that cannot reach each
+   * other, because the job would keep failing there. It uses them anyway if there is no other room,
+   * or if agents have local copies of the job's state.
    */
   private static Optional<List<Placement>> place(
       LeaderView view, JobState job, List<AgentState> present, boolean kept) {
@@ -87,7 +91,10 @@ final class AttemptDuties {
         .or(() -> TaskPlacement.place(job, chains, present, taken, task -> null));
   }
 
-  /** Without those that the most others are cut off from, until each of the rest reaches each. */
+  /**
+   * Returns agents that can all reach each other. It repeatedly removes the agent with the most
+   * failed connections.
+   */
   private static List<AgentState> linked(LeaderView view, List<AgentState> agents) {
     Map<AgentId, Set<AgentId>> cuts = new HashMap<>();
     for (AgentState from : agents) {
@@ -127,7 +134,7 @@ final class AttemptDuties {
     return worst;
   }
 
-  /** Whether some task would be where a copy of its state is, and was not so the last time. */
+  /** Returns whether the placement moves any task to an agent that has a copy of its state. */
   private static boolean hasNewCopy(LeaderView view, JobState job, List<Placement> placement) {
     AttemptState attempt = job.attempt();
     List<Placement> last = attempt == null ? List.of() : attempt.placement();

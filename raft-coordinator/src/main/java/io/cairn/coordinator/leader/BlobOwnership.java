@@ -11,19 +11,21 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file that says which cluster a blob store's root belongs to.
+ * Checks the file that says which cluster owns a blob store's root.
  *
- * <p>Two clusters that were configured with the same root would delete each other's checkpoints;
- * hence it is looked at before each finalising and each deletion. Thread-safe; blocks on the store.
- * Whoever gives a root to another cluster must stop the old one first.
+ * <p>Two clusters with the same root would delete each other's checkpoints. So the owner is checked
+ * before metadata is written and before files are deleted. An operator who gives a root to another
+ * cluster must stop the old cluster first.
+ *
+ * <p>This class is thread-safe, and its methods block on the store.
  */
 public final class BlobOwnership {
   /** See {@link StoreOwner}. */
   public static final String PATH = StoreOwner.PATH;
 
   /**
-   * For so long the answer is remembered. A file system may take longer than that between a look
-   * and what follows from it; and nobody but a person can give a root that has an owner another.
+   * How long the owner is cached. This adds little risk: a file system may itself take longer
+   * between a check and the following write, and only a person can change the owner of a root.
    */
   static final Duration REMEMBERED = Duration.ofSeconds(5);
 
@@ -32,10 +34,13 @@ public final class BlobOwnership {
   private final Duration remembered;
   private volatile @Nullable Found found;
 
-  /** What the file said, and when it was read. */
+  /** The owner in the file, and the time when the file was read. */
   private record Found(String owner, long nanos) {}
 
-  /** Reads the file at each check: for who comes seldom, or deletes what the log does not name. */
+  /**
+   * Creates an instance that reads the file at every check. It suits callers that check seldom, or
+   * that delete files which the log does not name.
+   */
   public BlobOwnership(BlobStore store) {
     this(store, System::nanoTime, Duration.ZERO);
   }
@@ -46,16 +51,19 @@ public final class BlobOwnership {
     this.remembered = remembered;
   }
 
-  /** Reads it once in {@link #REMEMBERED}: for who checks with each checkpoint. */
+  /**
+   * Creates an instance that caches the owner for {@link #REMEMBERED}. It suits callers that check
+   * at every checkpoint.
+   */
   static BlobOwnership remembering(BlobStore store, LongSupplier nanoClock) {
     return new BlobOwnership(store, nanoClock, REMEMBERED);
   }
 
   /**
-   * Claims the root when nobody has, and checks that it is this cluster's.
+   * Claims the root if it has no owner, and checks that it belongs to this cluster.
    *
-   * @throws ForeignStoreException when it is another's
-   * @throws IOException when that cannot be told now
+   * @throws ForeignStoreException if it belongs to another cluster
+   * @throws IOException if the owner cannot be determined now
    */
   public void check(String clusterId) throws IOException {
     long now = nanoClock.getAsLong();
@@ -79,14 +87,17 @@ public final class BlobOwnership {
     found = new Found(owner, now);
   }
 
-  /** Written aside and published without replacing, so that it is never seen in part. */
+  /**
+   * Writes the owner to a temporary file and publishes it without replacing, so that a partial file
+   * is never seen.
+   */
   private void claim(String clusterId) throws IOException {
     String aside = PATH + "-" + UUID.randomUUID();
     WholeFiles.write(store, aside, clusterId.getBytes(StandardCharsets.US_ASCII));
     try {
       store.publish(aside, PATH);
     } catch (FileAlreadyExistsException e) {
-      store.delete(aside); // another was faster; the caller reads who
+      store.delete(aside); // another coordinator was faster, and the caller reads the owner
     }
   }
 }

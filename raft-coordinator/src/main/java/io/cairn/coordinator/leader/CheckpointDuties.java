@@ -15,9 +15,12 @@ import io.cairn.coordinator.checkpoint.state.Pace;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import org.jspecify.annotations.Nullable;
 
-/** Checkpoints of one job: requested when due, given up when their budget is used up. */
+/**
+ * Plans the checkpoints of one job. It requests them when they are due, has their metadata written,
+ * and aborts them when they time out.
+ */
 final class CheckpointDuties {
-  /** One that was aborted is not asked for again at once, whatever the policy says. */
+  /** The least time before an aborted checkpoint is requested again, whatever the policy says. */
   static final long MIN_RETRY_MILLIS = 1_000;
 
   private CheckpointDuties() {}
@@ -50,7 +53,9 @@ final class CheckpointDuties {
     }
   }
 
-  /** The uploads of an attempt that is over were waited for long enough. */
+  /**
+   * Aborts a checkpoint that is being salvaged, once the time to wait for its uploads has run out.
+   */
   private static void endSalvage(Plan.Builder plan, JobState job, CheckpointState open) {
     if (plan.isDue(job.budget().notBeforeElapsedMillis())) {
       int missing = firstMissing(open);
@@ -69,7 +74,10 @@ final class CheckpointDuties {
     }
   }
 
-  /** With the word of the blob store, if it is what refuses. */
+  /**
+   * Returns the explanation of a timeout. It includes the blob store's error if an upload is
+   * failing.
+   */
   private static String detail(Plan.Builder plan, JobState job, CheckpointState open) {
     String acks = open.acks() + " of " + open.taskCount() + " tasks have acknowledged";
     for (int task = 0; task < open.taskCount(); task++) {
@@ -83,7 +91,7 @@ final class CheckpointDuties {
     return acks;
   }
 
-  /** The lowest task whose ack is missing. */
+  /** Returns the lowest task whose ack is missing. */
   private static int firstMissing(CheckpointState open) {
     for (int task = 0; task < open.taskCount(); task++) {
       if (!open.isAcked(task)) {
@@ -93,7 +101,10 @@ final class CheckpointDuties {
     return AbortCause.NO_TASK;
   }
 
-  /** A last one waits until nothing else is in progress: the job's end would abort it. */
+  /**
+   * Requests the checkpoint that is due, if any. A checkpoint that ends the attempt waits until no
+   * other is in progress, because the end would abort the others.
+   */
   private static void request(Plan.Builder plan, JobState job) {
     if (job.status() == JobStatus.RUNNING && job.scale().wish() != null) {
       if (job.unfinished().isEmpty()) {
@@ -125,7 +136,7 @@ final class CheckpointDuties {
     }
   }
 
-  /** After a savepoint that was aborted the job has gone on for long enough. */
+  /** Returns whether it is time to try a stop again after its savepoint was aborted. */
   private static boolean stopsAgain(Plan.Builder plan, JobState job) {
     JobSavepoints.Stop stop = job.savepoints().stop();
     return stop != null && plan.isDue(stop.notBeforeElapsedMillis());
@@ -163,7 +174,10 @@ final class CheckpointDuties {
     return Math.max(first, next);
   }
 
-  /** A SAVEPOINT happens beside the others and does not postpone them. */
+  /**
+   * Returns the newest checkpoint that is not a SAVEPOINT, because a savepoint does not postpone
+   * periodic checkpoints.
+   */
   private static @Nullable CheckpointState lastProgress(JobState job) {
     CheckpointState last = job.checkpoint(job.counters().lastCheckpoint());
     if (last == null || last.kind().isProgress()) {

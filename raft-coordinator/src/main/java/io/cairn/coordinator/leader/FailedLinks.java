@@ -14,15 +14,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Which agents cannot connect to which, as they say. Thread-safe; one row per agent. */
+/**
+ * Records which agents cannot connect to which others, according to their heartbeats. This class is
+ * thread-safe, and holds one row per agent.
+ */
 public final class FailedLinks {
   /**
-   * One that an agent has tried.
+   * A connection that an agent has tried and failed to open.
    *
-   * @param host of the other agent
-   * @param port of the other agent
-   * @param forMillis since it failed first
-   * @param lastMillis since it failed last
+   * @param host the other agent's host
+   * @param port the other agent's port
+   * @param forMillis the time since the first failure
+   * @param lastMillis the time since the last failure
    */
   public record Link(
       @Field(1) String host,
@@ -47,12 +50,15 @@ public final class FailedLinks {
     this.nanoClock = nanoClock;
   }
 
-  /** A session with it begins: it was not there before, and what failed then says nothing. */
+  /**
+   * Records that a session with an agent has begun. Earlier failures to reach that agent no longer
+   * count, because it was not running then.
+   */
   public void begins(AgentId agent) {
     begun.put(agent, nanoClock.getAsLong());
   }
 
-  /** The last word of a run of an agent counts. */
+  /** Replaces an agent's failed connections with those from its newest heartbeat. */
   public void put(AgentId agent, Incarnation incarnation, List<Link> links) {
     if (links.isEmpty()) {
       rows.remove(agent);
@@ -61,7 +67,7 @@ public final class FailedLinks {
     }
   }
 
-  /** Those from this agent to others that are here. */
+  /** Returns the failed connections from this agent to other registered agents. */
   public SortedMap<AgentId, Link> of(AgentState from, ClusterState state) {
     SortedMap<AgentId, Link> found = new TreeMap<>();
     Said said = rows.get(from.id());

@@ -8,11 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Files of one job: COMPLETED checkpoints are published, condemned files deleted. One publication
- * and one deletion per job at a time, so that no job takes every thread of the blob store's pools.
+ * Plans the work on one job's files: publishing completed checkpoints and deleting condemned files.
+ * Each job has at most one publication and one deletion at a time, so that no job takes all threads
+ * of the blob store's pools.
  */
 final class FileDuties {
-  /** With the next, keeps the FilesDeleted event below 64 KiB: 256 paths of at most 160 bytes. */
+  /**
+   * The most segments in one deletion. Together with the next limit, it keeps the event
+   * FilesDeleted below 64 KiB, as a path has at most 160 bytes.
+   */
   static final int MAX_SEGMENTS_AT_ONCE = 256;
 
   static final int MAX_CHECKPOINTS_AT_ONCE = 64;
@@ -44,7 +48,7 @@ final class FileDuties {
   private static void delete(Plan.Builder plan, JobState job) {
     List<CheckpointId> checkpoints = new ArrayList<>();
     for (CheckpointState checkpoint : job.discardable()) {
-      // What is still being written by this leader would come back after its deletion.
+      // A file that this leader is still writing would reappear after its deletion.
       boolean busy =
           isUnderWay(plan, ActionKey.Kind.WRITE_PENDING, job, checkpoint.id())
               || isUnderWay(plan, ActionKey.Kind.PUBLISH, job, checkpoint.id());

@@ -2,11 +2,14 @@ package io.cairn.coordinator.leader;
 
 import java.io.IOException;
 
-/** The blob store's root belongs to another cluster: nothing there may be finalised or deleted. */
+/**
+ * Thrown if the blob store's root belongs to another cluster. No metadata may be written and no
+ * file may be deleted there.
+ */
 public final class ForeignStoreException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /** Names both clusters and what to do. */
+  /** Creates an exception whose message names both clusters and the remedy. */
   public ForeignStoreException(String owner, String clusterId) {
     super(
         "the blob store's root belongs to cluster '"

@@ -10,27 +10,32 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The newest lines that agents have logged about each job. The leader's memory, for people to look
- * at; a new leader hears from each agent what that one has kept. Any thread.
+ * Holds the newest lines that agents have logged about each job, for users to read. The lines exist
+ * only in the leader's memory. A new leader receives the lines that each agent has kept. This class
+ * is thread-safe.
  */
 public final class JobLog {
   private static final int LINES_OF_JOB = 500;
 
-  /** Of all jobs together; the jobs that have been silent longest lose theirs first. */
+  /**
+   * The size limit for all jobs together. The jobs whose logs were used least recently lose their
+   * lines first.
+   */
   private static final int MAX_CHARACTERS = 16 << 20;
 
-  /** What a line costs beside its text. */
+  /** The overhead that is counted for each line in addition to its text. */
   private static final int LINE_COSTS = 100;
 
   private final Map<JobId, Deque<Line>> jobs = new LinkedHashMap<>(16, 0.75f, true);
   private long characters;
 
   /**
-   * A line.
+   * One log line.
    *
-   * @param task like {@code count/3}; empty: of none
-   * @param text may hold several lines, as a stack trace does
-   * @param leftOut so many of this agent came before it, and were too many
+   * @param task the task's name, such as {@code count/3}; empty if the line belongs to no task
+   * @param text the message, which may span several lines, as a stack trace does
+   * @param leftOut how many of this agent's lines were dropped just before this one, because there
+   *     were too many
    */
   public record Line(
       long atMillis, String agent, String task, String level, String text, long leftOut) {
@@ -39,7 +44,7 @@ public final class JobLog {
     }
   }
 
-  /** An agent has told a line. */
+  /** Adds a line that an agent has reported. */
   public synchronized void add(JobId job, Line line) {
     Deque<Line> lines = jobs.computeIfAbsent(job, any -> new ArrayDeque<>());
     lines.add(line);
@@ -59,7 +64,7 @@ public final class JobLog {
     }
   }
 
-  /** The newest lines of a job, by their time, the oldest first. */
+  /** Returns the newest lines of a job, sorted by time with the oldest first. */
   public synchronized List<Line> newest(JobId job, int limit) {
     List<Line> all =
         jobs.getOrDefault(job, new ArrayDeque<>()).stream()

@@ -14,21 +14,26 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Questions of people who have a job's jar, and want to know what it defines. An agent finds out,
- * as it does before a deployment: code of users never runs in a coordinator. Each question is with
- * one agent at a time, and with the next when that one is silent. The leader's memory; any thread.
+ * Holds the open questions of users who want to know which job a jar defines. An agent answers each
+ * question by loading the jar, because user code never runs in a coordinator. A question is sent to
+ * one agent at a time, and to the next one if no answer comes. The questions exist only in the
+ * leader's memory. This class is thread-safe.
  */
 public final class JobPlans {
-  /** Open at the same time: people ask, and wait for the answer. */
+  /** The most open questions. Each belongs to a user who is waiting for the answer. */
   static final int MOST = 16;
 
-  /** A jar is fetched and loaded in far less; an agent of an older release never answers. */
+  /**
+   * How long one agent has to answer. Fetching and loading a jar takes far less, but an agent of an
+   * older release never answers.
+   */
   static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(6);
 
   /**
-   * What an agent is to find out.
+   * A question for an agent.
    *
-   * @param entryClass empty: which there are
+   * @param entryClass the class that defines the job; if it is empty, the agent lists the jar's
+   *     entry classes
    */
   public record Question(
       @Field(1) long number,
@@ -37,11 +42,12 @@ public final class JobPlans {
       @Field(4) SortedMap<String, String> arguments) {}
 
   /**
-   * What it has found.
+   * An agent's answer.
    *
-   * @param entryClasses where none was named
-   * @param graph as JSON, not checked yet; empty with a refusal, and where no class was named
-   * @param refusal why the job cannot be defined; else empty
+   * @param entryClasses the jar's entry classes, if the question named none
+   * @param graph the job's graph as JSON, not yet validated; empty if the question named no class
+   *     or was refused
+   * @param refusal why the job cannot be defined; empty if it can
    */
   public record Answer(
       @Field(2) List<String> entryClasses, @Field(6) String graph, @Field(4) String refusal) {}
@@ -61,12 +67,15 @@ public final class JobPlans {
   private final TreeMap<Long, Open> open = new TreeMap<>();
   private long last;
 
-  /** {@code nanoClock}: a monotonic one. */
+  /** Creates an empty instance. {@code nanoClock} is a monotonic clock. */
   public JobPlans(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
   }
 
-  /** Empty when too many are open. Whoever gives up cancels the future. */
+  /**
+   * Adds a question, or returns an empty result if too many are open. A caller that stops waiting
+   * must cancel the future.
+   */
   public synchronized Optional<CompletableFuture<Answer>> ask(
       String jarSha256, String entryClass, Map<String, String> arguments) {
     open.values().removeIf(each -> each.answer.isDone());
@@ -79,7 +88,10 @@ public final class JobPlans {
     return Optional.of(asked.answer);
   }
 
-  /** What this agent is to be asked now; it will not be asked the same again before others were. */
+  /**
+   * Returns the questions to send to this agent now. An agent gets the same question again only
+   * after another agent has had it.
+   */
   public synchronized List<Question> next(AgentId agent) {
     long now = nanoClock.getAsLong();
     List<Question> questions = new ArrayList<>();
@@ -94,7 +106,7 @@ public final class JobPlans {
     return questions;
   }
 
-  /** The first answer counts. */
+  /** Completes a question. Only the first answer counts. */
   public void answered(long number, Answer answer) {
     Open asked;
     synchronized (this) {

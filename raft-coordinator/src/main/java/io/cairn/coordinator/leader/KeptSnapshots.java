@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Of which tasks an agent's disk has the newest completed snapshot, as its heartbeat says; of jobs
- * that do not run. Immutable.
+ * The tasks whose newest completed snapshot is on an agent's disk, according to its heartbeat. It
+ * covers only jobs that are not running. This class is immutable.
  */
 public record KeptSnapshots(Map<JobId, Of> jobs) {
-  /** Nothing is known. */
+  /** The value for an agent that has reported no snapshots. */
   public static final KeptSnapshots NONE = new KeptSnapshots(Map.of());
 
-  /** Of one job. */
+  /** The local snapshots of one job. */
   public record Of(CheckpointId checkpoint, Set<Integer> tasks) {
     /** Copies the tasks. */
     public Of {

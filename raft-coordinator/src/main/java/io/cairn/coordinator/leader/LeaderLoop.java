@@ -12,13 +12,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's loop: whenever something was applied, ended or is due, it takes a {@link #turn}, and
- * while this coordinator leads, asks the {@link Reconciler} what should be going on. Runs on every
- * coordinator, idle unless it leads.
+ * The leader's main loop. It takes a {@link #turn} whenever an entry was applied, an action has
+ * ended or a timer is due. In each turn it asks the {@link Reconciler} what to do. The loop runs on
+ * every coordinator, but is idle unless that coordinator is the leader.
  *
- * <p>One thread takes the turns: one of its own after {@link #start}, or the caller's, as in a
- * simulation. Others only post to its mailbox. It never blocks on the log or the blob store, so
- * that a timeout fires while the store hangs.
+ * <p>One thread takes all turns. That is the loop's own thread after {@link #start}, or the
+ * caller's thread in a simulation. Other threads only post to its mailbox. The loop never blocks on
+ * the log or the blob store, so timeouts still fire while the store hangs.
  */
 public final class LeaderLoop implements AutoCloseable {
   private static final long STOP_MILLIS = 2_000;
@@ -40,11 +40,11 @@ public final class LeaderLoop implements AutoCloseable {
   record Latest(ClusterState state, long nanos) {}
 
   /**
-   * Makes a loop that neither listens nor runs yet.
+   * Creates a loop that is not subscribed or running yet.
    *
-   * @param store is the caller's to close, after this
-   * @param threads where the store is worked on; closed with this
-   * @param nanoClock monotonic
+   * @param store the blob store, which the caller must close after this loop
+   * @param threads the threads for work on the store; they are closed with this loop
+   * @param nanoClock a monotonic clock
    */
   public LeaderLoop(
       ReplicatedState replicated,
@@ -62,15 +62,17 @@ public final class LeaderLoop implements AutoCloseable {
     this.latest = new Latest(replicated.state(), nanoClock.getAsLong());
   }
 
-  /** Whom to ask why uploads do not get on; before the start. */
+  /**
+   * Sets the source of upload errors and connection failures. It must be called before the start.
+   */
   public void ask(AgentTroubles known) {
     troubles = known;
   }
 
   /**
-   * Listens, and takes turns on a thread of its own; once.
+   * Subscribes to the replica and starts the loop's thread. It may be called only once.
    *
-   * @param faults told when a turn fails: a leader whose loop has ended would lead and do nothing
+   * @param faults is told if a turn throws, because a leader without its loop would do nothing
    */
   public void start(FaultHandler faults) {
     listenToState();
@@ -80,7 +82,7 @@ public final class LeaderLoop implements AutoCloseable {
     listenToLeadership();
   }
 
-  /** Subscribes to the state; once. */
+  /** Subscribes to the state. It may be called only once. */
   public void listenToState() {
     replicated.subscribe(
         new AppliedListener() {
@@ -100,7 +102,9 @@ public final class LeaderLoop implements AutoCloseable {
     applied(replicated.state());
   }
 
-  /** Subscribes to the leadership; once, after {@link #listenToState}. */
+  /**
+   * Subscribes to changes of leadership. It may be called only once, after {@link #listenToState}.
+   */
   public void listenToLeadership() {
     replicated.subscribe(
         new LeadershipListener() {
@@ -117,21 +121,24 @@ public final class LeaderLoop implements AutoCloseable {
   }
 
   /**
-   * Waits for news, at most so long, and acts on them.
+   * Waits up to {@code waitMillis} for something to happen, and then acts on it.
    *
-   * @return milliseconds after which another turn is due even without news
+   * @return the milliseconds after which the next turn is due even if nothing happens
    */
   public long turn(long waitMillis) throws InterruptedException {
     mailbox.take(TimeUnit.MILLISECONDS.toNanos(waitMillis)).forEach(Runnable::run);
     return leading == null ? Plan.MAX_WAKE_MILLIS : leading.step(latest);
   }
 
-  /** Whether a turn would begin at once. */
+  /** Returns whether a turn would begin without waiting. */
   public boolean hasNews() {
     return mailbox.isFilled();
   }
 
-  /** Stops the thread and the work on the blob store; waits two seconds at most. Idempotent. */
+  /**
+   * Stops the thread and the work on the blob store. It waits at most two seconds, and may be
+   * called repeatedly.
+   */
   @Override
   public void close() {
     closed = true;
@@ -154,7 +161,8 @@ public final class LeaderLoop implements AutoCloseable {
       while (!closed) {
         waitMillis = turn(waitMillis);
       }
-    } catch (InterruptedException | RuntimeException | Error broken) { // nobody interrupts it
+      // no code interrupts this thread
+    } catch (InterruptedException | RuntimeException | Error broken) {
       faults.halt("the leader's loop failed: " + broken, broken);
     }
   }

@@ -9,12 +9,12 @@ import org.pcollections.PMap;
 import org.pcollections.PSet;
 
 /**
- * What a leader knows beside the state, and forgets with its leadership. Losing it costs repeated
- * work, never correctness. Immutable.
+ * What a leader remembers in addition to the replicated state. It is forgotten when the leadership
+ * ends. Losing it only causes repeated work, and never a wrong result. This class is immutable.
  *
- * @param underWay actions that were begun and have not ended
- * @param failures actions that failed and are to be tried again later
- * @param published COMPLETED checkpoints whose `_metadata` is known to be there
+ * @param underWay the actions that have begun and not ended
+ * @param failures the actions that failed and will be retried
+ * @param published the completed checkpoints whose {@code _metadata} file is known to exist
  */
 record LeaderMemory(
     PSet<ActionKey> underWay, PMap<ActionKey, Retry> failures, PSet<Cut> published) {
@@ -30,13 +30,13 @@ record LeaderMemory(
   /**
    * A failed action.
    *
-   * @param times in a row
-   * @param notBeforeMillis by the leader's clock
-   * @param why of the last time
+   * @param times how often it has failed in a row
+   * @param notBeforeMillis the earliest time of the retry, by the leader's monotonic clock
+   * @param why the reason for the last failure
    */
   record Retry(int times, long notBeforeMillis, String why) {}
 
-  /** Neither under way nor waiting after a failure. */
+  /** Returns whether the action is neither running nor waiting for its retry. */
   boolean isFree(ActionKey key, long nowMillis) {
     Retry retry = failures.get(key);
     return !underWay.contains(key) && (retry == null || retry.notBeforeMillis() <= nowMillis);
@@ -50,7 +50,7 @@ record LeaderMemory(
     return new LeaderMemory(underWay.minus(key), failures.minus(key), published);
   }
 
-  /** Tried again after 100 ms, twice as long each time, 6.4 s at most. */
+  /** Records a failure. The first retry comes after 100 ms, and the delay doubles up to 6.4 s. */
   LeaderMemory failed(ActionKey key, long nowMillis, String why) {
     Retry last = failures.get(key);
     int times = last == null ? 1 : last.times() + 1;
@@ -65,7 +65,9 @@ record LeaderMemory(
     return new LeaderMemory(underWay, failures, published.plus(new Cut(job, checkpoint)));
   }
 
-  /** Forgets publications of checkpoints that are retained no longer, so that memory is bounded. */
+  /**
+   * Forgets the published checkpoints that are no longer retained, so that the set stays bounded.
+   */
   LeaderMemory keepPublished(BiPredicate<JobId, CheckpointId> retained) {
     PSet<Cut> kept = published;
     for (Cut cut : published) {
@@ -76,7 +78,7 @@ record LeaderMemory(
     return new LeaderMemory(underWay, failures, kept);
   }
 
-  /** Forgets failures that were due long ago: what they were about is no longer to be done. */
+  /** Forgets failures whose retry was due long ago, because those actions are no longer needed. */
   LeaderMemory withoutOldFailures(long nowMillis) {
     PMap<ActionKey, Retry> kept = failures;
     for (var failure : failures.entrySet()) {

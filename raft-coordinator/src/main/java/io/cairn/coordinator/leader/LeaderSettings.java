@@ -1,22 +1,22 @@
 package io.cairn.coordinator.leader;
 
 /**
- * What of the configuration concerns the leader.
+ * The part of the configuration that the leader uses.
  *
- * @param leaseMillis how long an agent may be silent, at least; must exceed an election plus
- *     reconnection
- * @param longestLeaseMillis at most, where agents are heard late; see {@link
- *     io.cairn.process.Patience}
+ * @param leaseMillis the least time without a message before an agent is declared lost; it must
+ *     exceed an election plus a reconnection
+ * @param longestLeaseMillis the most that the lease is extended to when messages arrive late; see
+ *     {@link io.cairn.process.Patience}
  */
 public record LeaderSettings(long leaseMillis, long longestLeaseMillis) {
-  /** Checks the range: 100 ms or more. */
+  /** Checks that the lease is at least 100 ms. */
   public LeaderSettings {
     if (leaseMillis < 100) {
       throw new IllegalArgumentException("agentLeaseMillis must be at least 100: " + leaseMillis);
     }
   }
 
-  /** With a lease that is not measured. */
+  /** Creates settings with a fixed lease. */
   public LeaderSettings(long leaseMillis) {
     this(leaseMillis, leaseMillis);
   }

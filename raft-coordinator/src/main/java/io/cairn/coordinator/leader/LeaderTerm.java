@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One leadership: its memory, and the actions it has begun. Owned by the leader's thread; what ends
- * elsewhere is posted to it, and ignored when this leadership is over.
+ * One term of leadership, with its memory and its running actions. Only the leader's thread may use
+ * this class. Results from other threads are posted to that thread, and are ignored once the term
+ * is over.
  */
 final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>> {
   private static final Logger log = LoggerFactory.getLogger(LeaderTerm.class);
@@ -53,12 +54,15 @@ final class LeaderTerm implements Action.Cases<CompletableFuture<List<Outcome>>>
     return term;
   }
 
-  /** This leadership is over. */
+  /** Ends this term. */
   void stop() {
     stopped = true;
   }
 
-  /** Begins what should be going on; how long to wait at most before the next step, in millis. */
+  /**
+   * Begins all actions that are due. Returns the longest wait before the next step, in
+   * milliseconds.
+   */
   long step(LeaderLoop.Latest latest) {
     keepHouse(latest.state());
     LeaderView view = views.look(latest, transfers.mayTry());

@@ -13,16 +13,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the leader sees at one moment.
+ * A snapshot of everything that the leader's decisions depend on.
  *
  * @param state the replicated state
- * @param sinceBatchMillis monotonic time since the last batch was applied here, or since readiness
- * @param nowMillis a monotonic clock of this leader, for its own retries
- * @param agents every REGISTERED agent, as this leader hears it
- * @param leaseMillis how long an agent may be silent
- * @param graceMillis for how much longer this leader, being new, declares no agent lost
- * @param mayHandOver whether giving leadership away makes sense; not when this was tried lately
- * @param troubles of the uploads under way
+ * @param sinceBatchMillis the monotonic time since the last batch was applied here, or since this
+ *     leader became ready
+ * @param nowMillis this leader's monotonic clock, which times its retries
+ * @param agents the contact with every REGISTERED agent
+ * @param leaseMillis how long an agent may go without a message
+ * @param graceMillis how much longer this new leader refrains from declaring agents lost
+ * @param mayHandOver whether the leadership may be transferred; false if that was tried recently
+ * @param troubles the upload errors and connection failures that agents report
  */
 record LeaderView(
     ClusterState state,
@@ -35,11 +36,12 @@ record LeaderView(
     AgentTroubles troubles) {
 
   /**
-   * One agent.
+   * The leader's contact with one agent.
    *
    * @param connected whether it has a session
-   * @param silentMillis since its last message or this leader's readiness, whichever is later
-   * @param said by its last heartbeat
+   * @param silentMillis the time since its last message, or since this leader became ready if that
+   *     is later
+   * @param said the status from its last heartbeat
    */
   record Seen(boolean connected, long silentMillis, AgentLiveness.Said said) {
     static final Seen NEVER = new Seen(false, 0);
@@ -53,7 +55,7 @@ record LeaderView(
     agents = Map.copyOf(agents);
   }
 
-  /** The cluster's elapsed time now, as far as the leader can tell. */
+  /** Returns the leader's estimate of the cluster's current elapsed time. */
   long elapsedMillis() {
     return state.elapsedMillis() + sinceBatchMillis;
   }
@@ -62,7 +64,10 @@ record LeaderView(
     return agents.getOrDefault(agent.id(), Seen.NEVER);
   }
 
-  /** Slots per agent that are taken, but for those of a job; those of stuck tasks are its too. */
+  /**
+   * Returns the taken slots per agent, without those of one job. Slots held by stuck user code
+   * count as taken, even if that code belongs to this job.
+   */
   Map<AgentId, Integer> takenExcept(JobId job) {
     SortedMap<AgentId, Integer> taken = new TreeMap<>(Slots.usedExcept(state, job));
     agents.forEach(
@@ -74,19 +79,22 @@ record LeaderView(
     return taken;
   }
 
-  /** Whether some agent says that it has a snapshot of the job. */
+  /** Returns whether any agent reports a local snapshot of the job. */
   boolean isKept(JobState job) {
     return agents.values().stream()
         .anyMatch(seen -> seen.said().kept().jobs().containsKey(job.id()));
   }
 
-  /** Whether this agent says that it has the task's state as of the newest completed checkpoint. */
+  /**
+   * Returns whether this agent reports a local copy of the task's state from the newest completed
+   * checkpoint.
+   */
   boolean keeps(JobState job, AgentId agent, int task) {
     Seen seen = agents.getOrDefault(agent, Seen.NEVER);
     return seen.said().kept().has(job.id(), job.newestCompleted(), task);
   }
 
-  /** The first of them that has it; null: none. */
+  /** Returns the first of the agents that has such a copy, or null if there is none. */
   @Nullable AgentId keeper(JobState job, List<AgentState> among, int task) {
     for (AgentState agent : among) {
       if (keeps(job, agent.id(), task)) {
@@ -96,12 +104,12 @@ record LeaderView(
     return null;
   }
 
-  /** Within its lease. */
+  /** Returns whether the agent has sent a message within its lease. */
   boolean isHeard(AgentState agent) {
     return seen(agent).silentMillis() < leaseMillis;
   }
 
-  /** Within its lease, with a session, and not silent for so long that it is in doubt. */
+  /** Returns whether the agent has a session and has sent a message within half its lease. */
   boolean isPresent(AgentState agent) {
     Seen seen = seen(agent);
     return seen.connected() && seen.silentMillis() <= leaseMillis / 2;

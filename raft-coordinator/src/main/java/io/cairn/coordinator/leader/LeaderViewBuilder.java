@@ -15,18 +15,25 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Turns clocks and the agents' last words into a {@link LeaderView}. Made at readiness: what came
- * before counts for nothing, so no agent is blamed for the time without a leader; nor for a time in
- * which this process stood still, or before its registration. Owned by the leader's thread.
+ * Builds a {@link LeaderView} from the clocks and the agents' heartbeats. An instance is created
+ * when the leader becomes ready.
+ *
+ * <p>An agent's lease runs only while this leader could have received its messages. It does not run
+ * before the leader was ready, while this process was paused, or before the agent registered. Only
+ * the leader's thread may use this class.
  */
 final class LeaderViewBuilder {
   /**
-   * Turns come at least every {@link Plan#MAX_WAKE_MILLIS}; when none came for so long, this
-   * process stood still, and what the agents said meanwhile waits unread in its sockets.
+   * A longer gap between two turns means that this process was paused, because turns come at least
+   * every {@link Plan#MAX_WAKE_MILLIS}. The agents' messages from that time are then still unread
+   * in the sockets.
    */
   private static final long STOOD_STILL_MILLIS = 2 * Plan.MAX_WAKE_MILLIS;
 
-  /** An agent that looks for a new leader waits for a connection, a hello and a welcome. */
+  /**
+   * An agent that looks for a new leader waits three times: for the connection, the hello and the
+   * welcome.
+   */
   private static final int WAITS_PER_SESSION = 3;
 
   private final AgentLiveness liveness;
@@ -36,7 +43,7 @@ final class LeaderViewBuilder {
   private final LeaderSettings settings;
   private final long readyNanos;
 
-  /** Since when each agent is REGISTERED, as far as this leader has looked. */
+  /** When this leader first saw each agent as REGISTERED. */
   private final Map<AgentId, Registered> registered = new HashMap<>();
 
   private boolean hasLooked;
@@ -44,7 +51,7 @@ final class LeaderViewBuilder {
   private long lastLookNanos;
   private long attentiveNanos;
 
-  /** When this leader first heard any agent. */
+  /** When this leader first received a message from any agent. */
   private OptionalLong firstContactNanos = OptionalLong.empty();
 
   private record Registered(Incarnation incarnation, long sinceNanos) {}
@@ -65,14 +72,15 @@ final class LeaderViewBuilder {
     this.attentiveNanos = readyNanos;
   }
 
-  /** Milliseconds since readiness. */
+  /** Returns the milliseconds since this leader became ready. */
   long nowMillis() {
     return millisSince(readyNanos);
   }
 
   /**
-   * Another coordinator was asked to take over, which takes a moment: nobody is lost meanwhile. If
-   * this one still leads a lease later, the silent ones are. Once, or it could go on for ever.
+   * Records that another coordinator was asked to take over. The agents' leases restart, so none is
+   * lost during the transfer. This happens only once per term, because otherwise an unreachable
+   * agent might never be declared lost.
    */
   void handsOver() {
     if (!hasHandedOver) {
@@ -108,10 +116,10 @@ final class LeaderViewBuilder {
   }
 
   /**
-   * Until a new leader has heard one agent, silence says nothing about the agents: a process that
-   * has just started on a busy machine may need longer than a lease to open its first session.
-   * Waiting costs nothing, because without any agent no task could be started elsewhere. The other
-   * agents get one lease from the first contact on.
+   * Returns how much longer no agent may be declared lost. Until a new leader has heard from one
+   * agent, missing messages prove nothing: a new process on a busy machine may need more than a
+   * lease to open its first session. Waiting costs nothing, because without any agent no task could
+   * be started elsewhere. After the first contact, the other agents get one more lease.
    */
   private long graceMillis(long leaseMillis) {
     long left = settings.longestLeaseMillis() - nowMillis();
@@ -122,8 +130,8 @@ final class LeaderViewBuilder {
   }
 
   /**
-   * Longer where the processors are so busy that agents are heard late. A new leader has not
-   * measured the agents yet, but it knows how late the other coordinators are heard.
+   * Returns the lease, which is extended if machines are so busy that messages arrive late. A new
+   * leader has not measured the agents yet, so it also uses the delays between the coordinators.
    */
   private long leaseMillis() {
     long extraMillis = WAITS_PER_SESSION * lateness.get().extra().toMillis();
@@ -144,7 +152,10 @@ final class LeaderViewBuilder {
         liveness.said(agent.id(), agent.incarnation()));
   }
 
-  /** Its registration is in the log before the sessions' thread has begun its session. */
+  /**
+   * Returns when this leader first saw the agent's registration. The registration is in the log
+   * before the agent's session has begun.
+   */
   private long registeredNanos(AgentState agent) {
     Registered known = registered.get(agent.id());
     if (known == null || !known.incarnation().equals(agent.incarnation())) {

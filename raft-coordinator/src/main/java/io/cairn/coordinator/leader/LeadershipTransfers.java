@@ -5,11 +5,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Gives leadership away, and remembers when: outlives leadership, so that coordinators none of
- * which hears the agents do not pass leadership round for ever. Owned by the leader's thread.
+ * Transfers the leadership to another coordinator, and limits how often that happens. An instance
+ * outlives the leader's terms, so that coordinators which all fail to reach the agents do not pass
+ * the leadership around forever. Only the leader's thread may use this class.
  */
 final class LeadershipTransfers {
-  /** So many leases after a transfer, another one may be tried. */
+  /** The pause between two transfers, in leases. */
   private static final long PAUSE_LEASES = 20;
 
   private final ReplicatedState replicated;
@@ -29,7 +30,7 @@ final class LeadershipTransfers {
     return !tried || since >= pauseMillis;
   }
 
-  /** Asks for a transfer; whether another coordinator has been asked to take over. */
+  /** Requests a transfer. Returns whether another coordinator was asked to take over. */
   boolean handOver() {
     tried = true;
     lastNanos = nanoClock.getAsLong();

@@ -8,12 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Agents whose lease has run out. A leader that hears fewer than half of the agents suspects
- * itself: it hands leadership over before it declares any of them lost. A new leader that has heard
- * no agent yet declares none lost either, for the longest lease at most.
+ * Declares agents lost when their leases have expired.
+ *
+ * <p>If fewer than half of the agents are in contact, the leader suspects its own network. It then
+ * transfers the leadership before it declares any agent lost. A new leader that has not heard from
+ * any agent also waits, for at most the longest lease.
  */
 final class LeaseDuties {
-  /** With one or two agents, a silent one says nothing about the leader. */
+  /** With this many agents or fewer, a missing agent is no evidence against the leader. */
   private static final int FEW_AGENTS = 2;
 
   private LeaseDuties() {}

@@ -16,26 +16,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 
 /**
- * How far tasks are that have not acknowledged, as the agents' heartbeats say: which wait for
- * barriers, and how many bytes the uploads in progress have moved. The leader's memory, for people
- * to look at. A new leader learns it again from the next heartbeats.
+ * Holds what the agents' heartbeats report and the log does not record, such as barrier alignment
+ * and upload progress. It exists only in the leader's memory, for display. A new leader learns it
+ * again from the next heartbeats.
  *
- * <p>Thread-safe; bounded by {@link #MAX_ROWS}.
+ * <p>This class is thread-safe. {@link #MAX_ROWS} bounds its size.
  */
 public final class LiveProgress implements AgentTroubles {
-  /** 65,536 rows of about 100 bytes: 6.5 MB. Tasks beyond that show nothing live. */
+  /** The most tasks whose progress is stored. 65,536 rows of about 100 bytes take 6.5 MB. */
   public static final int MAX_ROWS = 1 << 16;
 
   private static final int MAX_TROUBLE_BYTES = 300;
 
-  /** What a heartbeat says of a task; the last word counts. */
+  /** A task's progress in a checkpoint, from the newest heartbeat. */
   public sealed interface Progress permits Upload, Alignment {}
 
   /**
-   * Its snapshot is being uploaded.
+   * The task's snapshot is being uploaded.
    *
-   * @param uploadedBytes moved so far
-   * @param totalBytes to move in all, 0 when the agent does not know yet
+   * @param uploadedBytes the bytes uploaded so far
+   * @param totalBytes the bytes to upload in total, or 0 if the agent does not know yet
    * @param trouble why the last try failed; empty if it did not
    */
   public record Upload(
@@ -50,17 +50,17 @@ public final class LiveProgress implements AgentTroubles {
       trouble = Text.cut(trouble, MAX_TROUBLE_BYTES);
     }
 
-    /** One that gets on. */
+    /** Creates the progress of an upload without an error. */
     public Upload(long uploadedBytes, long totalBytes) {
       this(uploadedBytes, totalBytes, "");
     }
   }
 
   /**
-   * It has the barriers of some of its input channels, and not of all.
+   * The task has received the barriers of some of its input channels, but not of all.
    *
-   * @param blockedChannels not read until all barriers have come
-   * @param inputChannels that the task has
+   * @param blockedChannels the channels that are not read until all barriers have arrived
+   * @param inputChannels the number of all input channels
    * @param awaitedTask the sender of the first channel whose barrier is missing
    */
   public record Alignment(
@@ -85,37 +85,37 @@ public final class LiveProgress implements AgentTroubles {
   private final JobPlans plans = new JobPlans(System::nanoTime);
   private final RecentPaces paces = new RecentPaces(System::nanoTime);
 
-  /** Which agents cannot connect to which. */
+  /** Returns the failed connections between agents. */
   public FailedLinks links() {
     return links;
   }
 
-  /** Which agents may not register. */
+  /** Returns the agents whose registration was refused. */
   public RefusedAgents refusals() {
     return refusals;
   }
 
-  /** How fast tasks are. */
+  /** Returns the rates and lags that tasks report. */
   public ReportedProgress movement() {
     return movement;
   }
 
-  /** What people want to know of jars. */
+  /** Returns the open questions about jars. */
   public JobPlans plans() {
     return plans;
   }
 
-  /** How jobs got on lately; kept over changes of leadership. */
+  /** Returns the recent history of each job's progress. It is kept when the leader changes. */
   public RecentPaces paces() {
     return paces;
   }
 
-  /** What agents have logged about jobs. */
+  /** Returns the lines that agents have logged about jobs. */
   public JobLog log() {
     return log;
   }
 
-  /** Remembers what an agent said, unless the bound is reached. */
+  /** Stores a task's progress, unless the size limit is reached. */
   public void put(JobId job, CheckpointId checkpoint, int task, Progress progress) {
     Row row = new Row(job, checkpoint, task);
     if (rows.size() < MAX_ROWS || rows.containsKey(row)) {
@@ -123,7 +123,10 @@ public final class LiveProgress implements AgentTroubles {
     }
   }
 
-  /** Bytes that this task has uploaded so far for this checkpoint, 0 when nothing was heard. */
+  /**
+   * Returns the bytes that the task has uploaded so far for this checkpoint, or 0 if it has
+   * reported none.
+   */
   public long uploaded(JobId job, CheckpointId checkpoint, int task) {
     Progress last = rows.get(new Row(job, checkpoint, task));
     return last instanceof Upload upload ? upload.uploadedBytes() : 0;
@@ -140,18 +143,23 @@ public final class LiveProgress implements AgentTroubles {
     return links.of(from, state).keySet();
   }
 
-  /** The barriers that this task waits for; empty when it was not heard to wait. */
+  /**
+   * Returns the task's barrier alignment, or an empty result if it has not reported that it waits.
+   */
   public Optional<Alignment> alignment(JobId job, CheckpointId checkpoint, int task) {
     Progress last = rows.get(new Row(job, checkpoint, task));
     return last instanceof Alignment alignment ? Optional.of(alignment) : Optional.empty();
   }
 
-  /** Forgets every checkpoint that the predicate does not name. */
+  /** Forgets every checkpoint that does not match the predicate. */
   public void retain(BiPredicate<JobId, CheckpointId> running) {
     rows.keySet().removeIf(row -> !running.test(row.job(), row.checkpoint()));
   }
 
-  /** Forgets everything: leadership begins or ends. */
+  /**
+   * Forgets everything that heartbeats have reported. It is called when a leadership begins or
+   * ends.
+   */
   public void clear() {
     rows.clear();
     log.clear();

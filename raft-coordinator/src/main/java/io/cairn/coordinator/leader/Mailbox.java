@@ -6,31 +6,33 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What other threads have for the leader's thread. Letters are bounded by what is under way: one
- * per action and per change of leadership; any number of signals is one.
+ * The queue through which other threads reach the leader's thread. It holds at most one task per
+ * running action and per change of leadership, so it is bounded. Repeated signals count as one.
  */
 final class Mailbox {
   private final ArrayDeque<Runnable> letters = new ArrayDeque<>();
   private boolean signalled;
 
-  /** To be run on the leader's thread. */
+  /** Adds a task that the leader's thread will run. */
   synchronized void post(Runnable letter) {
     letters.add(letter);
     notifyAll();
   }
 
-  /** Something has changed: look again. */
+  /** Wakes the leader's thread, because the state has changed. */
   synchronized void signal() {
     signalled = true;
     notifyAll();
   }
 
-  /** Whether {@link #take} would not wait. */
+  /** Returns whether {@link #take} would return without waiting. */
   synchronized boolean isFilled() {
     return signalled || !letters.isEmpty();
   }
 
-  /** Waits for a letter or a signal, at most so long; takes all letters. */
+  /**
+   * Waits up to {@code waitNanos} for a task or a signal, and then removes and returns all tasks.
+   */
   synchronized List<Runnable> take(long waitNanos) throws InterruptedException {
     long until = System.nanoTime() + waitNanos;
     for (long left = waitNanos; !isFilled() && left > 0; left = until - System.nanoTime()) {

@@ -12,24 +12,28 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * The blob store's side of a checkpoint's end: pending metadata, its publication, and deletion.
+ * Writes, publishes and deletes the metadata files of checkpoints in the blob store.
  *
- * <p>Every method may be repeated at any time by any leader with the same arguments: the bytes are
- * a pure function of replicated state, and what is deleted was condemned in the log for good.
- * Methods block on the store; thread-safe.
+ * <p>Any leader may repeat any method at any time with the same arguments. That is safe because the
+ * bytes depend only on the replicated state, and because the log has already condemned whatever is
+ * deleted. This class is thread-safe, and its methods block on the store.
  */
 public final class MetadataFiles {
   /**
-   * A rival that keeps removing what we write is another leader; the action is tried again later.
+   * How often a write is tried at once. If it keeps failing, another leader is writing the same
+   * file, and the action is retried later.
    */
   private static final int WRITE_ATTEMPTS = 3;
 
-  /** Above that many all are forgotten; they are read again then. */
+  /**
+   * The size limit of {@link #written}. When it is reached, the map is cleared and the files are
+   * read again.
+   */
   private static final int MAX_WRITTEN = 1_000;
 
   private final BlobStore store;
 
-  /** Pending files of which it is known what they hold, as they were written here. */
+  /** The pending files that this instance wrote, whose content therefore need not be read back. */
   private final ConcurrentHashMap<String, MetadataStamp> written = new ConcurrentHashMap<>();
 
   public MetadataFiles(BlobStore store) {
@@ -37,10 +41,10 @@ public final class MetadataFiles {
   }
 
   /**
-   * Makes `_metadata.pending` hold exactly these bytes, durably.
+   * Writes these bytes durably to {@code _metadata.pending}.
    *
-   * <p>A file that differs is what a crashed writer left: it is deleted and written again. That is
-   * safe as long as nothing reads it before the log names its length and checksum.
+   * <p>An existing file with other content was left by a crashed writer, and is replaced. That is
+   * safe because nothing reads the file before the log has its length and checksum.
    */
   public void writePending(String checkpointDirectory, byte[] bytes) throws IOException {
     String path = StorePaths.pending(checkpointDirectory);
@@ -63,11 +67,12 @@ public final class MetadataFiles {
   }
 
   /**
-   * Makes `_metadata` exist with the length and checksum that the log has, by renaming the pending
-   * file. When the pending file was lost or damaged it is written again first.
+   * Renames the pending file to {@code _metadata}, which must have the length and checksum that the
+   * log records. If the pending file was lost or damaged, it is written again first.
    *
-   * @param again gives the bytes to write again
-   * @throws IOException also when `_metadata` exists with other bytes; it is left as it is
+   * @param again supplies the bytes for writing it again
+   * @throws IOException if the store fails, or if {@code _metadata} exists with other content; such
+   *     a file is left unchanged
    */
   public void publish(String checkpointDirectory, MetadataStamp stamp, Supplier<byte[]> again)
       throws IOException {
@@ -95,7 +100,7 @@ public final class MetadataFiles {
     }
   }
 
-  /** False when another leader has published it in the meantime, or is about to. */
+  /** Renames the file. Returns false if another leader has published it or is about to. */
   private boolean rename(String pending, String metadata) throws IOException {
     try {
       // COMMIT POINT: from here on a restore may read this checkpoint.
@@ -107,7 +112,8 @@ public final class MetadataFiles {
   }
 
   /**
-   * Deletes a checkpoint's directory, its `_metadata` first: what is half deleted never restores.
+   * Deletes a checkpoint's directory. The file {@code _metadata} goes first, so that a half-deleted
+   * checkpoint is never restored.
    */
   public void deleteCheckpoint(String checkpointDirectory) throws IOException {
     if (!store.deletesTreesAtOnce()) {
@@ -116,7 +122,7 @@ public final class MetadataFiles {
     store.deleteTree(checkpointDirectory);
   }
 
-  /** Deletes files; those that are gone already are fine. */
+  /** Deletes files, and ignores those that are already gone. */
   public void deleteAll(List<String> paths) throws IOException {
     for (String path : paths) {
       store.delete(path);
@@ -125,7 +131,7 @@ public final class MetadataFiles {
 
   private boolean matches(String path, MetadataStamp stamp) throws IOException {
     byte[] found = WholeFiles.read(store, path);
-    // The log's checksum is of all but the file's own copy of it.
+    // The checksum in the log does not cover the file's own copy of the checksum.
     return found != null
         && stamp.equals(MetadataCodec.stampOf(found))
         && MetadataCodec.endsWithItsChecksum(found);

@@ -20,15 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds what checkpoints refer to against what lies in the blob store, so that a loss is known
- * before somebody needs the file. Of those that are there a few are read whole: by chance, but none
- * again before all others.
+ * Compares the segments that checkpoints need with the files in the blob store, so that a loss is
+ * noticed before a restore needs the file. In each round it also verifies a few existing segments
+ * completely. They are chosen at random, and none is repeated until all have been read.
  *
- * <p>A segment that is live before the store is listed and after it was there all the time: if it
- * is not listed, it is lost.
+ * <p>A segment that is live both before and after the listing must have existed the whole time. If
+ * the listing lacks it, it is lost.
  */
 final class MissingFiles {
-  /** Read whole in each round: so many segments of 127 MiB at most. */
+  /** The number of segments that are verified in each round. Each has at most 127 MiB. */
   private static final int SAMPLES = 2;
 
   private static final Logger log = LoggerFactory.getLogger(MissingFiles.class);
@@ -36,7 +36,7 @@ final class MissingFiles {
   private final BlobStore store;
   private final Random random;
 
-  /** Paths of segments that are there and were read whole in this turn. */
+  /** The segments that have been verified in the current pass over all segments. */
   private final Set<String> read = new HashSet<>();
 
   MissingFiles(BlobStore store, Random random) {
@@ -45,9 +45,10 @@ final class MissingFiles {
   }
 
   /**
-   * What the log is to be told.
+   * Returns the events that report changes in the missing segments of jobs.
    *
-   * @param before read linearizably, then the store was listed, and {@code after} was read
+   * @param before a linearizable read from before the listing; {@code after} was read after the
+   *     listing
    */
   List<Event> find(ClusterState before, StoreListing listing, ClusterState after)
       throws IOException {
@@ -99,7 +100,7 @@ final class MissingFiles {
         } else {
           there.add(place);
         }
-      } else if (!store.exists(place.path())) { // some stores list late what they have
+      } else if (!store.exists(place.path())) { // the listings of some stores lag behind
         missing.add(segment);
       }
     }

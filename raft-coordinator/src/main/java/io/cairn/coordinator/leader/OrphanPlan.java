@@ -3,12 +3,12 @@ package io.cairn.coordinator.leader;
 import java.util.List;
 
 /**
- * What in the blob store nobody will ever need, and what is left although nobody is known to need
- * it. A value: making it deletes nothing.
+ * The files in the blob store that will never be needed, and the files that are kept although no
+ * checkpoint is known to need them. Creating a plan deletes nothing.
  *
- * @param delete in the order of deletion: metadata before segments
- * @param keep files that the log does not explain and that are left, with the reason
- * @param space per job, how much the retained segments hold beside the state
+ * @param delete the orphans in the order of deletion, with metadata before segments
+ * @param keep the files that the log does not explain but that are kept, each with the reason
+ * @param space for each job, the size of its retained segments compared with the size of its state
  */
 public record OrphanPlan(List<Orphan> delete, List<Kept> keep, List<JobSpace> space) {
   /** Copies the lists. */
@@ -20,39 +20,45 @@ public record OrphanPlan(List<Orphan> delete, List<Kept> keep, List<JobSpace> sp
 
   /** Why a file is an orphan. */
   public enum Why {
-    /** A segment of a decided checkpoint that names no live one: a dead upload or a late ack. */
+    /**
+     * The segment's checkpoint has ended, and no checkpoint refers to the segment. It comes from an
+     * abandoned upload or a late ack.
+     */
     DEAD_UPLOAD,
-    /** Metadata of a checkpoint that is decided and discarded: a crashed or late finalisation. */
+    /**
+     * The metadata belongs to a discarded checkpoint. It comes from a leader that crashed or wrote
+     * it late.
+     */
     DEAD_METADATA
   }
 
   /**
-   * Something to delete.
+   * A file or directory to delete.
    *
-   * @param path of a segment, or of a checkpoint's directory, below the store's root
-   * @param bytes of the file, or of the files in the directory
-   * @param detail for people
+   * @param path the path of a segment or of a checkpoint's directory, below the store's root
+   * @param bytes the size of the file, or of all files in the directory
+   * @param detail an explanation for people
    */
   public record Orphan(String path, Why why, long bytes, String detail) {}
 
-  /** Something that is left for a person. */
+  /** A file that is kept for a person to look at. */
   public record Kept(String path, long bytes, String reason) {}
 
   /**
-   * The room that a job takes.
+   * The storage that a job uses.
    *
-   * @param job its id
-   * @param liveBytes length of all segments that retained or running checkpoints hold
+   * @param job the job's id
+   * @param liveBytes the size of all segments that retained or running checkpoints refer to
    * @param stateBytes full size of the newest COMPLETED checkpoint
    */
   public record JobSpace(long job, long liveBytes, long stateBytes) {
-    /** How many bytes are kept for one byte of state; 0 while there is no state. */
+    /** Returns how many bytes are stored for each byte of state, or 0 if there is no state. */
     public double amplification() {
       return stateBytes == 0 ? 0 : (double) liveBytes / stateBytes;
     }
   }
 
-  /** Bytes of what is to be deleted. */
+  /** Returns the total size of the orphans. */
   public long bytes() {
     return delete.stream().mapToLong(Orphan::bytes).sum();
   }

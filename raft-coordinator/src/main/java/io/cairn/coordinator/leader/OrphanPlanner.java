@@ -21,13 +21,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which listed files are orphans. Pure.
+ * Decides which of the listed files are orphans. This class has no side effects.
  *
- * <p>Right only when the state was read <em>after</em> the listing was made, linearizably: then
- * every file that is listed belongs to an id that the state knows. What is decided rests on facts
- * that never change again: a decided checkpoint stays decided, and a segment that is not live and
- * not of a running checkpoint never becomes live. So a plan may be followed at any later time, by
- * anybody, twice. The age of a file says nothing.
+ * <p>The result is correct only if the state was read linearizably <em>after</em> the listing was
+ * made. Then the state knows the id of every listed file.
+ *
+ * <p>The decisions rest on facts that never change. An ended checkpoint stays ended. A segment that
+ * is not live and does not belong to a running checkpoint never becomes live. So any coordinator
+ * may execute a plan at any later time, even twice. The age of a file plays no role.
  */
 final class OrphanPlanner {
   private static final Pattern SEGMENT = Pattern.compile("([0-9]{1,18})-[0-9]{1,18}-.+\\.seg");
@@ -82,7 +83,7 @@ final class OrphanPlanner {
         new JobSpace(job.id().value(), live, newest == null ? 0 : newest.tally().stateBytes()));
   }
 
-  /** Whether the directory is of a discarded checkpoint: an orphan. */
+  /** Returns whether the directory is an orphan, because its checkpoint is discarded. */
   private boolean checkpoint(JobState job, BlobInfo directory) {
     if (!directory.directory() || !NUMBER.matcher(directory.name()).matches()) {
       keep(directory, "no checkpoint's name");
@@ -95,7 +96,7 @@ final class OrphanPlanner {
     }
     CheckpointState checkpoint = job.checkpoint(id);
     if (checkpoint != null && checkpoint.status() != CheckpointStatus.DISCARDED) {
-      return false; // needed, or deleted by the reconciler, which says so in the log
+      return false; // it is needed, or the reconciler deletes it and logs that
     }
     metadata.add(
         new Orphan(
@@ -106,7 +107,7 @@ final class OrphanPlanner {
     return true;
   }
 
-  /** The bytes of the segment if it is live, else 0. */
+  /** Classifies a segment. Returns its size if it is live, or else 0. */
   private long segment(
       JobState job,
       BlobInfo file,
@@ -130,7 +131,7 @@ final class OrphanPlanner {
     CheckpointState checkpoint = job.checkpoint(id);
     boolean running = checkpoint != null && checkpoint.status().isUnfinished();
     if (running || job.files().condemned().contains(path)) {
-      return 0; // may still be acknowledged, or is being deleted by the reconciler
+      return 0; // it may still be acknowledged, or the reconciler is deleting it
     }
     if (!unreadable.isEmpty()) {
       keep(file, unreadable.get(0) + " cannot be read and could refer to it");

@@ -25,23 +25,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds orphans in the blob store and deletes them: on the leader at a steady rhythm, and whenever
- * a person asks. Lists first, then reads the state linearizably, then follows the {@link
- * OrphanPlanner}'s plan. From the same listing the leader learns which files are {@link
- * MissingFiles missing}.
+ * Finds and deletes orphaned files in the blob store. It runs on the leader at a fixed interval,
+ * and whenever a user asks. It first lists the store, then reads the state linearizably, and then
+ * executes the {@link OrphanPlanner}'s plan. The leader uses the same listing to find {@linkplain
+ * MissingFiles missing files}.
  *
- * <p>Any thread may ask; all work is done on one thread of its own, which may hang in the store.
+ * <p>Any thread may call this class. All work is done on one dedicated thread, because the store
+ * may hang.
  */
 public final class OrphanSweep implements AutoCloseable {
-  /** One run deletes no more than this, so that it ends in bounded time; the next goes on. */
+  /** The most deletions in one run, so that a run ends in bounded time. The next run continues. */
   public static final int MAX_DELETIONS = 1_000;
 
-  /** People's questions that wait; each is answered by a listing of its own. */
+  /** The most user requests that may wait. Each needs its own listing. */
   private static final int MAX_WAITING = 8;
 
   private static final long READ_SECONDS = 10;
 
-  /** The format level that has the event of missing files. */
+  /** The format level that introduced the event for missing files. */
   private static final int MISSING_LEVEL = RequiredLevel.ofKind(Event.FilesMissing.class).level();
 
   private static final Logger LOG = LoggerFactory.getLogger(OrphanSweep.class);
@@ -53,7 +54,7 @@ public final class OrphanSweep implements AutoCloseable {
   private final MissingFiles missing;
   private final ScheduledThreadPoolExecutor thread;
 
-  /** Makes a sweep that runs only when asked, until {@link #startEvery}. */
+  /** Creates a sweep that runs only on request, until {@link #startEvery} is called. */
   public OrphanSweep(ReplicatedState replicated, BlobStore store) {
     this.replicated = replicated;
     this.store = store;
@@ -66,10 +67,10 @@ public final class OrphanSweep implements AutoCloseable {
   }
 
   /**
-   * What a run did.
+   * The result of a run.
    *
-   * @param deleted in this order
-   * @param left to a later run
+   * @param deleted the deleted orphans, in the order of deletion
+   * @param left the number of orphans that remain for a later run
    * @param kept see {@link OrphanPlan#keep}
    */
   public record Swept(List<OrphanPlan.Orphan> deleted, int left, List<OrphanPlan.Kept> kept) {
@@ -80,7 +81,7 @@ public final class OrphanSweep implements AutoCloseable {
     }
   }
 
-  /** Runs from now on, each time so long after the end of the last run; once. */
+  /** Starts periodic runs, with this pause between them. It may be called only once. */
   public void startEvery(long millis) {
     var unused =
         thread.scheduleWithFixedDelay(
@@ -90,23 +91,23 @@ public final class OrphanSweep implements AutoCloseable {
             TimeUnit.MILLISECONDS);
   }
 
-  /** The plan as it is now; deletes nothing. */
+  /** Returns the current plan, without deleting anything. */
   public CompletableFuture<OrphanPlan> plan() {
     return submit(this::makePlan);
   }
 
   /**
-   * Makes a plan and follows it, {@link #MAX_DELETIONS} at most; a leader also looks for what is
-   * missing.
+   * Makes a plan and deletes up to {@link #MAX_DELETIONS} orphans. On the leader, it also looks for
+   * missing files.
    *
-   * @return completes exceptionally with an {@link IOException} when the store cannot be listed,
-   *     belongs to another cluster, or a deletion fails: then some of the plan may be done
+   * @return a future that fails with an {@link IOException} if the store cannot be listed, belongs
+   *     to another cluster, or refuses a deletion. Some orphans may have been deleted by then
    */
   public CompletableFuture<Swept> run() {
     return submit(this::sweep);
   }
 
-  /** Ends the thread; what hangs in the store is interrupted and left behind. */
+  /** Stops the thread. A call that hangs in the store is interrupted and not waited for. */
   @Override
   public void close() {
     thread.shutdownNow();
@@ -121,7 +122,7 @@ public final class OrphanSweep implements AutoCloseable {
       if (!swept.deleted().isEmpty()) {
         LOG.info("deleted {} orphans, {} left", swept.deleted().size(), swept.left());
       }
-    } catch (IOException | RuntimeException e) { // tried again at the next turn
+    } catch (IOException | RuntimeException e) { // the next run tries again
       LOG.warn("orphans were not looked for: {}", e.toString());
     }
   }
@@ -141,13 +142,13 @@ public final class OrphanSweep implements AutoCloseable {
       return;
     }
     for (Event found : missing.find(before, listing, after)) {
-      // What is lost on the way is found again in the next round.
+      // If the proposal is lost, the next round finds the same files again.
       var unused = replicated.propose(term.get(), List.of(found));
     }
   }
 
   private OrphanPlan makePlan() throws IOException {
-    // In this order: every id that is listed was allocated before the state is read.
+    // The order matters: every listed id must have been allocated before the state is read.
     StoreListing listing = StoreListing.read(store);
     return OrphanPlanner.plan(listing, readState());
   }

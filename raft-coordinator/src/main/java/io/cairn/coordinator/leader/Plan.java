@@ -4,20 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What should be going on and is not, and when to ask again.
+ * The actions that the leader should begin now, and the time at which to plan again.
  *
- * @param actions in order of urgency
- * @param wakeInMillis ask again then, even when nothing happens; at least 1
+ * @param actions the actions, the most urgent first
+ * @param wakeInMillis the time after which to plan again even if nothing happens; at least 1
  */
 record Plan(List<Action> actions, long wakeInMillis) {
-  /** The leader looks at the world so often even when nothing is due. */
+  /** The longest time between two plans, even if nothing is due. */
   static final long MAX_WAKE_MILLIS = 1_000;
 
   Plan {
     actions = List.copyOf(actions);
   }
 
-  /** Collects a plan; of one call of the {@link Reconciler}. */
+  /** Collects the actions during one call of the {@link Reconciler}. */
   static final class Builder {
     private final LeaderView view;
     private final LeaderMemory memory;
@@ -38,7 +38,7 @@ record Plan(List<Action> actions, long wakeInMillis) {
     }
 
     /**
-     * Adds the action unless it is under way or waits after a failure; says whether it was added.
+     * Adds the action, unless it is running or waiting for its retry. Returns whether it was added.
      */
     boolean offer(Action action) {
       if (memory.isFree(action.key(), view.nowMillis())) {
@@ -56,7 +56,10 @@ record Plan(List<Action> actions, long wakeInMillis) {
       wakeInMillis = Math.min(wakeInMillis, Math.max(1, millis));
     }
 
-    /** Whether the cluster's elapsed time has come; when not, asks again when it has. */
+    /**
+     * Returns whether the cluster's elapsed time has reached this value. If not, it schedules a new
+     * plan for that time.
+     */
     boolean isDue(long elapsedMillis) {
       long left = elapsedMillis - view.elapsedMillis();
       if (left > 0) {

@@ -3,10 +3,12 @@ package io.cairn.coordinator.leader;
 import io.cairn.coordinator.checkpoint.state.JobState;
 
 /**
- * The leader's one question: given this state, what should be going on that is not? Pure: the same
- * view and memory give the same plan.
+ * Decides what the leader should do. It compares the work that the state calls for with the work
+ * that is already running. It has no side effects, so the same view and memory always give the same
+ * plan.
  *
- * <p>There is no recovery path: a new leader, whose memory is empty, asks the same question.
+ * <p>There is no separate recovery code. A new leader has an empty memory, and plans in the same
+ * way.
  */
 final class Reconciler {
   private Reconciler() {}

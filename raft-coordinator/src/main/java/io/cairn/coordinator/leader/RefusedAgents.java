@@ -12,13 +12,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Agents that wanted to register and may not. They end, or come again and again: who looks after
- * the cluster sees only that they are not there. Thread-safe; the leader's memory.
+ * Remembers the agents whose registration was refused, so that an alarm can say why they are
+ * missing. Such an agent exits or keeps retrying, and an operator would otherwise see only that it
+ * is absent. The list exists only in the leader's memory. This class is thread-safe.
  */
 public final class RefusedAgents {
   private static final int MOST = 100;
 
-  /** An agent that the cluster does not know may never come again. */
+  /** How long an agent that was never registered is reported, since it may never try again. */
   private static final long STRANGER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final Map<AgentId, Row> rows = new ConcurrentHashMap<>();
@@ -27,9 +28,9 @@ public final class RefusedAgents {
   private record Row(String why, long firstNanos, long lastNanos) {}
 
   /**
-   * One of them.
+   * A refused agent.
    *
-   * @param why it was refused, and after a colon what helps
+   * @param why the reason for the refusal, followed by a colon and the remedy
    */
   public record Refusal(String agent, long forMillis, String why) {}
 
@@ -37,7 +38,7 @@ public final class RefusedAgents {
     this.nanoClock = nanoClock;
   }
 
-  /** It has come again, or for the first time. */
+  /** Records a refusal of this agent. */
   public void put(AgentId agent, String why) {
     long now = nanoClock.getAsLong();
     if (rows.size() < MOST || rows.containsKey(agent)) {
@@ -48,12 +49,12 @@ public final class RefusedAgents {
     }
   }
 
-  /** It may, after all. */
+  /** Forgets an agent, because it has now registered. */
   public void registered(AgentId agent) {
     rows.remove(agent);
   }
 
-  /** Those that are not here. */
+  /** Returns the refused agents that are not registered at present. */
   public List<Refusal> of(ClusterState state) {
     long now = nanoClock.getAsLong();
     List<Refusal> refused = new ArrayList<>();

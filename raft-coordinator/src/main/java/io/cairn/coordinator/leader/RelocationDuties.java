@@ -13,15 +13,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A running job with tasks on an agent that drains takes a RELOCATION, once nothing else of it is
- * in progress and all of its tasks have room elsewhere: until then it runs, and checkpoints, where
- * it is. Once its sources were told to stop there is no way back, and it is asked for until it is
- * COMPLETED.
+ * Decides when a running job moves off a draining agent by taking a RELOCATION checkpoint. That
+ * happens once no other checkpoint is in progress and the whole job fits on the other agents. Until
+ * then, the job keeps running and taking checkpoints where it is. Once its sources have been told
+ * to stop, the move cannot be undone, and the checkpoint is requested again until it completes.
  */
 final class RelocationDuties {
   private RelocationDuties() {}
 
-  /** Whether the job is to move, and can: its periodic checkpoints make room for that. */
+  /**
+   * Returns whether the job must move and can move. Its periodic checkpoints are suspended while
+   * this is true.
+   */
   static boolean isDue(LeaderView view, JobState job) {
     AttemptState attempt = job.attempt();
     return job.status() == JobStatus.RUNNING
@@ -42,7 +45,10 @@ final class RelocationDuties {
         .isPresent();
   }
 
-  /** One that was aborted is not asked for again at once. */
+  /**
+   * Returns the elapsed time at which the checkpoint is due. An aborted one is retried after a
+   * short pause.
+   */
   static long dueMillis(JobState job) {
     CheckpointState last = job.checkpoint(job.counters().lastCheckpoint());
     return last == null || last.kind() != CheckpointKind.RELOCATION || last.abort() == null

@@ -4,16 +4,16 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Setting;
 
 /**
- * When the next attempt of a job is due. The state holds the first failure's pause; here it doubles
- * with each further failure in a row, as often as the policy says, so that a store which is away
- * for a minute does not use up every restart. With no doubling it is a fixed one. It is the
- * leader's to keep and not the log's: old logs replay as they did.
+ * Computes when the next attempt of a job is due. The state holds only the basic restart delay.
+ * This class doubles it for each further failure in a row, as often as the policy allows. That way,
+ * an outage of one minute does not use up all restarts. The leader applies the doubling, and not
+ * the state machine, so that old logs replay unchanged.
  */
 final class RestartPause {
 
   private RestartPause() {}
 
-  /** Elapsed time of the cluster, in milliseconds, before which no attempt is to begin. */
+  /** Returns the cluster's elapsed time, in milliseconds, before which no attempt may start. */
   static long dueElapsedMillis(JobState job) {
     long first = job.budget().notBeforeElapsedMillis();
     int further = Math.max(0, job.budget().failuresInRow() - 1);

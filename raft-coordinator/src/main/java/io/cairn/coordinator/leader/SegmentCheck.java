@@ -11,17 +11,21 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Whether a segment is as it was written, by the checksums in it; see "Segments" in
- * docs/formats.md. It knows no more of segments than this: what is in them is the agents' business.
+ * Verifies a segment file against the checksums that it contains. See "Segments" in
+ * docs/formats.md. This class knows only the framing of a segment, and not the meaning of its
+ * content.
  */
 final class SegmentCheck {
   private static final byte[] MAGIC = "CRNSEG01".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] END = "CRNSEGND".getBytes(StandardCharsets.US_ASCII);
 
-  /** Of the footer, where an entry would have its kind. */
+  /** The first byte of the footer. It stands where an entry would have its kind. */
   private static final byte FOOTER = 'C';
 
-  /** Blocks have 1 MiB at most; an index of 100,000 files has less than this. */
+  /**
+   * The largest plausible entry. A block has at most 1 MiB, and an index of 100,000 files is
+   * smaller than this limit.
+   */
   private static final int MAX_ENTRY_BYTES = 64 << 20;
 
   private static final int BUFFER_BYTES = 1 << 16;
@@ -29,9 +33,9 @@ final class SegmentCheck {
   private SegmentCheck() {}
 
   /**
-   * Reads it to its end.
+   * Reads the whole segment, and returns whether it is intact.
    *
-   * @throws IOException if it cannot be read, which says nothing about it
+   * @throws IOException if it cannot be read, which does not mean that it is damaged
    */
   static boolean isSound(BlobStore store, String path) throws IOException {
     try (BlobInput file = store.open(path)) {

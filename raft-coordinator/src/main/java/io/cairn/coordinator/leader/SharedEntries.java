@@ -10,11 +10,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One leader's events on their way to the log. What nobody waits for shares the entry of the next
- * event: each entry costs the same, whatever is in it. Any thread.
+ * Proposes one leader's events to the log. An event that is not urgent waits and shares the log
+ * entry of the next event, because every entry has about the same cost whatever it holds. This
+ * class is thread-safe.
  */
 final class SharedEntries {
-  /** So long the leader sees something wait for a next event. */
+  /**
+   * How long such an event waits for the next one, counted from when the leader's loop first
+   * notices it.
+   */
   static final long MAX_WAIT_MILLIS = 1_000;
 
   private static final long NONE = -1;
@@ -31,24 +35,24 @@ final class SharedEntries {
     this.term = term;
   }
 
-  /** Proposes the event now, and what waits after it. */
+  /** Proposes the event now, followed by all waiting events. */
   CompletableFuture<List<Outcome>> propose(Event event) {
     return propose(List.of(event));
   }
 
-  /** Moves the state's elapsed time. */
+  /** Proposes an entry that advances the state's elapsed time. */
   CompletableFuture<List<Outcome>> tick() {
     return propose(List.of());
   }
 
-  /** Proposes the event with the next one, or a second or two later. */
+  /** Proposes the event together with the next one, or by itself after one or two seconds. */
   synchronized CompletableFuture<List<Outcome>> proposeLater(Event event) {
     CompletableFuture<List<Outcome>> answer = new CompletableFuture<>();
     waiting.add(new Waiting(event, answer));
     return answer;
   }
 
-  /** Proposes what has waited for too long; called at least once a second. */
+  /** Proposes the events that have waited too long. It must be called at least once a second. */
   void proposeOverdue(long nowMillis) {
     if (isOverdue(nowMillis)) {
       var unused = propose(List.of());

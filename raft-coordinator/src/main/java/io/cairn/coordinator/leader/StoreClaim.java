@@ -8,14 +8,17 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Claims the blob store as soon as there is a cluster to claim it for, and knows since when its
- * owner can be read. An agent that still finds none in its own store has another one. It looks on a
- * thread of its own, until that is known.
+ * Claims the blob store as soon as the cluster has an id, and records since when the owner file has
+ * been readable. An agent that still finds no owner after that must be using a different store. The
+ * check runs on its own thread until it has seen the owner.
  */
 public final class StoreClaim {
   private static final long PAUSE_MILLIS = 2_000;
 
-  /** An agent looks every two seconds, and tells what it saw last. */
+  /**
+   * How long it takes until every agent has seen the owner. An agent checks every two seconds, and
+   * reports its last result.
+   */
   private static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final ReplicatedState replica;
@@ -23,23 +26,29 @@ public final class StoreClaim {
   private volatile long seenNanos;
   private volatile boolean seen;
 
-  /** Does not look yet. */
+  /** Creates a claim that is not started yet. */
   public StoreClaim(ReplicatedState replica, BlobStore store) {
     this.replica = replica;
     this.store = store;
   }
 
-  /** Begins to look. */
+  /** Starts the periodic check. */
   public Repeated.Running start() {
     return new Repeated("claim the blob store", this::look).start("store-claim", 0, PAUSE_MILLIS);
   }
 
-  /** Whether whoever looks into this store has seen its owner. */
+  /**
+   * Returns whether the owner file has existed for long enough that every agent of this store must
+   * have seen it.
+   */
   public boolean isSettled() {
     return seen && System.nanoTime() - seenNanos > SETTLED_NANOS;
   }
 
-  /** Only the leader claims. What fails here is told by the leader's work, and by alarms. */
+  /**
+   * Checks the owner. Only the leader claims the store. Failures are not logged here, because the
+   * leader's other work and the alarms report them.
+   */
   private void look() {
     String cluster = replica.state().clusterId();
     if (seen || cluster.isEmpty()) {
@@ -51,7 +60,7 @@ public final class StoreClaim {
       }
       seenNanos = System.nanoTime();
       seen = StoreOwner.read(store).equals(cluster);
-    } catch (IOException | RuntimeException again) { // clients of stores throw both
+    } catch (IOException | RuntimeException again) { // clients of stores throw both kinds
       seen = false;
     }
   }

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What lay in the blob store at some moment before now, and what its metadata files refer to.
+ * A listing of the blob store, with the segments that its metadata files refer to.
  *
- * @param jobs by directory
+ * @param jobs one element for each job directory
  */
 record StoreListing(List<JobFolder> jobs) {
 
@@ -27,11 +27,14 @@ record StoreListing(List<JobFolder> jobs) {
   /**
    * The files of a job.
    *
-   * @param name of the directory: the job's id, unless someone else put it there
+   * @param name the directory's name, which is the job's id unless the directory was created
+   *     outside Cairn
    * @param segments the files in {@code segments}
-   * @param checkpoints the directories in {@code checkpoints}, with the bytes in them
-   * @param referred segments that some readable published metadata names, by its directory
-   * @param unreadable paths that could refer to segments and cannot be read or understood
+   * @param checkpoints the directories in {@code checkpoints}, each with the total size of its
+   *     files
+   * @param referred the segments that each readable, published metadata file refers to
+   * @param unreadable the metadata files that cannot be read or decoded, and might refer to any
+   *     segment
    */
   record JobFolder(
       String name,
@@ -47,7 +50,7 @@ record StoreListing(List<JobFolder> jobs) {
     }
   }
 
-  /** What the metadata in a directory names. */
+  /** The segments that the metadata in one directory refers to. */
   record Reference(String directory, Set<String> segments) {
     Reference {
       segments = Set.copyOf(segments);
@@ -55,9 +58,9 @@ record StoreListing(List<JobFolder> jobs) {
   }
 
   /**
-   * Lists the store. Blocks.
+   * Lists the store. This method blocks.
    *
-   * @throws IOException when any of it cannot be listed: then nothing is known
+   * @throws IOException if any directory cannot be listed; a partial listing is never returned
    */
   static StoreListing read(BlobStore store) throws IOException {
     List<JobFolder> jobs = new ArrayList<>();
@@ -103,7 +106,7 @@ record StoreListing(List<JobFolder> jobs) {
     try {
       byte[] file = WholeFiles.read(store, path);
       if (file == null) {
-        return; // not published, or gone since: it refers to nothing that could be restored
+        return; // it is not published or already deleted, so it cannot be restored
       }
       Set<String> segments = new TreeSet<>();
       for (SnapshotHandle handle : MetadataCodec.decode(file).handles()) {

@@ -7,17 +7,21 @@ import io.cairn.coordinator.checkpoint.state.SavepointName;
 import io.cairn.coordinator.checkpoint.value.JobId;
 
 /**
- * Where things lie in the blob store, relative to its root. Agents write segments by the same rule.
+ * The paths of files in the blob store, relative to its root. Agents use the same layout when they
+ * write segments.
  */
 public final class StorePaths {
   private StorePaths() {}
 
-  /** A job's root, to which the paths in handles are relative. */
+  /** Returns a job's root directory, to which the paths in handles are relative. */
   public static String job(JobId job) {
     return "jobs/" + job.value();
   }
 
-  /** The directory of a checkpoint's metadata; of a savepoint, of all its files. */
+  /**
+   * Returns the directory of a checkpoint's metadata. A savepoint has all its files in this
+   * directory.
+   */
   public static String checkpoint(JobId job, CheckpointState checkpoint) {
     SavepointInfo info = checkpoint.savepoint();
     return job(job)
@@ -27,17 +31,17 @@ public final class StorePaths {
             : SavepointName.directory(info.name(), checkpoint.id()));
   }
 
-  /** A segment of the job. */
+  /** Returns the path of a segment of the job. */
   public static String segment(JobId job, SegmentPath segment) {
     return job(job) + "/" + segment.value();
   }
 
-  /** What is written before the log decides. */
+  /** Returns the path under which the metadata is written before the checkpoint is completed. */
   public static String pending(String checkpointDirectory) {
     return metadata(checkpointDirectory) + ".pending";
   }
 
-  /** What a restore reads. */
+  /** Returns the path of the published metadata, which a restore reads. */
   public static String metadata(String checkpointDirectory) {
     return checkpointDirectory + "/_metadata";
   }

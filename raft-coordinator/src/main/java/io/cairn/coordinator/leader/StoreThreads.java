@@ -5,12 +5,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Where the leader's work on the blob store is done. Deciding, publishing and deleting have threads
- * each, so that none waits behind the others.
+ * The thread pools for the leader's work on the blob store. Each kind of work has its own pool, so
+ * that it never waits behind the others.
  *
  * @param deciding writes pending metadata
- * @param publishing renames it
- * @param deleting removes what is condemned
+ * @param publishing renames pending metadata
+ * @param deleting deletes condemned files
  */
 public record StoreThreads(
     ExecutorService deciding, ExecutorService publishing, ExecutorService deleting)
@@ -19,7 +19,7 @@ public record StoreThreads(
   private static final int PUBLISHING_THREADS = 2;
   private static final int DELETING_THREADS = 2;
 
-  /** Pools of daemon threads, which begin with the first work. */
+  /** Creates pools of daemon threads, which start with their first task. */
   public static StoreThreads start() {
     return new StoreThreads(
         pool("store-decide", DECIDING_THREADS),
@@ -27,7 +27,7 @@ public record StoreThreads(
         pool("store-delete", DELETING_THREADS));
   }
 
-  /** Ends the threads; what hangs in the store is interrupted and left behind. */
+  /** Stops the threads. Calls that hang in the store are interrupted and not waited for. */
   @Override
   public void close() {
     deciding.shutdownNow();

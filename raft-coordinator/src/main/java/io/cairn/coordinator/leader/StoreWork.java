@@ -17,11 +17,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Does the leader's work on the blob store, on threads for that alone: the store may hang for
- * minutes.
+ * Does the leader's work on the blob store. It uses dedicated threads, because the store may hang
+ * for minutes.
  *
- * <p>Any thread may ask; the futures are completed on the pools' threads. The queues are bounded by
- * the reconciler: at most one action of a key is under way.
+ * <p>Any thread may call this class, and the futures complete on the pools' threads. The queues are
+ * bounded, because the reconciler runs at most one action per key.
  */
 final class StoreWork implements AutoCloseable {
   private final MetadataFiles files;
@@ -35,7 +35,8 @@ final class StoreWork implements AutoCloseable {
   }
 
   /**
-   * Makes the pending metadata durable; what was written. {@code leads}: in the term of the plan.
+   * Writes the pending metadata durably, and returns its length and checksum. {@code leads} tells
+   * whether the term that planned the write is still going on.
    */
   CompletableFuture<MetadataStamp> writePending(
       ClusterState state, JobId job, CheckpointId checkpoint, BooleanSupplier leads) {
@@ -70,7 +71,7 @@ final class StoreWork implements AutoCloseable {
         });
   }
 
-  /** Deletes what is condemned, metadata first. */
+  /** Deletes condemned files, the metadata first. */
   CompletableFuture<Boolean> delete(ClusterState state, Action.Delete what) {
     return Futures.call(
         threads.deleting(),
@@ -89,7 +90,7 @@ final class StoreWork implements AutoCloseable {
         });
   }
 
-  /** Ends the pools; what hangs in the store is interrupted and left behind. */
+  /** Stops the pools. Calls that hang in the store are interrupted and not waited for. */
   @Override
   public void close() {
     threads.close();

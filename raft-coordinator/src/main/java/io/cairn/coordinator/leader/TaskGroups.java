@@ -11,14 +11,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Which tasks belong on one agent: there an operator shares the thread of the one that feeds it,
- * instance by instance, if that is its only input. And a part of the job that exchanges records
- * with no other, if it is small enough: the loss of another agent does not concern it. Pure.
+ * Finds the groups of tasks that are best placed on the same agent. An operator belongs with its
+ * upstream operator if its only input is a forward edge, so that their records need not cross the
+ * network. A small failover region forms one group, so that the loss of another agent does not
+ * affect it. This class has no side effects.
  */
 final class TaskGroups {
   private TaskGroups() {}
 
-  /** All tasks, each in one group, ascending within it; {@code share}: the most in one part. */
+  /**
+   * Divides all tasks into groups, each in ascending order. A failover region becomes one group if
+   * it needs at most {@code share} slots.
+   */
   static List<List<Integer>> of(JobGraph graph, OperatorChains chains, int share) {
     FailoverRegions parts = new FailoverRegions(graph);
     Map<Integer, List<Integer>> whole = new TreeMap<>();
@@ -39,7 +43,7 @@ final class TaskGroups {
     return groups;
   }
 
-  /** Those that can share a thread. */
+  /** Returns the groups of tasks that single forward edges connect. */
   static List<List<Integer>> of(JobGraph graph) {
     List<List<Integer>> groups = new ArrayList<>();
     List<List<Integer>> groupOf = new ArrayList<>();
@@ -48,7 +52,7 @@ final class TaskGroups {
       for (int instance = 0; instance < operator.parallelism(); instance++) {
         int from = feeder + instance;
         List<Integer> group = new ArrayList<>();
-        // One that stands behind its reader in the list keeps a group of its own.
+        // An operator that is listed before its upstream operator starts its own group.
         if (feeder >= 0 && from < groupOf.size()) {
           group = groupOf.get(from);
         } else {
@@ -61,7 +65,10 @@ final class TaskGroups {
     return groups;
   }
 
-  /** The first task of the only operator that it reads, instance by instance; -1: there is none. */
+  /**
+   * Returns the first task of the upstream operator if the operator's only input is a forward edge,
+   * or else -1.
+   */
   private static int feeder(JobGraph graph, String operator) {
     Edge only = null;
     for (Edge edge : graph.edges()) {

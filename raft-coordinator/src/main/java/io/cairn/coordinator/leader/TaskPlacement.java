@@ -18,11 +18,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which agent gets which task: the one with a local copy of its state, or where it was before, as
- * far as each agent keeps to its fair share; the others to the least loaded in turn. Tasks that can
- * share a thread stay together where an agent has slots for all of them. Pure.
+ * Assigns the tasks of a job to agents. Only the head of each operator chain is placed, and the
+ * rest of the chain follows it. This class has no side effects.
  *
- * <p>While the blob store is known to lack files of the job, a copy counts for more than the share.
+ * <p>A chain goes to an agent that has a local copy of its state, or else to its previous agent, as
+ * long as that agent stays within its fair share. The remaining chains go to the least loaded
+ * agents. The chains of a {@linkplain TaskGroups group} stay together if one agent has enough slots
+ * for them.
+ *
+ * <p>While the blob store is known to lack files of the job, a local copy takes precedence over the
+ * fair share.
  */
 final class TaskPlacement {
   private final OperatorChains chains;
@@ -51,10 +56,11 @@ final class TaskPlacement {
   /**
    * Places every task of the job.
    *
-   * @param agents that may get tasks
-   * @param used slots taken by other jobs, per agent
-   * @param keepers of each task the agent that says it has a copy; null: none does
-   * @return one place per task, in task order; empty when there are not enough free slots
+   * @param agents the agents that may get tasks
+   * @param used the slots that other jobs take, per agent
+   * @param keepers returns the agent that has a local copy of a task's state, or null if none has
+   * @param chains the job's chains at the cluster's format level
+   * @return one placement per task, in task order; empty if there are not enough free slots
    */
   static Optional<List<Placement>> place(
       JobState job,
@@ -121,7 +127,9 @@ final class TaskPlacement {
     return places[task] == null && chains.isHead(task);
   }
 
-  /** Tasks that go on while others begin anew stay where they are; how many these are. */
+  /**
+   * Leaves the tasks of failover regions that keep running where they are, and counts their slots.
+   */
   private void stay(JobState job, Placement[] places) {
     List<Placement> running = job.status().hasLiveAttempt() ? List.of() : Slots.of(job);
     for (int task = 0; task < running.size(); task++) {
@@ -137,7 +145,10 @@ final class TaskPlacement {
     }
   }
 
-  /** That of the first of them, if it has slots for all. */
+  /**
+   * Returns the previous agent of the group's first task, or null if it lacks the slots for the
+   * whole group.
+   */
   private @Nullable Room roomBefore(@Nullable AttemptState attempt, List<Integer> group) {
     int first = group.get(0);
     if (attempt == null || first >= attempt.placement().size()) {
@@ -147,7 +158,7 @@ final class TaskPlacement {
     return room != null && room.taken + group.size() <= room.free ? room : null;
   }
 
-  /** Of those with so many slots; null if there is none. */
+  /** Returns the least loaded agent that has this many free slots, or null if there is none. */
   private @Nullable Room leastLoaded(int slots) {
     Room best = null;
     for (Room room : rooms.values()) {

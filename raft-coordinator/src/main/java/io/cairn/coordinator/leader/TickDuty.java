@@ -6,8 +6,8 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 
 /**
- * While a budget of the state is counting, the log hears of the time at least twice a second: so
- * much of it a failover can lose.
+ * Plans an empty log entry at least twice a second while any timeout or delay is running. The
+ * entries advance the state's elapsed time, so a failover loses at most half a second of it.
  */
 final class TickDuty {
   static final long TICK_MILLIS = 500;

@@ -7,14 +7,17 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
-/** Small files of the blob store, read and written at once. Blocks. */
+/** Reads and writes small files of the blob store in one piece. The methods block. */
 public final class WholeFiles {
-  /** Far more than the metadata of 10,000 tasks has. */
+  /** The largest file that is read. It is far more than the metadata of 10,000 tasks needs. */
   private static final long MAX_BYTES = 256L << 20;
 
   private WholeFiles() {}
 
-  /** What a file holds; null when there is none, and nothing when it is too long for metadata. */
+  /**
+   * Returns a file's content, or null if the file does not exist. A file that is too large for
+   * metadata gives an empty array.
+   */
   public static byte @Nullable [] read(BlobStore store, String path) throws IOException {
     try (BlobInput in = store.open(path)) {
       byte[] bytes = new byte[in.length() > MAX_BYTES ? 0 : (int) in.length()];
@@ -25,7 +28,7 @@ public final class WholeFiles {
     }
   }
 
-  /** Makes a file that is not there yet; durable when this returns. */
+  /** Creates a file that does not exist yet. The file is durable when this method returns. */
   static void write(BlobStore store, String path, byte[] bytes) throws IOException {
     BlobOutput out = store.create(path);
     try {

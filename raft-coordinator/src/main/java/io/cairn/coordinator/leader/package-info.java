@@ -1,13 +1,13 @@
 /**
- * What the leader does to the world: it compares what the replicated state says should be going on
- * with what is, and does the rest.
+ * The leader's actions. The leader compares the work that the replicated state calls for with the
+ * work that is already running, and starts what is missing.
  *
- * <p>Knows: the state, how to propose, and the blob store. Must not know: jraft, sockets, HTTP.
- * Nothing here is needed for safety: every action may be done twice, late, or by a leader that is
- * no longer one.
+ * <p>This package knows the state, how to propose events, and the blob store. It must not know
+ * jraft, sockets or HTTP. Correctness does not depend on its timing: every action may run twice,
+ * late, or on a coordinator that is no longer the leader.
  *
- * <p>Begin with {@link io.cairn.coordinator.leader.Reconciler}, the rules; then {@link
- * io.cairn.coordinator.leader.LeaderLoop}, which follows them.
+ * <p>Begin with {@link io.cairn.coordinator.leader.Reconciler}, which plans the actions. Then read
+ * {@link io.cairn.coordinator.leader.LeaderLoop}, which runs them.
  */
 @NullMarked
 package io.cairn.coordinator.leader;

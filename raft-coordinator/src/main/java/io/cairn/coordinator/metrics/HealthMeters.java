@@ -20,26 +20,27 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Metrics of what arrives at the stores of jobs. They come from heartbeats, so only the leader
- * shows them. Set anew for each page, under the page's lock.
+ * The metrics about the output, the watermarks and the dropped records of jobs. They come from
+ * heartbeats, so only the leader shows them. They are refreshed for each scrape, under the lock of
+ * the metrics page.
  */
 public final class HealthMeters {
-  /** As in the other metrics of jobs. */
+  /** The value of a metric that is not known, as in the other metrics of jobs. */
   private static final long UNKNOWN = -1;
 
   private final Heard heard;
   private final Map<Gauge, MultiGauge> gauges = new EnumMap<>(Gauge.class);
   private final Map<Gauge, List<MultiGauge.Row<?>>> rows = new EnumMap<>(Gauge.class);
 
-  /** What the leader knows. Any thread. */
+  /** The leader's knowledge from heartbeats. Any thread may call it. */
   public interface Heard {
-    /** The replicated state while this coordinator leads; else an empty one. */
+    /** Returns the replicated state if this coordinator is the leader, or else an empty state. */
     ClusterState led();
 
-    /** What was heard of a job's tasks lately. */
+    /** Returns what a job's tasks have recently reported. */
     JobProgress of(JobState job);
 
-    /** What keeps a job's output from arriving. */
+    /** Returns the problems that keep a job's output from arriving. */
     List<Trouble> troubles(JobState job);
   }
 
@@ -73,7 +74,7 @@ public final class HealthMeters {
     }
   }
 
-  /** Registers them. */
+  /** Registers the metrics. */
   public static void register(Metrics metrics, Heard heard) {
     metrics.source(new HealthMeters(heard, metrics)::look);
   }

@@ -17,13 +17,14 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Figures of the jobs and agents, out of the replicated state: the same on every replica at the
- * same index. Set anew for each page, under the page's lock, from one state.
+ * The metrics of jobs and agents. They come from the replicated state, so they are equal on all
+ * replicas at the same index. They are refreshed from a single state for each scrape, under the
+ * lock of the metrics page.
  */
 public final class JobMeters {
   /**
-   * Most jobs with figures of their own: those that have not ended, then the newest. Each has some
-   * 20 series.
+   * The most jobs that get their own metrics, with about 20 series each. Jobs that have not ended
+   * come first, and then the newest.
    */
   static final int MAX_JOBS = 200;
 
@@ -42,7 +43,7 @@ public final class JobMeters {
     }
     jobs = MultiGauge.builder("cairn.jobs").description("Jobs by state").register(registry);
     agents = MultiGauge.builder("cairn.agents").description("Agents by state").register(registry);
-    // The older name is also that of an agent's own slots: a sum over all processes counts twice.
+    // Agents also use the older name for their own slots, so a sum over all processes counts twice.
     for (String name : List.of("cluster.slots", "slots")) {
       metrics.gauge(name, "Slots of the REGISTERED agents", () -> slots(state));
     }
@@ -54,7 +55,7 @@ public final class JobMeters {
         "history.rows", "Rows of tasks that are remembered of them", () -> state.history().rows());
   }
 
-  /** Registers them. */
+  /** Registers the metrics. */
   public static void register(Metrics metrics, Supplier<ClusterState> states) {
     JobMeters meters = new JobMeters(states, metrics);
     metrics.source(meters::look);
@@ -83,7 +84,7 @@ public final class JobMeters {
     agents.register(rows(AgentStatus.values(), byAgentStatus), true);
   }
 
-  /** A row for each, so that none goes when nothing is in that state. */
+  /** Returns a row for every status, so that a series does not vanish when its count is 0. */
   private static <E extends Enum<E>> List<MultiGauge.Row<?>> rows(E[] all, Map<E, Integer> counts) {
     List<MultiGauge.Row<?>> rows = new ArrayList<>();
     for (E each : all) {

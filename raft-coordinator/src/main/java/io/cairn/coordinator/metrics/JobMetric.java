@@ -12,11 +12,11 @@ import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 
 /**
- * A figure of a job. Names, units (milliseconds, bytes) and the -1 for "none yet" are Flink's where
- * Flink has the same figure.
+ * One metric of a job. If Flink has the same metric, its name and unit are used, and so is its
+ * value -1 for "none yet".
  */
 record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, JobState> value) {
-  /** All of them. */
+  /** All metrics of a job. */
   static final List<JobMetric> ALL =
       List.of(
           of(
@@ -88,7 +88,10 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
     return new JobMetric(shown, what, (state, job) -> value.apply(job).doubleValue());
   }
 
-  /** -1 while no periodic checkpoints are taken, or none was completed yet. */
+  /**
+   * Creates a metric of the checkpoint interval. Its value is -1 if no periodic checkpoints are
+   * taken or none has completed yet.
+   */
   private static JobMetric ofPace(String shown, String what, ToDoubleFunction<Pace> value) {
     return new JobMetric(
         shown,
@@ -100,7 +103,7 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
         });
   }
 
-  /** As a meter. */
+  /** Returns the metric's full name. */
   String meter() {
     return "cairn.job." + shown;
   }

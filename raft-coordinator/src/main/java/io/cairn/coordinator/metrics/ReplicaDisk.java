@@ -8,21 +8,21 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * What a replica's log and newest snapshot take on its disk, as the files say. Files that go while
- * they are looked at do not count. Any thread; some milliseconds.
+ * The disk space that a replica's log and newest snapshot use. Files that are deleted during the
+ * scan are not counted. A scan takes a few milliseconds, and any thread may run it.
  *
- * @param logBytes of the Raft log
- * @param snapshotIndex of the newest snapshot; 0: there is none
- * @param snapshotBytes of its files
- * @param snapshotMillis when it was written, since 1970
+ * @param logBytes the size of the Raft log
+ * @param snapshotIndex the log index of the newest snapshot, or 0 if there is none
+ * @param snapshotBytes the size of that snapshot's files
+ * @param snapshotMillis when that snapshot was written, in milliseconds since 1970
  */
 record ReplicaDisk(long logBytes, long snapshotIndex, long snapshotBytes, long snapshotMillis) {
   private static final String SNAPSHOT = "snapshot_";
 
-  /** Nothing is there. */
+  /** The value for an empty directory. */
   static final ReplicaDisk EMPTY = new ReplicaDisk(0, 0, 0, 0);
 
-  /** Looks at the directory of a replica. */
+  /** Scans the directory of a replica. */
   static ReplicaDisk of(Path directory) {
     Path newest = null;
     long index = 0;
@@ -35,7 +35,8 @@ record ReplicaDisk(long logBytes, long snapshotIndex, long snapshotBytes, long s
         }
       }
     } catch (IOException none) {
-      // there is none yet, or it cannot be listed: figures must not disturb the replica
+      // No snapshot exists or the directory cannot be listed. A metric must not disturb the
+      // replica.
     }
     long written = newest == null ? 0 : modifiedMillis(newest);
     return new ReplicaDisk(

@@ -15,11 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Figures of one replica: what it knows of the leadership, how far its log is, what it takes on the
- * disk. Read when somebody asks for a page, under the page's lock.
+ * The metrics of one replica: its leader, the progress of its log, and its disk usage. They are
+ * read for each scrape, under the lock of the metrics page.
  */
 public final class ReplicaMeters {
-  /** The files are looked at once in so long: a page may be asked for often. */
+  /** The least time between two scans of the files, because scrapes may be frequent. */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final long LATELY = TimeUnit.MINUTES.toMillis(1);
@@ -45,10 +45,10 @@ public final class ReplicaMeters {
   }
 
   /**
-   * Registers them.
+   * Registers the metrics.
    *
-   * @param directory of the replica's log and snapshots
-   * @param ages of what is in a state
+   * @param directory the directory of the replica's log and snapshots
+   * @param ages returns the ages of the changes in a state
    */
   public static void register(
       Metrics metrics,

@@ -5,11 +5,11 @@ import io.cairn.process.metrics.Metrics;
 import io.micrometer.core.instrument.FunctionCounter;
 import java.util.function.Supplier;
 
-/** Figures of the sessions that this coordinator has with agents, and of how it pushes back. */
+/** The metrics of this coordinator's sessions with agents, including backpressure. */
 public final class SessionMeters {
   private SessionMeters() {}
 
-  /** Registers them. */
+  /** Registers the metrics. */
   public static void register(Metrics metrics, Supplier<SessionLoad> load) {
     metrics.gauge("sessions", "Sessions with agents", () -> load.get().sessions());
     metrics.gauge(
@@ -21,7 +21,7 @@ public final class SessionMeters {
         "bytes",
         "What agents have sent and is not settled",
         () -> load.get().waitingBytes());
-    // The counter alone would not keep its source: the gauges do.
+    // The counter refers to its source only weakly. The gauges above keep the source alive.
     FunctionCounter.builder("cairn.sessions.push.backs", load, l -> l.get().pushBacks())
         .description("How often reading from a connection was stopped")
         .register(metrics.registry());

@@ -18,11 +18,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /**
- * A replica whose proposals and reads are timed, from the call to the answer. The time is taken on
- * the threads that answer, not on the one that applies. Thread rules as those of the replica.
+ * Wraps a replica, and times its proposals and reads from the call to the answer. The time is
+ * recorded on the threads that complete the futures, not on the apply thread. The replica's own
+ * thread rules apply.
  */
 public final class TimedProposals implements ReplicatedState {
-  /** From what a commit takes when the disk is fast to what only an election takes. */
+  /**
+   * The histogram's buckets. They range from a commit on a fast disk to the length of an election.
+   */
   private static final Duration[] BOUNDS =
       LongStream.of(1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 5_000)
           .mapToObj(Duration::ofMillis)
@@ -33,7 +36,7 @@ public final class TimedProposals implements ReplicatedState {
   private final Timer read;
   private final Timer failed;
 
-  /** Times what is asked of the replica through this. */
+  /** Creates a wrapper that records its times in this registry. */
   public TimedProposals(ReplicatedState replica, MeterRegistry registry) {
     this.replica = replica;
     this.commit =

@@ -1,11 +1,13 @@
 /**
- * The coordinator's figures: what docs/metrics.md lists for coordinators.
+ * The coordinator's metrics, which docs/metrics.md lists.
  *
- * <p>Knows: what to read of the replicated state, of this replica, and of its disk. What follows
- * from replicated state is the same on every replica, and after every failover. Must not know: how
- * the figures are served. Nothing here runs on the apply thread; what is not read when somebody
- * asks is counted where a future is completed. Counters that follow the log would begin at 0 after
- * a restart, differ between replicas, and take time from the acks.
+ * <p>This package reads the replicated state, the local replica and its disk. It must not know how
+ * the metrics are served.
+ *
+ * <p>Nothing here runs on the apply thread. A value is either read at the time of a scrape, or
+ * recorded where a future completes. Metrics from the replicated state are equal on all replicas
+ * and survive a failover. Counters that followed the log instead would restart at 0, differ between
+ * replicas, and slow down the acks.
  *
  * <p>Begin with {@link io.cairn.coordinator.metrics.ReplicaMeters}.
  */

@@ -22,7 +22,10 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** From an agent's hello to its session, or its refusal. Owned by the sessions' thread. */
+/**
+ * Handles an agent's hello, and either starts its session or refuses it. Only the sessions' thread
+ * may use this class.
+ */
 final class AgentRegistration {
   private static final int PROTOCOL_VERSION = 1;
 
@@ -53,7 +56,7 @@ final class AgentRegistration {
     retry(agent);
   }
 
-  /** Begins the registration of an agent whose hello waits, if this replica leads. */
+  /** Starts the registration of an agent whose hello is waiting, if this replica is the leader. */
   void retry(ConnectedAgent agent) {
     AgentHello hello = agent.hello();
     if (hello == null || agent.session() != null || agent.isRegistering()) {
@@ -80,9 +83,9 @@ final class AgentRegistration {
   }
 
   /**
-   * Whether another replica leads, and not the one that the agent has lost: it noticed that before
-   * this replica. Otherwise it waits here, for a leader to be elected or for this one to be ready,
-   * since a crowd of agents that ask again and again would hold up the election.
+   * Returns whether this replica knows a leader that is newer than the one the agent has lost. If
+   * so, the agent is redirected. Otherwise the agent waits here until a leader is ready, because
+   * many agents that keep retrying would slow down the election.
    */
   private boolean knowsBetter(AgentHello hello) {
     Leadership leadership = replicated.leadership();
@@ -159,7 +162,10 @@ final class AgentRegistration {
     };
   }
 
-  /** Why this agent may not join this cluster; empty when it may. */
+  /**
+   * Returns the refusal of an agent with another protocol version or from another cluster, or an
+   * empty result.
+   */
   private static Optional<Refused> refusal(AgentHello hello, String clusterId) {
     if (hello.getProtocolVersion() != PROTOCOL_VERSION) {
       return refuse(
@@ -183,8 +189,8 @@ final class AgentRegistration {
   }
 
   /**
-   * Why this agent would restore and upload elsewhere; empty when its blob store is the cluster's,
-   * or it does not know.
+   * Returns the refusal of an agent that uses a different blob store than the cluster. The result
+   * is empty if the store is the same, or if the agent could not read its store's owner.
    */
   static Optional<Refused> otherStore(
       AgentHello hello, String clusterId, BooleanSupplier isClaimed) {
@@ -202,7 +208,10 @@ final class AgentRegistration {
             + "': give the agent the same blobStore as them");
   }
 
-  /** Why this agent may not join a cluster of that format level; empty when it may. */
+  /**
+   * Returns the refusal of an agent that does not know the cluster's format level, or an empty
+   * result.
+   */
   private static Optional<Refused> tooOld(AgentHello hello, int level) {
     if (FormatLevel.told(hello.getFormatLevel()) >= level) {
       return Optional.empty();
@@ -217,9 +226,10 @@ final class AgentRegistration {
   }
 
   /**
-   * Why this agent may not call itself so; empty when it may.
+   * Returns the refusal of an agent whose id differs from the name in its certificate, or an empty
+   * result.
    *
-   * @param certified whom the certificate names, if there is TLS
+   * @param certified the name in the certificate; empty without TLS
    */
   static Optional<Refused> impostor(AgentHello hello, Optional<PeerName> certified) {
     if (certified.isEmpty() || certified.get().id().equals(hello.getAgentId())) {
@@ -233,7 +243,7 @@ final class AgentRegistration {
   }
 
   /**
-   * The registration that the hello asks for.
+   * Returns the registration event for a hello.
    *
    * @throws IllegalArgumentException when a value is out of bounds
    */

@@ -38,8 +38,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The session of one run of an agent with this leader, once it is registered. Owned by the
- * sessions' thread. Bad messages are IllegalArgumentExceptions; the caller closes the connection.
+ * The session between this leader and one registered incarnation of an agent. Only the sessions'
+ * thread may use this class. An invalid message causes an IllegalArgumentException, and the caller
+ * then closes the connection.
  */
 final class AgentSession {
   private final FramedConnection<CoordinatorMessage> connection;
@@ -47,7 +48,7 @@ final class AgentSession {
   private final Placement self;
   private final JobPush push;
 
-  /** As many as the {@link Backpressure} lets in. */
+  /** The reports that are not confirmed yet. {@link Backpressure} bounds their number. */
   private final ArrayDeque<Pending> pending = new ArrayDeque<>();
 
   private long lastBatch;
@@ -65,9 +66,9 @@ final class AgentSession {
   }
 
   /**
-   * Begins after Welcome.
+   * Creates the session after the message Welcome has been sent.
    *
-   * @param toldMembers whom Welcome named
+   * @param toldMembers the coordinators that were listed in that message
    */
   AgentSession(
       FramedConnection<CoordinatorMessage> connection,
@@ -97,7 +98,9 @@ final class AgentSession {
     return push;
   }
 
-  /** Checks a report and remembers that it waits; its events are to be proposed. */
+  /**
+   * Checks a report, records it as pending, and returns the events that the caller must propose.
+   */
   List<Event> report(AgentReport report) {
     if (report.getBatch() <= lastBatch) {
       throw new IllegalArgumentException(
@@ -110,7 +113,10 @@ final class AgentSession {
     return events;
   }
 
-  /** The batch's events are applied: confirms it, with all before it. */
+  /**
+   * Records that a report's events have been applied. The report is confirmed once all earlier
+   * reports are applied too.
+   */
   void applied(long batch) {
     for (Pending waiting : pending) {
       waiting.applied |= waiting.batch == batch;
@@ -121,7 +127,7 @@ final class AgentSession {
     confirm();
   }
 
-  /** The connection has room again. */
+  /** Sends the postponed messages, because the connection is writable again. */
   void resume(ClusterState state, JobViewCache cache) {
     push.resume(state, cache);
     confirm();
@@ -139,7 +145,7 @@ final class AgentSession {
         heartbeat.getStuckTasks(), heartbeat.getDiskFull(), new KeptSnapshots(jobs));
   }
 
-  /** Answers a heartbeat and takes in what it says. */
+  /** Records the content of a heartbeat, and answers it. */
   void heartbeat(
       AgentHeartbeat heartbeat,
       LiveProgress progress,

@@ -7,26 +7,29 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * How the leader pushes back: what agents have sent and is not settled yet (a report is when it is
- * committed, or void) is counted, and above a bound no more is read from that agent's socket.
- * Nothing is dropped: the network holds it, then the agent. When half of it is settled, reading
- * goes on.
+ * Protects the leader from agents that send faster than it can log. It counts the messages that
+ * have arrived but are not finished yet. A report is finished when it is committed or has failed.
+ * Above a limit, the leader stops reading from that agent's socket, and it resumes at half the
+ * limit. No message is dropped, because the network and then the agent hold the data.
  *
- * <p>To refuse a report or to close the connection would give an overloaded leader more work: the
- * agent would come back and send everything again. The heartbeats of an agent that is not read lie
- * unread too, so its silence does not count meanwhile.
+ * <p>Refusing a report or closing the connection would only add load, because the agent would
+ * reconnect and send everything again. While a socket is not read, its heartbeats are not read
+ * either, so the agent's lease does not expire during that time.
  *
- * <p>Netty may still hand over what its last read of the socket brought, 64 KiB at most.
- * Thread-safe.
+ * <p>After reading stops, Netty may still deliver up to 64 KiB from its last read. This class is
+ * thread-safe.
  */
 public final class Backpressure {
-  /** Messages of one agent: one that waits for its confirmations has 4 reports on the way. */
+  /**
+   * The most unfinished messages of one agent. An agent that waits for its confirmations has at
+   * most 4 reports pending.
+   */
   static final int MAX_MESSAGES = 128;
 
-  /** Bytes of one agent: two of the largest frames. */
+  /** The most unfinished bytes of one agent, which is two of the largest frames. */
   static final long MAX_BYTES = 8L << 20;
 
-  /** Bytes of all agents: some 300,000 acks of 200 bytes. */
+  /** The most unfinished bytes of all agents, which is about 300,000 acks of 200 bytes. */
   static final long MAX_TOTAL_BYTES = 64L << 20;
 
   private final Limits limits;
@@ -36,17 +39,17 @@ public final class Backpressure {
   private long pushBacks;
 
   /**
-   * How much may wait.
+   * The limits on unfinished messages.
    *
-   * @param messages of one agent
-   * @param bytes of one agent
-   * @param totalBytes of all agents
+   * @param messages the most messages of one agent
+   * @param bytes the most bytes of one agent
+   * @param totalBytes the most bytes of all agents
    */
   public record Limits(int messages, long bytes, long totalBytes) {
-    /** See the constants. */
+    /** The limits for production. */
     public static final Limits DEFAULT = new Limits(MAX_MESSAGES, MAX_BYTES, MAX_TOTAL_BYTES);
 
-    /** Checks the ranges: one message must always come through. */
+    /** Checks that the limits always let one message through. */
     public Limits {
       if (messages < 2 || bytes < 2 || totalBytes < 2) {
         throw new IllegalArgumentException(messages + ", " + bytes + ", " + totalBytes);
@@ -58,7 +61,10 @@ public final class Backpressure {
     this.limits = limits;
   }
 
-  /** A connection's part; {@code reading} is told, under this object's lock, when to read. */
+  /**
+   * Starts counting for one connection. {@code reading} is called under this object's lock whenever
+   * reading should stop or resume.
+   */
   Share open(Consumer<Boolean> reading) {
     return new Share(reading);
   }
@@ -67,12 +73,12 @@ public final class Backpressure {
     return totalBytes;
   }
 
-  /** What is held back, for so many sessions. */
+  /** Returns the current load, together with the given number of sessions. */
   synchronized SessionLoad load(long sessions) {
     return new SessionLoad(sessions, heldShares, totalBytes, pushBacks);
   }
 
-  /** What of one connection waits. */
+  /** Counts the unfinished messages of one connection. */
   final class Share {
     private final Consumer<Boolean> reading;
     private int messages;
@@ -83,7 +89,7 @@ public final class Backpressure {
       this.reading = reading;
     }
 
-    /** A message of so many bytes has come. */
+    /** Records that a message of this size has arrived. */
     void came(long size) {
       synchronized (Backpressure.this) {
         messages++;
@@ -98,7 +104,7 @@ public final class Backpressure {
       }
     }
 
-    /** One that came is dealt with. */
+    /** Records that a message of this size is finished. */
     void settled(long size) {
       synchronized (Backpressure.this) {
         messages--;
@@ -113,7 +119,7 @@ public final class Backpressure {
       }
     }
 
-    /** Whether nothing is read from it now: then its silence is ours. */
+    /** Returns whether reading is stopped. Missing heartbeats are then not the agent's fault. */
     boolean isHeld() {
       synchronized (Backpressure.this) {
         return held;

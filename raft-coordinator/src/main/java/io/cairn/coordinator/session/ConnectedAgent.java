@@ -6,8 +6,8 @@ import io.cairn.protocol.v1.CoordinatorMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent from the opening of its connection to its end, whether it has a session yet or not.
- * Owned by the sessions' thread.
+ * An agent's connection from its opening to its end, with or without a session. Only the sessions'
+ * thread may use this class.
  */
 final class ConnectedAgent {
   private final FramedConnection<CoordinatorMessage> connection;
@@ -30,7 +30,7 @@ final class ConnectedAgent {
     return connection;
   }
 
-  /** What of its messages waits. */
+  /** Returns the counter of this connection's unfinished messages. */
   Backpressure.Share share() {
     return share;
   }
@@ -64,7 +64,10 @@ final class ConnectedAgent {
     registering = false;
   }
 
-  /** How long the connection has been full, in nanoseconds; 0 when it is not. */
+  /**
+   * Returns for how many nanoseconds the connection's send buffer has been full, or 0 if it is not
+   * full.
+   */
   long fullNanos(long nowNanos) {
     boolean now = !connection.isWritable();
     if (now && !full) {

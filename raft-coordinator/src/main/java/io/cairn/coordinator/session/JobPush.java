@@ -19,9 +19,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells one agent what it must know of each job, when that differs from what it was told last in
- * this session. While the connection is full nothing is sent: what is to be told is told later,
- * once, as it is then. Owned by the sessions' thread.
+ * Sends one agent the deployment and the view of each job that concerns it. A view is sent only if
+ * it differs from the last one in this session. While the connection is not writable, nothing is
+ * sent, and only the newest view is sent afterwards. Only the sessions' thread may use this class.
  */
 final class JobPush {
   private final FramedConnection<CoordinatorMessage> connection;
@@ -39,7 +39,8 @@ final class JobPush {
   }
 
   /**
-   * The agent says which jobs it hosts tasks of; those must be told of even when placed elsewhere.
+   * Records the jobs that the agent reports it has. The agent gets the views of these jobs even if
+   * they are now placed elsewhere.
    */
   void hosts(Set<JobId> jobs, ClusterState state, JobViewCache cache) {
     hosted = jobs;
@@ -51,7 +52,7 @@ final class JobPush {
     }
   }
 
-  /** Tells of a job that may have changed. */
+  /** Sends the deployment and the view of a job, if they have changed. */
   void sync(JobId id, ClusterState state, JobViewCache cache) {
     JobState job = state.job(id);
     boolean here = job != null && cache.isPlacedOn(job, self);
@@ -73,7 +74,7 @@ final class JobPush {
     }
   }
 
-  /** The connection has room again. */
+  /** Sends the postponed jobs, because the connection is writable again. */
   void resume(ClusterState state, JobViewCache cache) {
     for (JobId job : List.copyOf(postponed)) {
       postponed.remove(job);

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What every session asks of a job, worked out once: which agents its newest attempt is on, and its
- * view. A placement has a row per task; sessions ask at each change. Owned by the sessions' thread.
+ * Caches each job's view and the set of agents that its newest attempt uses. Every session needs
+ * both at every change, and computing the set means scanning all tasks. Only the sessions' thread
+ * may use this class.
  */
 final class JobViewCache {
   private record Places(Attempt attempt, Set<Placement> agents) {}
@@ -23,7 +24,9 @@ final class JobViewCache {
   private final Map<JobId, Places> places = new HashMap<>();
   private final Map<JobId, Viewed> views = new HashMap<>();
 
-  /** Whether a task of the job's newest attempt is on this run of the agent. */
+  /**
+   * Returns whether a task of the job's newest attempt is placed on this incarnation of the agent.
+   */
   boolean isPlacedOn(JobState job, Placement agent) {
     AttemptState attempt = job.attempt();
     if (attempt == null) {
@@ -37,8 +40,8 @@ final class JobViewCache {
     return known.agents().contains(agent);
   }
 
-  /** The job's view, the same for all agents. */
-  @SuppressWarnings("ReferenceEquality") // to compare the values would walk all tasks
+  /** Returns the job's view, which is the same for all agents. */
+  @SuppressWarnings("ReferenceEquality") // comparing the values would scan all tasks
   JobView view(Term term, JobState job, int formatLevel) {
     Viewed known = views.get(job.id());
     if (known == null

@@ -28,11 +28,14 @@ import io.cairn.protocol.v1.RunningCheckpoint;
 import io.cairn.protocol.v1.TaskPlace;
 import java.util.Optional;
 
-/** What agents must know of a job, as messages. Pure functions of the state. */
+/** Builds the messages that tell agents about a job. They depend only on the replicated state. */
 final class JobViews {
   private JobViews() {}
 
-  /** The same for every agent; it does not change with a task's ack unless it was the last one. */
+  /**
+   * Returns the job's view, which is the same for every agent. An ack changes it only if it is a
+   * checkpoint's last ack.
+   */
   static JobView view(Term term, JobState job, int formatLevel) {
     boolean ended = job.status().isEnded();
     JobView.Builder view =
@@ -85,29 +88,35 @@ final class JobViews {
     }
   }
 
-  /** No attempt runs; uploads go on while one is salvaged. */
+  /**
+   * Returns whether the job's tasks must not run in this status. Uploads continue while a
+   * checkpoint is being salvaged.
+   */
   private static boolean isHeld(JobStatus status) {
     return status == JobStatus.RESTARTING
         || status == JobStatus.SALVAGING
         || status == JobStatus.HELD;
   }
 
-  /** After the savepoint that the job stops with, a new attempt need not read any input. */
+  /**
+   * Returns whether the job has completed its final savepoint, so that a new attempt must not read
+   * any input.
+   */
   private static boolean hasStopped(JobState job) {
     AttemptState attempt = job.attempt();
     return job.savepoints().stop() != null && attempt != null && !attempt.finalCompleted().isNone();
   }
 
-  /** For an agent that hosts an attempt of a job which the state does not have. */
+  /** Returns the view for a job that an agent still runs but the state does not have. */
   static JobView unknown(Term term, JobId job) {
     return JobView.newBuilder().setTerm(term.value()).setJobId(job.value()).setEnded(true).build();
   }
 
   /**
-   * One agent's share of the job's live attempt.
+   * Returns the deployment of the job's live attempt for one agent.
    *
-   * @return empty when the attempt is not live, or when it runs and has come so far that what it
-   *     was restored from is gone: then every agent of it has its share
+   * @return an empty result if the attempt is not live, or if the checkpoint that it restored is
+   *     already gone. In the second case every agent has received its deployment long ago
    */
   static Optional<Deploy> deploy(Term term, ClusterState state, JobState job, Placement to) {
     AttemptState attempt = job.attempt();

@@ -8,19 +8,22 @@ import io.cairn.protocol.v1.Member;
 import io.cairn.protocol.v1.NotLeader;
 import java.util.List;
 
-/** The membership as agents are told it. Safe for use by any thread. */
+/**
+ * Builds the messages that tell agents the addresses of the coordinators. This class is
+ * thread-safe.
+ */
 final class MembershipMessages {
   private final CurrentMembership membership;
   private volatile Encoded encoded = new Encoded(List.of(), List.of());
 
-  /** Kept, as members seldom change. */
+  /** The cached messages. The members seldom change. */
   private record Encoded(List<ClusterMember> members, List<Member> messages) {}
 
   MembershipMessages(CurrentMembership membership) {
     this.membership = membership;
   }
 
-  /** The same list while nothing changes. */
+  /** Returns the members. The result is the same list object as long as they do not change. */
   List<Member> members() {
     List<ClusterMember> now = membership.members();
     Encoded current = encoded;
@@ -35,7 +38,10 @@ final class MembershipMessages {
     return membership.selfId();
   }
 
-  /** Where the leader is, when this replica knows it and is not it. */
+  /**
+   * Returns the message that redirects an agent. It has the leader's address if this replica knows
+   * of another leader.
+   */
   CoordinatorMessage notLeader(Leadership leadership) {
     String leader =
         membership.otherLeader(leadership).map(member -> member.session().toString()).orElse("");

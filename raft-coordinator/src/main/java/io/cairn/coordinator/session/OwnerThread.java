@@ -9,7 +9,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The one thread that owns all sessions. A task that throws is a fault: the sessions are in doubt.
+ * The single thread that runs all sessions. If a task throws, the coordinator halts, because the
+ * sessions' state may be inconsistent.
  */
 final class OwnerThread implements Executor, AutoCloseable {
   private static final long STOP_MILLIS = 2_000;
@@ -22,13 +23,13 @@ final class OwnerThread implements Executor, AutoCloseable {
     this.executor = Executors.newSingleThreadScheduledExecutor(Daemons.named("sessions"));
   }
 
-  /** Runs the task after those before it; drops it when closed. */
+  /** Runs the task after all earlier ones. After this thread is closed, the task is dropped. */
   @Override
   public void execute(Runnable task) {
     try {
       executor.execute(guarded(task));
     } catch (RejectedExecutionException closed) {
-      // the coordinator stops
+      // the coordinator is stopping
     }
   }
 

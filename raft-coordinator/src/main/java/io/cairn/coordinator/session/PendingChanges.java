@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which jobs and whether any agent may have changed with what was applied, so that nothing else is
- * looked at. Collected on the apply thread, taken by the sessions' thread.
+ * Collects which jobs and agents the applied entries may have changed, so that the sessions need
+ * not examine the others. The apply thread adds to it, and the sessions' thread takes from it.
  */
 final class PendingChanges {
   private final Set<JobId> jobs = new HashSet<>();
@@ -22,14 +22,17 @@ final class PendingChanges {
   private boolean announced;
 
   /**
-   * What was collected.
+   * The collected changes.
    *
-   * @param jobs that changed, in order
+   * @param jobs the jobs that changed, ordered by id
    * @param agents whether an agent changed
    */
   record Changes(Set<JobId> jobs, boolean agents) {}
 
-  /** Adds a batch; true when the sessions' thread is to be told to {@link #take}. */
+  /**
+   * Adds a batch. Returns true if the caller must now schedule {@link #take} on the sessions'
+   * thread.
+   */
   synchronized boolean add(Applied applied) {
     for (Change change : applied.step().changes()) {
       Event event = change.event();
@@ -37,13 +40,13 @@ final class PendingChanges {
         agents = true;
         addChanged(change.before(), change.after());
       } else if (event instanceof Event.OfJob of && !change.isProgress()) {
-        jobs.add(of.job()); // no view changes with progress
+        jobs.add(of.job()); // mere progress changes no view
       }
     }
     return announce();
   }
 
-  /** Everything may have changed. */
+  /** Marks everything as changed. The result has the same meaning as in {@link #add}. */
   synchronized boolean addAll(ClusterState state) {
     agents = true;
     jobs.addAll(state.jobs().entries().keySet());
@@ -64,8 +67,11 @@ final class PendingChanges {
     return first;
   }
 
-  /** An agent's loss restarts jobs that the event does not name. */
-  @SuppressWarnings("ReferenceEquality") // to compare the values would walk all tasks
+  /**
+   * Adds all jobs that differ between two states. The loss of an agent restarts jobs that its event
+   * does not name.
+   */
+  @SuppressWarnings("ReferenceEquality") // comparing the values would scan all tasks
   private void addChanged(ClusterState before, ClusterState after) {
     for (Map.Entry<JobId, JobState> entry : after.jobs().inOrder()) {
       if (entry.getValue() != before.job(entry.getKey())) {

@@ -8,14 +8,20 @@ import io.cairn.protocol.v1.RecordTally;
 import io.cairn.protocol.v1.SinkDelivery;
 import io.cairn.protocol.v1.TaskActivity;
 
-/** What a heartbeat says of a task, as the coordinator knows it. */
+/** Converts a task's report in a heartbeat into the coordinator's own records. */
 final class ProgressReports {
-  /** Agents send no longer texts; the leader's memory is bounded also if one does. */
+  /**
+   * The longest text that is kept. Agents send nothing longer, but the leader's memory must be
+   * bounded even if one does.
+   */
   private static final int MAX_CHARS = 300;
 
   private ProgressReports() {}
 
-  /** Throws {@link IllegalArgumentException} where no agent of ours says such a thing. */
+  /**
+   * Converts a task's report. It throws {@link IllegalArgumentException} if a value is out of
+   * range.
+   */
   static TaskCounters figures(TaskActivity task) {
     TaskCounters.Doing doing =
         switch (task.getDoing()) {
@@ -58,7 +64,8 @@ final class ProgressReports {
             tally(task.getFuture()),
             tally(task.getBad()),
             task.getWatermarkHeldMillis());
-    return health.equals(TaskHealth.NONE) ? TaskHealth.NONE : health; // most tasks share it
+    // most tasks share this instance
+    return health.equals(TaskHealth.NONE) ? TaskHealth.NONE : health;
   }
 
   private static TaskHealth.Delivery delivery(SinkDelivery told) {

@@ -14,14 +14,17 @@ import io.cairn.protocol.v1.TaskStatusUpdate;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What an agent reports, as events of the log: statuses, then acks, then commits. Pure. */
+/**
+ * Converts an agent's report into events for the log: first the status updates, then the acks, then
+ * the commits. This class has no side effects.
+ */
 final class ReportEvents {
   private ReportEvents() {}
 
   /**
-   * Checks every value.
+   * Returns the report's events, after checking every value.
    *
-   * @throws IllegalArgumentException when a value is out of bounds, or there are too many
+   * @throws IllegalArgumentException if a value is out of range, or if there are too many events
    */
   static List<Event> of(AgentReport report) {
     checkCount(report.getStatusesCount() + report.getAcksCount() + report.getCommitsCount());

@@ -16,9 +16,10 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From an agent's report to its confirmation. One for which the log has no room waits. A report
- * whose fate is not known ends the session: the agent comes again and sends what was not confirmed.
- * Owned by the sessions' thread.
+ * Proposes the agents' reports to the log, and confirms them once they are applied. A report waits
+ * if the log cannot accept it yet. If a report's outcome is unknown, the session is ended, and the
+ * agent reconnects and sends all unconfirmed reports again. Only the sessions' thread may use this
+ * class.
  */
 final class Reports {
   private final Sessions sessions;
@@ -26,7 +27,7 @@ final class Reports {
   private final Executor owner;
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-  /** A report that the log does not have yet; as many as the {@link Backpressure} lets in. */
+  /** A report that has not been proposed yet. {@link Backpressure} bounds their number. */
   private record Waiting(
       ConnectedAgent agent, AgentSession session, long batch, List<Event> events, long bytes) {}
 
@@ -36,7 +37,10 @@ final class Reports {
     this.owner = owner;
   }
 
-  /** Whether the report waits for the log; its agent's share is told when it does no more. */
+  /**
+   * Accepts a report. Returns true if it now waits for the log; in that case this class tells the
+   * agent's {@link Backpressure.Share} when the report is finished.
+   */
   boolean take(ConnectedAgent agent, AgentSession session, AgentMessage message) {
     Term term = sessions.leading();
     if (term == null) {
@@ -56,8 +60,8 @@ final class Reports {
   }
 
   /**
-   * The agent's process ends, as it says itself: its lease need not run out. If this is not done,
-   * it does.
+   * Declares an agent lost at once, because it has announced that it is stopping. If the proposal
+   * fails, the agent's lease expires instead.
    */
   void leaves(AgentSession session) {
     Term term = sessions.leading();
@@ -71,7 +75,7 @@ final class Reports {
     }
   }
 
-  /** Proposes what waits, in the order in which it came, until the log has no room. */
+  /** Proposes the waiting reports in their order of arrival, until the log accepts no more. */
   void retry() {
     Term term = sessions.leading();
     while (term != null && !waiting.isEmpty()) {
@@ -90,7 +94,9 @@ final class Reports {
     }
   }
 
-  /** Forgets what waits: leadership has ended, and everyone was sent away. */
+  /**
+   * Drops the waiting reports, because the leadership has ended and all agents were disconnected.
+   */
   void clear() {
     waiting.forEach(report -> report.agent.share().settled(report.bytes));
     waiting.clear();
@@ -98,8 +104,8 @@ final class Reports {
 
   private void ended(Waiting report, @Nullable Throwable error) {
     if (error != null && isRejected(error) && sessions.leading() != null) {
-      waiting.addFirst(report); // it surely did not happen; the log had no room for it
-      return; // the next answer, or the sweep, tries again
+      waiting.addFirst(report); // the log was full, so the report was certainly not logged
+      return; // the next answer or the periodic sweep retries it
     }
     report.agent.share().settled(report.bytes);
     if (sessions.isHere(report.agent)) {

@@ -1,11 +1,11 @@
 package io.cairn.coordinator.session;
 
 /**
- * What a coordinator's sessions carry at one moment.
+ * The current load of a coordinator's sessions.
  *
- * @param sessions of registered agents
- * @param held connections from which nothing is read now, lest too much waits
- * @param waitingBytes that agents have sent and that are not settled
- * @param pushBacks how often reading from a connection was stopped, since the start
+ * @param sessions the number of sessions with registered agents
+ * @param held the number of connections that are not being read because of backpressure
+ * @param waitingBytes the size of the messages that have arrived but are not finished
+ * @param pushBacks how often reading from a connection has been stopped since the process started
  */
 public record SessionLoad(long sessions, long held, long waitingBytes, long pushBacks) {}

@@ -15,8 +15,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves agents on every coordinator; those that do not lead send them on. Safe for use by any
- * thread; what it does, it does on one thread of its own and on the channel's event loops.
+ * The server to which agents connect. It runs on every coordinator, and a follower redirects agents
+ * to the leader. This class is thread-safe. It works on one dedicated thread and on the channel's
+ * event loops.
  */
 public final class SessionServer implements AutoCloseable {
   private static final long SWEEP_MILLIS = 500;
@@ -27,10 +28,10 @@ public final class SessionServer implements AutoCloseable {
   private @Nullable FramedServer server;
 
   /**
-   * Makes a server that is not started.
+   * Creates a server that is not started yet.
    *
-   * @param liveness told of every message of a registered agent
-   * @param progress filled from heartbeats while this coordinator leads
+   * @param liveness is told of every message from a registered agent
+   * @param progress receives the content of heartbeats while this coordinator is the leader
    */
   public SessionServer(
       ReplicatedState replicated,
@@ -51,17 +52,18 @@ public final class SessionServer implements AutoCloseable {
             new SessionService.Owner(owner, System::nanoTime));
   }
 
-  /** Binds and begins to serve, without TLS; once. */
+  /** Binds the address and starts serving without TLS. It may be called only once. */
   public void start(InetSocketAddress address) throws IOException {
     start(address, Optional.empty());
   }
 
   /**
-   * Binds and begins to serve; once.
+   * Binds the address and starts serving. It may be called only once.
    *
-   * @param address port 0: any free one, see {@link #address}
-   * @param tls if given, whoever connects must speak it and be an agent
-   * @throws IOException when the address cannot be bound; its message names it
+   * @param address the address to bind; port 0 means any free port, which {@link #address} then
+   *     returns
+   * @param tls if present, clients must use TLS and present an agent's certificate
+   * @throws IOException if the address cannot be bound; the message names the address
    */
   public synchronized void start(InetSocketAddress address, Optional<TlsEngines> tls)
       throws IOException {
@@ -70,7 +72,7 @@ public final class SessionServer implements AutoCloseable {
     owner.every(SWEEP_MILLIS, service::sweep);
   }
 
-  /** The address that is really bound. */
+  /** Returns the address that was actually bound. */
   public synchronized InetSocketAddress address() {
     if (server == null) {
       throw new IllegalStateException("the session server is not started");
@@ -78,12 +80,12 @@ public final class SessionServer implements AutoCloseable {
     return server.address();
   }
 
-  /** What the sessions carry now. Any thread. */
+  /** Returns the current load of the sessions. */
   public SessionLoad load() {
     return service.load();
   }
 
-  /** Closes every session and the port. Idempotent. */
+  /** Closes every session and the port. It may be called repeatedly. */
   @Override
   public synchronized void close() {
     service.close();

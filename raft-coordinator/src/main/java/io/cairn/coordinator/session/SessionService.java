@@ -19,8 +19,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a coordinator does for its agents, without the port and the thread of {@link SessionServer}.
- * Safe for use by any thread: what it does, it does on the owner's.
+ * The logic of {@link SessionServer} without its port and its thread, so that the simulator can run
+ * it. This class is thread-safe, and does its work on the thread of its {@link Owner}.
  */
 public final class SessionService {
   private static final long HELLO_SECONDS = 5;
@@ -34,18 +34,18 @@ public final class SessionService {
   private volatile boolean leads;
 
   /**
-   * Whose the sessions are.
+   * The thread and the clock that the sessions use.
    *
    * @param thread runs one task at a time, in order
-   * @param nanoClock monotonic
+   * @param nanoClock a monotonic clock
    */
   public record Owner(Executor thread, LongSupplier nanoClock) {}
 
   /**
-   * Makes a service that does not listen yet.
+   * Creates a service that is not subscribed yet.
    *
-   * @param liveness told of every message of a registered agent
-   * @param progress filled from heartbeats while this coordinator leads
+   * @param liveness is told of every message from a registered agent
+   * @param progress receives the content of heartbeats while this coordinator is the leader
    */
   public SessionService(
       ReplicatedState replicated,
@@ -68,29 +68,32 @@ public final class SessionService {
             owner.thread());
   }
 
-  /** Subscribes to the state and the leadership; once. */
+  /** Subscribes to the state and to changes of leadership. It may be called only once. */
   public void listen() {
     replicated.subscribe(new Applications());
     replicated.subscribe(new Leaderships());
   }
 
-  /** The handler of one connection. */
+  /** Returns the handler for a new connection. */
   public ConnectionHandler<AgentMessage, CoordinatorMessage> connection() {
     return new Connection();
   }
 
-  /** Closes what makes no progress; to be called twice a second, on the owner's thread. */
+  /**
+   * Closes the connections that make no progress. It must be called twice a second on the owner's
+   * thread.
+   */
   public void sweep() {
     long now = owner.nanoClock().getAsLong();
     sessions.sweep(now, TimeUnit.SECONDS.toNanos(HELLO_SECONDS), fullNanos);
   }
 
-  /** What the sessions carry now. */
+  /** Returns the current load of the sessions. */
   public SessionLoad load() {
     return backpressure.load(sessions.activeCount());
   }
 
-  /** Sends everyone away. */
+  /** Disconnects all agents. */
   void close() {
     owner.thread().execute(() -> sessions.all().forEach(sessions::sendAway));
   }
@@ -137,8 +140,8 @@ public final class SessionService {
   }
 
   /**
-   * Hands what happens on a connection to the sessions' thread; on the connection's event loop.
-   * What has come and waits is bounded by the {@link Backpressure}.
+   * Passes the events of one connection from its event loop to the sessions' thread. {@link
+   * Backpressure} bounds the messages that wait.
    */
   private final class Connection implements ConnectionHandler<AgentMessage, CoordinatorMessage> {
     private Backpressure.@Nullable Share share;
@@ -156,7 +159,7 @@ public final class SessionService {
     public void onMessage(FramedConnection<CoordinatorMessage> connection, AgentMessage message) {
       Backpressure.Share counted = share;
       if (counted == null) {
-        return; // none comes before it is open
+        return; // no message arrives before onOpen
       }
       sessions.heard(connection);
       long size = message.getSerializedSize();

@@ -5,12 +5,14 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * What of the configuration concerns the sessions.
+ * The part of the configuration that the sessions use.
  *
- * @param leaseMillis how long an agent may be silent, 100 or more
- * @param backpressure how much of what agents send may wait
- * @param agentSecrets of which agents must prove to know one; empty: nothing is asked
- * @param storeIsClaimed whether an agent that finds no owner in its blob store has another store
+ * @param leaseMillis how long an agent may go without a message; at least 100
+ * @param backpressure the limits on unfinished messages from agents
+ * @param agentSecrets the secrets of which an agent must prove that it knows one; empty if no proof
+ *     is required
+ * @param storeIsClaimed tells whether the cluster's blob store has its owner file, so that an agent
+ *     which finds none must be using a different store
  */
 public record SessionSettings(
     long leaseMillis,
@@ -26,27 +28,29 @@ public record SessionSettings(
     }
   }
 
-  /** With the limits of a leader that serves many agents. */
+  /** Creates settings with the default limits. */
   public SessionSettings(long leaseMillis) {
     this(leaseMillis, Backpressure.Limits.DEFAULT);
   }
 
-  /** Nothing is asked of agents. */
+  /** Creates settings that require no secret from agents. */
   public SessionSettings(long leaseMillis, Backpressure.Limits backpressure) {
     this(leaseMillis, backpressure, Optional.empty(), () -> false);
   }
 
-  /** The same, for agents that know one of these secrets. */
+  /** Returns a copy that requires agents to know one of these secrets. */
   public SessionSettings provenBy(Optional<ProofKeys> secrets) {
     return new SessionSettings(leaseMillis, backpressure, secrets, storeIsClaimed);
   }
 
-  /** The same, once the blob store is this cluster's for all to see. */
+  /** Returns a copy with this check of whether the blob store has been claimed. */
   public SessionSettings claimed(BooleanSupplier storeIsClaimed) {
     return new SessionSettings(leaseMillis, backpressure, agentSecrets, storeIsClaimed);
   }
 
-  /** How often agents are to be heard: five lost heartbeats do not cost the lease. */
+  /**
+   * Returns the interval of heartbeats. An agent can miss five of them without losing its lease.
+   */
   public long heartbeatMillis() {
     return leaseMillis / HEARTBEATS_PER_LEASE;
   }

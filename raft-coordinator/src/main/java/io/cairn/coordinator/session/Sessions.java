@@ -28,9 +28,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Every connection of this coordinator and what becomes of it. Owned by the sessions' thread. */
+/**
+ * Manages all connections between this coordinator and agents. Only the sessions' thread may use
+ * this class.
+ */
 final class Sessions {
-  /** Twice the agents that the state may hold: each may be reconnecting. */
+  /** The most connections. It is twice the most agents, because each agent may be reconnecting. */
   static final int MAX_CONNECTIONS = 2_048;
 
   private static final Logger log = LoggerFactory.getLogger(Sessions.class);
@@ -46,14 +49,14 @@ final class Sessions {
       new HashMap<>();
   private final Map<AgentId, ConnectedAgent> active = new HashMap<>();
 
-  /** Whose session is on a connection; read on the connections' event loops. */
+  /** The session on each connection. The connections' event loops read this map. */
   private final Map<FramedConnection<CoordinatorMessage>, AgentSession> admitted =
       new ConcurrentHashMap<>();
 
   private JobViewCache cache = new JobViewCache();
   private @Nullable Term leading;
 
-  /** Of {@link #active}, for other threads. */
+  /** The size of {@link #active}, for other threads. */
   private volatile int activeCount;
 
   Sessions(
@@ -71,7 +74,7 @@ final class Sessions {
     this.reports = new Reports(this, replicated, owner);
   }
 
-  /** Sessions of registered agents. Any thread. */
+  /** Returns the number of sessions with registered agents. Any thread may call this method. */
   int activeCount() {
     return activeCount;
   }
@@ -109,8 +112,8 @@ final class Sessions {
   }
 
   /**
-   * A message has come: its agent lives, however long this coordinator takes to read it. On the
-   * connection's event loop.
+   * Renews an agent's lease as soon as its message arrives, however long the message then waits. It
+   * is called on the connection's event loop.
    */
   void heard(FramedConnection<CoordinatorMessage> connection) {
     AgentSession session = admitted.get(connection);
@@ -120,12 +123,13 @@ final class Sessions {
   }
 
   /**
-   * Whether the message still waits: its {@link ConnectedAgent#share} is told when it does no more.
+   * Handles a message. Returns true if the message is not finished yet; in that case its {@link
+   * ConnectedAgent#share} is told later.
    */
   boolean received(FramedConnection<CoordinatorMessage> connection, AgentMessage message) {
     ConnectedAgent agent = connected.get(connection);
     if (agent == null) {
-      return false; // it was told to go
+      return false; // the agent has been disconnected
     }
     try {
       return dispatch(agent, message);
@@ -166,7 +170,9 @@ final class Sessions {
     }
   }
 
-  /** This coordinator leads now and its state is complete. */
+  /**
+   * Starts serving agents, because this coordinator is now the leader and its state is up to date.
+   */
   void begin(Term term) {
     leading = term;
     cache = new JobViewCache();
@@ -174,12 +180,12 @@ final class Sessions {
     retry();
   }
 
-  /** Who leads may have changed: what becomes of those who wait for a leader? */
+  /** Handles the waiting agents again, because the leader may have changed. */
   void retry() {
     all().forEach(registration::retry);
   }
 
-  /** This coordinator leads no longer: everyone is sent to the next leader. */
+  /** Redirects all agents, because this coordinator is no longer the leader. */
   void end(Term term) {
     if (term.equals(leading)) {
       leading = null;
@@ -189,12 +195,15 @@ final class Sessions {
     }
   }
 
-  /** What the run that is admitted next can read. */
+  /** Records the newest format level of an agent that is about to be admitted. */
   void knows(AgentId agent, Incarnation incarnation, int format) {
     liveness.knows(agent, incarnation, format);
   }
 
-  /** A registration was applied: the session begins, and replaces an older one of the agent. */
+  /**
+   * Starts the session of an agent whose registration has been applied. It replaces any older
+   * session of that agent.
+   */
   void admit(ConnectedAgent agent, AgentSession session) {
     ConnectedAgent before = active.put(session.agent(), agent);
     activeCount = active.size();
@@ -211,14 +220,15 @@ final class Sessions {
     log.info("session with {} began", agent);
     ClusterState state = replicated.state();
     if (!mayStay(agent, session, state)) {
-      return; // since its registration was applied; nobody would tell it so again
+      // it was replaced or lost after its registration, and no later change would reveal that
+      return;
     }
     for (JobId job : state.jobs().entries().keySet()) {
       session.push().sync(job, state, cache);
     }
   }
 
-  /** The state has changed. */
+  /** Sends the changes of the state to the agents that they concern. */
   void changed(PendingChanges.Changes changes) {
     ClusterState state = replicated.state();
     for (ConnectedAgent agent : new ArrayList<>(active.values())) {
@@ -243,7 +253,10 @@ final class Sessions {
     return true;
   }
 
-  /** Closes what makes no progress: no hello, or a reader that does not read. */
+  /**
+   * Closes the connections of agents that send no hello or do not read, and does other periodic
+   * work.
+   */
   void sweep(long nowNanos, long helloNanos, long fullNanos) {
     for (ConnectedAgent agent : all()) {
       boolean mute = agent.hello() == null && nowNanos - agent.sinceNanos() > helloNanos;
@@ -254,7 +267,7 @@ final class Sessions {
       } else if (agent.session() == null && agent.hello() != null) {
         registration.retry(agent);
       } else if (agent.session() != null && agent.share().isHeld()) {
-        // We do not read from it: its heartbeats lie unread, and it is not to be declared lost.
+        // Backpressure keeps its heartbeats unread, so the agent must not be declared lost.
         liveness.heard(agent.session().agent(), agent.session().incarnation());
       }
     }
@@ -275,13 +288,16 @@ final class Sessions {
         });
   }
 
-  /** Tells the agent who leads, as far as known, and closes the connection. */
+  /** Tells the agent the leader's address if it is known, and closes the connection. */
   void sendAway(ConnectedAgent agent) {
     agent.connection().sendAndClose(membership.notLeader(replicated.leadership()));
     forget(agent);
   }
 
-  /** It may not register as things are; people are told why. */
+  /**
+   * Refuses an agent that cannot register in its present configuration, and records the reason for
+   * an alarm.
+   */
   void refuseForGood(ConnectedAgent agent, String id, Refused refused) {
     if (AgentId.isOne(id)) {
       progress.refusals().put(new AgentId(id), refused.getDetail());

@@ -27,9 +27,9 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the tasks of an attempt restore: the checkpoint that the attempt names, else the cut that
- * the job was submitted from, else the checkpoint of another cluster that it goes on from, else
- * nothing. Pure.
+ * Adds to a deployment the snapshots that its tasks restore. They come from the first of these that
+ * exists: the attempt's own restore point, the savepoint or checkpoint that the job was submitted
+ * from, or a checkpoint of another cluster. This class has no side effects.
  */
 final class TaskRestores {
   private final JobGraph graph;
@@ -45,7 +45,7 @@ final class TaskRestores {
     this.cut = cut;
   }
 
-  /** Adds one agent's share; false when what is to be restored is gone. */
+  /** Adds the snapshots for one agent's tasks. Returns false if the checkpoint no longer exists. */
   static boolean add(
       Deploy.Builder deploy, ClusterState state, JobState job, AttemptState attempt, Placement to) {
     CheckpointId from = attempt.restoreFrom();
@@ -73,7 +73,10 @@ final class TaskRestores {
         .addShare(deploy, to, Collections.emptySortedSet());
   }
 
-  /** Who goes on from before restores nothing. */
+  /**
+   * Returns the placement of the tasks that start with this attempt. Tasks that keep running
+   * restore nothing, and get {@link Placement#NOWHERE}.
+   */
   private static List<Placement> begun(JobState job, AttemptState attempt) {
     if (attempt.parts().isWhole()) {
       return attempt.placement();
@@ -112,7 +115,10 @@ final class TaskRestores {
         .addShare(deploy, to, origin.dropped());
   }
 
-  /** By operator and instance, for the tasks of two graphs are not numbered alike. */
+  /**
+   * Matches tasks by operator and instance, because the old and the new graph may number their
+   * tasks differently.
+   */
   private boolean addShare(Deploy.Builder deploy, Placement to, SortedSet<String> dropped) {
     int first = 0;
     for (OperatorNode operator : graph.operators()) {
@@ -148,7 +154,10 @@ final class TaskRestores {
     return true;
   }
 
-  /** The graph is the same, and so are the tasks' numbers. */
+  /**
+   * Adds the snapshots of another cluster's checkpoint. Its graph is the same, so the task numbers
+   * match.
+   */
   private static boolean addForeign(
       Deploy.Builder deploy, ForeignCheckpoint foreign, List<Placement> placement, Placement to) {
     if (foreign.handles().size() != placement.size()) {
@@ -168,7 +177,10 @@ final class TaskRestores {
     return true;
   }
 
-  /** All that the operator's tasks left: each new one takes its part of it. */
+  /**
+   * Adds the snapshots of all old tasks of a rescaled operator. Each new task takes its share from
+   * them.
+   */
   private boolean addAll(Deploy.Builder deploy, OperatorNode then, int firstThen) {
     OperatorRestore.Builder restore =
         OperatorRestore.newBuilder().setOperator(then.id()).setFirstTask(firstThen);

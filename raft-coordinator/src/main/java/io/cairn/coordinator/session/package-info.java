@@ -1,9 +1,9 @@
 /**
- * The leader's side of the sessions with the agents: what they report becomes events, what they
- * must know is told level by level.
+ * The leader's side of the sessions with agents. It turns the agents' reports into events, and
+ * sends each agent the current view of its jobs.
  *
- * <p>Knows: the wire messages, the state, how to propose. Must not know: jraft, the blob store,
- * HTTP, or when anything is due.
+ * <p>This package knows the wire messages, the state, and how to propose events. It must not know
+ * jraft, the blob store, HTTP, or when anything is due.
  *
  * <p>Begin with {@link io.cairn.coordinator.session.SessionServer}.
  */

@@ -41,8 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running agent: all parts wired together and started. Closing it stops the tasks first, then
- * what they use. Any thread.
+ * A running agent, with all its components wired together and started. Closing it first stops the
+ * tasks, and then the components that they use. This class is thread-safe.
  */
 public final class Agent implements AutoCloseable {
 
@@ -51,21 +51,30 @@ public final class Agent implements AutoCloseable {
   private static final Duration CONNECT_CHANNELS_WITHIN = Duration.ofSeconds(30);
   private static final Duration STOP_TASKS_WITHIN = Duration.ofSeconds(12);
 
-  /** Uploads are finished for so long, and less than peers wait before they say it themselves. */
+  /**
+   * How long a stopping agent waits for its uploads. It is shorter than the time after which other
+   * agents report its absence as a failure.
+   */
   private static final Duration FINISH_UPLOADS_WITHIN = Duration.ofSeconds(5);
 
   private static final Duration TELL_WITHIN = Duration.ofSeconds(1);
   private static final long IDLE_POLL_MILLIS = 20;
 
-  /** A sixth of the shortest time between two heartbeats that makes sense. */
+  /**
+   * How often the heartbeat thread checks whether a heartbeat is due. It is a sixth of the shortest
+   * sensible interval.
+   */
   private static final long KEEP_ALIVE_MILLIS = 50;
 
-  /** A task that fails for want of room is placed again a second later, or more. */
+  /**
+   * How often the free disk space is checked. A task that fails on a full disk is placed again
+   * after a second at the earliest.
+   */
   private static final long DISK_LOOK_MILLIS = 1_000;
 
   private static final int WORKERS = 8;
 
-  /** Snapshots that are brought to their end beside each other: they mostly wait for the disk. */
+  /** The number of local snapshots that are finished in parallel. They mostly wait for the disk. */
   private static final int LOCAL_STAGES = 16;
 
   private static final int RESTORERS = 4;
@@ -108,7 +117,7 @@ public final class Agent implements AutoCloseable {
     whose.start();
     HostServices services = hostServices(store, cluster, directory, reporter, meters, faults);
     pipeline = services.pipeline();
-    resources.own(metrics); // closed before what its figures are read from
+    resources.own(metrics); // closed before the objects that its gauges read
     jobs = new HostedJobs(deploy -> AttemptHost.of(deploy, services), services.pipeline()::view);
     AgentSessionListener listener =
         new AgentSessionListener(cluster, jobs, services, history, faults, ended::complete);
@@ -132,12 +141,12 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
-   * Starts an agent; it serves when this returns.
+   * Starts an agent, which is ready when this method returns.
    *
-   * @param faults hears of broken invariants
-   * @throws io.cairn.process.config.ConfigException if the configuration cannot be used here: the
-   *     data directory or the address is taken
-   * @throws IOException if something it needs cannot be reached
+   * @param faults is told of broken invariants
+   * @throws io.cairn.process.config.ConfigException if the configuration cannot be used, for
+   *     example because the data directory or the address is taken
+   * @throws IOException if a required resource cannot be opened
    */
   public static Agent start(AgentConfig config, FaultHandler faults) throws IOException {
     config.requireSafeAddresses();
@@ -159,7 +168,7 @@ public final class Agent implements AutoCloseable {
     return Optional.of(opened);
   }
 
-  /** For connections with peers of this kind. */
+  /** Returns the TLS engines for connections with this kind of peer. */
   private Optional<TlsEngines> engines(Peers peers) {
     return tls.map(
         live ->
@@ -176,7 +185,7 @@ public final class Agent implements AutoCloseable {
     }
   }
 
-  /** Nothing is asked of the store yet: what fails here is that its address makes no sense. */
+  /** Opens the blob store without contacting it, so this fails only for an invalid address. */
   private BlobStore openStore() {
     try {
       BlobStores.clearUploads(config.dataDir());
@@ -222,7 +231,7 @@ public final class Agent implements AutoCloseable {
             .top("metrics", "bind: " + wanted + " cannot be bound (" + e.getMessage() + ")");
       }
     }
-    try { // several agents on one machine
+    try { // another agent on this machine may have the default port
       MetricsPort elsewhere =
           resources.own(
               new MetricsPort(
@@ -307,17 +316,17 @@ public final class Agent implements AutoCloseable {
         .build();
   }
 
-  /** Where other agents reach its tasks, as {@code host:port}. */
+  /** Returns the address at which other agents reach this agent's tasks, as {@code host:port}. */
   public String dataAddress() {
     return new HostPort(config.advertisedHost(), dataPlane.port()).toString();
   }
 
-  /** Where its figures are served, as {@code host:port}. */
+  /** Returns the address of the metrics, as {@code host:port}. */
   public String metricsAddress() {
     return new HostPort(config.metrics().address().host(), metricsServer.port()).toString();
   }
 
-  /** Completes when the agent must end: with the exit code, and the reason for people. */
+  /** Returns a future that completes with an exit code and a reason when the agent must exit. */
   CompletableFuture<AgentSessionListener.AgentEnd> ended() {
     return ended;
   }
@@ -327,8 +336,9 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
-   * Stops the tasks, finishes what uploads it can, says so to the coordinators, and ends what they
-   * use. Idempotent; waits {@link #STOP_TASKS_WITHIN} and some seconds at most.
+   * Stops the tasks, finishes as many uploads as possible, notifies the coordinators, and closes
+   * all components. It waits at most {@link #STOP_TASKS_WITHIN} plus a few seconds, and may be
+   * called repeatedly.
    */
   @Override
   public void close() {
@@ -340,9 +350,9 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
-   * As {@link #close}.
+   * Works like {@link #close}, and reports the result. A repeated call returns the same result.
    *
-   * @return whether all tasks have ended and nothing was left to upload; also when called again
+   * @return whether all tasks have ended and all uploads have finished
    */
   synchronized boolean stop() {
     if (closed) {
@@ -365,7 +375,8 @@ public final class Agent implements AutoCloseable {
           thread.scheduleWithFixedDelay(
               () -> {
                 if (isIdle()) {
-                  // Once more behind what is queued: the last ack may be on its way to the session.
+                  // Check again after the queued tasks, because the last ack may not have reached
+                  // the session yet.
                   thread.execute(
                       () -> {
                         if (isIdle()) {

@@ -19,20 +19,20 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * An agent's configuration file, checked.
+ * The validated content of an agent's configuration file.
  *
- * @param dataDir belongs to this agent alone
- * @param bind where the data plane listens; port 0: any free one
- * @param advertisedHost under which other agents reach it
- * @param coordinators session addresses, {@code host:port}
- * @param slots how many tasks may run here
- * @param uploadBytesPerSecond for all uploads together; 0: unlimited
- * @param stateMemory for the keyed state of all tasks together
- * @param metrics where figures are served
- * @param security who may do what
- * @param logFormat of the lines on standard error
- * @param tls for all ports and connections; empty: none
- * @param faults makes errors that only the start shows, naming file and line
+ * @param dataDir the data directory, which no other process may use
+ * @param bind the address at which the data plane listens; port 0 means any free port
+ * @param advertisedHost the host name under which other agents reach this agent
+ * @param coordinators the session addresses of the coordinators, as {@code host:port}
+ * @param slots how many operator chains may run on this agent
+ * @param uploadBytesPerSecond the limit for all uploads together, or 0 for no limit
+ * @param stateMemory the memory for the keyed state of all tasks together
+ * @param metrics where the metrics are served
+ * @param security the settings for authentication and authorization
+ * @param logFormat the format of the lines on standard error
+ * @param tls the TLS settings for all ports and connections; empty without TLS
+ * @param faults creates errors with file and line for problems that appear only during the start
  */
 public record AgentConfig(
     String id,
@@ -55,33 +55,34 @@ public record AgentConfig(
   private static final int DEFAULT_SLOTS = 8;
   private static final int MAX_SLOTS = 1_024;
 
-  /** Where figures are served unless the file says it. */
+  /** The default address of the metrics. */
   private static final HostPort DEFAULT_METRICS = new HostPort("127.0.0.1", 7501);
 
   /**
-   * Where figures are served.
+   * The address of the metrics.
    *
-   * @param inFile whether the file says so: then it must be free, else any other port will do
+   * @param inFile whether the file sets the address. If so, it must be free; otherwise any other
+   *     port may be used instead
    */
   record MetricsBind(HostPort address, boolean inFile) {}
 
-  /** Errors that name the place in the file. */
+  /** Creates errors that name the place in the configuration file. */
   record Faults(ConfigSection top, ConfigSection data) {
-    /** About a key of the outermost section. */
+    /** Returns an error about a top-level key. */
     ConfigException top(String key, String what) {
       return top.invalid(key, what);
     }
 
-    /** About the address of the data plane. */
+    /** Returns an error about the address of the data plane. */
     ConfigException bind(String what) {
       return data.invalid("bind", what);
     }
   }
 
   /**
-   * Reads the file.
+   * Reads and validates the file.
    *
-   * @throws ConfigException with file, line and key
+   * @throws ConfigException if the file is invalid; the message names the file, line and key
    */
   public static AgentConfig read(Path file) {
     ConfigSection top = ConfigFile.read(file);
@@ -119,7 +120,7 @@ public record AgentConfig(
   /**
    * Refuses to listen beyond loopback without TLS and authentication, unless the file allows it.
    *
-   * @throws ConfigException with the way out
+   * @throws ConfigException if an address is unsafe; the message gives the remedy
    */
   void requireSafeAddresses() {
     refuse(

@@ -11,15 +11,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The agent's data directory, held by this process alone until closed:
+ * The agent's data directory. This process holds a lock on it until this object is closed.
  *
  * <pre>
  * lock            locked while a process uses the directory
  * identity        the cluster's id and the coordinators' addresses
  * history.jsonl   the event history
- * jars/           code of jobs, by SHA-256
+ * jars/           the jars of jobs, by SHA-256
  * snapshots/      local snapshots and their journal
- * work/           state of running tasks; worthless without their process
+ * work/           the state of running tasks, which is deleted at the next start
  * </pre>
  */
 final class AgentDirectory implements AutoCloseable {
@@ -35,9 +35,9 @@ final class AgentDirectory implements AutoCloseable {
   }
 
   /**
-   * Takes the directory, making it when needed, and clears the working state of an earlier process.
+   * Creates the directory if needed, locks it, and deletes the working state of an earlier process.
    *
-   * @throws IOException when another process has it, or it cannot be written
+   * @throws IOException if another process has locked the directory, or if it cannot be written
    */
   static AgentDirectory take(Path root) throws IOException {
     Files.createDirectories(root);
@@ -53,7 +53,7 @@ final class AgentDirectory implements AutoCloseable {
         return directory;
       }
     } catch (OverlappingFileLockException e) {
-      // Another agent in this very process: the answer is the same.
+      // Another agent in this same process has the lock, which gives the same error.
     } catch (IOException e) {
       channel.close();
       throw e;
@@ -83,7 +83,7 @@ final class AgentDirectory implements AutoCloseable {
     return root.resolve("work");
   }
 
-  /** Lets another process take it. */
+  /** Releases the lock, so that another process can use the directory. */
   @Override
   public void close() throws IOException {
     lock.close();

@@ -7,10 +7,12 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The events that an agent writes to its history; the file's format is that of all nodes. */
+/**
+ * Writes an agent's events to its event history. Coordinators and agents use the same file format.
+ */
 final class AgentHistory {
 
-  /** What happens to a task on this agent. */
+  /** The transitions of a task on this agent. */
   enum OperatorStateStore {
     STARTED("started"),
     RESTORED("restored"),
@@ -61,7 +63,7 @@ final class AgentHistory {
     writer.write("stuck", fields);
   }
 
-  /** The upload of a snapshot that an earlier process of this agent took goes on. */
+  /** Records that this process resumes the upload of a snapshot that an earlier process took. */
   void resumed(SnapshotId id) {
     writer.write("resume", fields(id));
   }

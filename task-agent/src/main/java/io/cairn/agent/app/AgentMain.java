@@ -9,17 +9,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
 
-/** The agent process. */
+/** The entry point of the agent process. */
 public final class AgentMain {
 
   private AgentMain() {}
 
   /**
-   * Runs an agent until it is told to end: by SIGTERM, or by a coordinator that refuses it for
-   * good. Prints one line on standard output when it serves, and one on standard error when it
-   * fails.
+   * Runs an agent until it gets SIGTERM or a coordinator refuses it for good. It prints one line on
+   * standard output when it is ready, and one line on standard error if it fails.
    *
-   * @param configFile YAML, see {@link AgentConfig}
+   * @param configFile the YAML file; see {@link AgentConfig}
    * @return the process's exit code
    */
   public static int run(Path configFile) {
@@ -28,7 +27,7 @@ public final class AgentMain {
       AgentConfig config = AgentConfig.read(configFile);
       config.logFormat().use(config.id());
       try (Agent agent = Agent.start(config, new HaltingFaultHandler(config.id()))) {
-        // Also on Ctrl-C and SIGTERM the tasks end before the process does.
+        // On Ctrl-C and SIGTERM, too, the tasks must end before the process does.
         Thread hook = new Thread(() -> stop(agent), "shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         System.out.println(
@@ -59,7 +58,7 @@ public final class AgentMain {
     boolean askedTo = !agent.ended().isDone();
     boolean well = agent.stop();
     if (askedTo) {
-      // A stop that was asked for and went well is no failure; the JVM alone would answer 143.
+      // A requested stop that went well is not a failure, but the JVM's own exit code would be 143.
       Runtime.getRuntime().halt(well ? ExitCode.OK : ExitCode.FAILED);
     }
   }

@@ -26,11 +26,11 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The figures of an agent: what docs/metrics.md lists for agents. Any thread; what happens is
- * counted where it happens, and what a task spends its time on is read when somebody asks.
+ * The agent's metrics, which docs/metrics.md lists. Events are counted when they happen, and the
+ * times of tasks are read at each scrape. This class is thread-safe.
  *
- * <p>Series with the labels {@code job_id} and {@code task} are those of the tasks that run now: at
- * most as many as the agent has slots.
+ * <p>Series with the labels {@code job_id} and {@code task} exist only for running tasks. Their
+ * number is bounded by the agent's slots times the length of the longest operator chain.
  */
 final class AgentMeters {
   private static final Duration[] BOUNDS =
@@ -56,7 +56,7 @@ final class AgentMeters {
   private final Counter sessions;
   private volatile boolean connected;
 
-  /** Not a number: there is none now. */
+  /** Returns the task's watermark, or NaN if it has none. */
   private static double timeOf(TaskLoad task) {
     TaskLoad.StreamClock time = task.time();
     return time == null || !time.reached().isTime() ? Double.NaN : time.reached().millis();
@@ -64,12 +64,15 @@ final class AgentMeters {
 
   private record TaskKey(long jobId, String task) {}
 
-  /** Parts of a job that exchange no records run apart from each other. */
+  /**
+   * Returns the number of distinct attempts. One attempt has a separate runtime for each failover
+   * region.
+   */
   private static double attempts(Set<AttemptRuntime> running) {
     return running.stream().map(AttemptRuntime::attempt).distinct().count();
   }
 
-  /** A task that processes, and its newest snapshot here, if there is one. */
+  /** A running task, and its newest snapshot on this agent if it has one. */
   private record Shown(TaskLoad load, @Nullable TaskSnapshot newest) {
     StateMetrics figures() {
       return newest == null ? StateMetrics.NONE : newest.figures();
@@ -131,12 +134,12 @@ final class AgentMeters {
     metrics.append(ofJobs::page);
   }
 
-  /** Where user code has its own, at the end of the page. */
+  /** Returns the registry for the metrics of user code, which are appended to the page. */
   UserMetrics ofJobs() {
     return ofJobs;
   }
 
-  /** Registers what these say of themselves. They are to be closed after the metrics. */
+  /** Registers the gauges of these components. The components must be closed after the metrics. */
   void watch(StateResources memory, SegmentUploader uploader, int slots) {
     metrics.gauge(
         "state.memory.budget", "bytes", "For the keyed state of all tasks", memory::budgetBytes);
@@ -147,7 +150,7 @@ final class AgentMeters {
         "uploads.unfinished",
         "Snapshots that wait for their upload or are being uploaded",
         uploader::unfinished);
-    // The older name is also that of all slots of the cluster, on a coordinator.
+    // Coordinators also use the older name, for all slots of the cluster.
     for (String name : List.of("agent.slots", "slots")) {
       metrics.gauge(name, "Slots of this agent; an operator chain takes one", () -> slots);
     }
@@ -193,7 +196,9 @@ final class AgentMeters {
     commits.increment();
   }
 
-  /** Before each page, one at a time. */
+  /**
+   * Refreshes the series of all tasks. It is called before each scrape, for one scrape at a time.
+   */
   private void look() {
     Map<TaskKey, Shown> shown = new LinkedHashMap<>();
     for (AttemptRuntime attempt : running) {

@@ -14,7 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Says what happens here, to the coordinators and to the history. Any thread; never waits. */
+/**
+ * Reports the events of this agent's tasks to the coordinators and to the event history. This class
+ * is thread-safe and never blocks.
+ */
 final class AgentReporter implements SnapshotReports {
 
   /** The protocol's limit for a reason, in bytes of UTF-8. */
@@ -48,22 +51,25 @@ final class AgentReporter implements SnapshotReports {
   }
 
   /**
-   * The history hears of a failure at once, the coordinators when {@link #reportFailed} is called.
+   * Records a failure in the history. The coordinators learn of it only through {@link
+   * #reportFailed}.
    */
   void failed(HostedTask task, String reason) {
     history.failed(task, reason);
   }
 
   /**
-   * @param damagedCheckpoint what cannot be restored, as its files are not what was written; 0: it
-   *     failed for another reason
-   * @param incurable whether it would fail again however often it is tried
+   * Reports a task's failure to the coordinators.
+   *
+   * @param damagedCheckpoint the checkpoint whose files are damaged, or 0 if the task failed for
+   *     another reason
+   * @param incurable whether every retry would fail too
    */
   void reportFailed(HostedTask task, String reason, long damagedCheckpoint, boolean incurable) {
     report(task, TaskPhase.TASK_PHASE_FAILED, damagedCheckpoint, reason, incurable);
   }
 
-  /** User code does not react, or does not end; {@code stack} says where it is. */
+  /** Records that user code does not respond or does not end. {@code stack} shows where it is. */
   void stuck(long jobId, long attempt, String state, String thread, String stack) {
     history.stuck(jobId, attempt, state, thread, stack);
   }
@@ -155,7 +161,10 @@ final class AgentReporter implements SnapshotReports {
                 .build()));
   }
 
-  /** Cuts a text to the protocol's limit, between characters. A command at its end stays whole. */
+  /**
+   * Shortens a reason to the protocol's limit, without splitting a character. A suggested command
+   * at its end is kept whole.
+   */
   static String bounded(String reason) {
     String ending = Advice.in(reason).map(Advice::ending).orElse("");
     int room = MAX_REASON_BYTES - ending.getBytes(StandardCharsets.UTF_8).length;

@@ -31,16 +31,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the agent makes of its session: remembers the cluster, passes on what is to run, and ends
- * the process when a coordinator refuses it for good.
+ * Connects the agent's session with the rest of the agent. It stores the cluster's identity, passes
+ * on deployments and job views, and supplies the content of heartbeats. It ends the process if a
+ * coordinator refuses the agent for good.
  *
- * <p>Of the agent's thread.
+ * <p>Only the agent's thread may use this class.
  */
 final class AgentSessionListener implements SessionListener {
 
   private static final Logger log = LoggerFactory.getLogger(AgentSessionListener.class);
 
-  /** Jobs in a heartbeat; of more that have only snapshots here the rest is asked for later. */
+  /**
+   * The most jobs in one heartbeat. Further jobs that have only snapshots here are reported later.
+   */
   private static final int MAX_HOSTED = 1_000;
 
   private final KnownCluster cluster;
@@ -59,14 +62,16 @@ final class AgentSessionListener implements SessionListener {
   private final JobQuestions questions;
 
   /**
-   * Why the process is to end.
+   * Why the process must exit.
    *
-   * @param reason for people, in one line
+   * @param reason one line for people
    */
   record AgentEnd(int exitCode, String reason) {}
 
   /**
-   * @param end called when a coordinator refuses this agent for good
+   * Creates the listener.
+   *
+   * @param end is called when a coordinator refuses this agent for good
    */
   AgentSessionListener(
       KnownCluster cluster,
@@ -96,7 +101,7 @@ final class AgentSessionListener implements SessionListener {
     try {
       cluster.joined(welcome.getClusterId());
     } catch (IOException e) {
-      // Not to know the cluster after a restart would let the agent join another one.
+      // An agent that forgot its cluster in a restart could join a different one.
       refusedForGood(
           Refused.Code.UNRECOGNIZED, "cannot remember the cluster on disk: " + e.getMessage());
       return;
@@ -166,7 +171,8 @@ final class AgentSessionListener implements SessionListener {
 
   @Override
   public List<HostedAttempt> hosted() {
-    // A job that ended while this agent was away is asked for too: its snapshots are to go.
+    // Jobs that only have snapshots here are reported too. If one has ended meanwhile, its view
+    // makes the agent delete them.
     List<HostedAttempt> known = new ArrayList<>(jobs.hosted());
     for (SnapshotId kept : pipeline.kept()) {
       if (known.size() < MAX_HOSTED

@@ -8,9 +8,9 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread that the agent cannot do without: above all the one on which it decides. What throws
- * there is a broken invariant: it goes to the fault handler instead of being swallowed with the
- * task. After a shutdown late work is dropped.
+ * A single thread that the agent cannot work without, such as the one that makes its decisions. An
+ * exception on this thread is a broken invariant, so it goes to the fault handler instead of
+ * vanishing in a future. Tasks that are submitted after the shutdown are dropped.
  */
 final class AgentThread extends ScheduledThreadPoolExecutor {
 

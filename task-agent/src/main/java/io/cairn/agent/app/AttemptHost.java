@@ -32,16 +32,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The tasks of a job on this agent that begin with one attempt and exchange records, from their
- * Deploy to their end: PREPARING → RUNNING → STOPPED, or FAILED from either of the first two.
+ * Runs this agent's tasks of one failover region in one attempt, from their deployment to their
+ * end. Its state goes from PREPARING to RUNNING to STOPPED, or from either of the first two to
+ * FAILED.
  *
- * <p>Owned by the agent's thread; what blocks runs on workers and comes back to it.
+ * <p>The agent's thread owns this object. Blocking work runs on worker threads, which hand their
+ * results back to the agent's thread.
  */
 final class AttemptHost implements HostedJobs.Host {
 
   private static final Logger log = LoggerFactory.getLogger(AttemptHost.class);
 
-  /** User code that has not returned by then is left behind. */
+  /**
+   * How long to wait for the tasks to stop. User code that has not returned by then is abandoned.
+   */
   private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
 
   private static final long WATCH_MILLIS = 1_000;
@@ -64,7 +68,10 @@ final class AttemptHost implements HostedJobs.Host {
   private volatile State state = State.PREPARING;
   private volatile boolean cleared;
 
-  /** Whether a worker makes and starts the tasks now: until it is done, they cannot be stopped. */
+  /**
+   * Whether a worker is creating and starting the tasks. They cannot be stopped until it has
+   * finished.
+   */
   private boolean starting;
 
   private @Nullable JobView view;
@@ -82,7 +89,7 @@ final class AttemptHost implements HostedJobs.Host {
     this.tasks = tasksHere(deploy, part, services.agentId());
   }
 
-  /** One for each part of the job of which tasks are to begin here. */
+  /** Creates one host for each failover region that starts tasks on this agent. */
   static List<HostedJobs.Host> of(Deploy deploy, HostServices services) {
     SharedCode shared = new SharedCode(deploy.getJobId(), services.jars(), deploy.getSpec());
     Set<Integer> parts = new TreeSet<>();
@@ -122,7 +129,7 @@ final class AttemptHost implements HostedJobs.Host {
     var unused = after.thenRunAsync(this::prepare, services.workers());
   }
 
-  /** On a worker. */
+  /** Checks the slots, loads the job's code and restores the state. It runs on a worker thread. */
   private void prepare() {
     int held = services.stuck().count();
     if (held > 0 && held + DeploymentSlots.on(services.agentId(), deploy) > services.slots()) {
@@ -142,7 +149,7 @@ final class AttemptHost implements HostedJobs.Host {
     try {
       AttemptPreparation.Prepared prepared = preparation.prepare(() -> state == State.STOPPED);
       services.agentThread().execute(() -> start(prepared));
-    } catch (Throwable e) { // the job's code was run too
+    } catch (Throwable e) { // the preparation runs user code too
       DeploymentException known =
           e instanceof DeploymentException said ? said : new DeploymentException(OneLine.of(e));
       String reason = String.valueOf(known.getMessage());
@@ -166,7 +173,10 @@ final class AttemptHost implements HostedJobs.Host {
     services.workers().execute(() -> startTasks(prepared));
   }
 
-  /** On a worker: a job with all to all of 400 x 400 tasks has 160,000 channels. */
+  /**
+   * Creates and starts the tasks. It runs on a worker thread, because it can be slow: 400 senders
+   * with 400 receivers have 160,000 channels.
+   */
   private void startTasks(AttemptPreparation.Prepared prepared) {
     TaskEvents events =
         new TaskEvents(
@@ -176,7 +186,7 @@ final class AttemptHost implements HostedJobs.Host {
     try {
       made = new AttemptRuntime(prepared.spec(), services.runtime(), directories, events);
       made.start(prepared.code().code().loader());
-    } catch (RuntimeException | Error e) { // too many threads, above all
+    } catch (RuntimeException | Error e) { // usually the limit on threads
       log.debug("thrown at the start of the tasks", e);
       trouble = "the tasks cannot be started: " + OneLine.of(e);
     }
@@ -185,7 +195,10 @@ final class AttemptHost implements HostedJobs.Host {
     services.agentThread().execute(() -> started(started, failure));
   }
 
-  /** Some tasks may run already, and one may have failed. */
+  /**
+   * Continues after the tasks were started. Some may already be running, and one may already have
+   * failed.
+   */
   private void started(@Nullable AttemptRuntime started, String trouble) {
     starting = false;
     runtime = started;
@@ -285,7 +298,7 @@ final class AttemptHost implements HostedJobs.Host {
     if (before == State.RUNNING || starting) {
       clear();
     } else if (before == State.PREPARING) {
-      // The preparation clears what it made when it comes back; nothing runs meanwhile.
+      // No task is running. The preparation's leftovers are removed when it returns.
       stopped.complete(null);
     }
     return stopped;
@@ -297,7 +310,7 @@ final class AttemptHost implements HostedJobs.Host {
 
   private void failed(TaskFailure failure, long damagedCheckpoint) {
     if (state == State.FAILED || state == State.STOPPED) {
-      clear(); // an attempt stopped while it was prepared has something left
+      clear(); // an attempt that was stopped during its preparation leaves files behind
       return;
     }
     state = State.FAILED;
@@ -305,7 +318,8 @@ final class AttemptHost implements HostedJobs.Host {
     HostedTask blamed = task != null ? task : tasks.values().iterator().next();
     services.reporter().failed(blamed, failure.reason());
     if (failure.consequence()) {
-      // The peer's agent, or its loss, tells the cause. Only if nobody does is it said from here.
+      // The real cause is a peer's failure or loss, which the coordinators should learn first. This
+      // task's failure is reported only if they have not reacted in time.
       var unused =
           services
               .agentThread()
@@ -327,10 +341,10 @@ final class AttemptHost implements HostedJobs.Host {
     }
   }
 
-  /** Ends the tasks and removes what they leave behind, on a worker. */
+  /** Stops the tasks and removes their files, on a worker thread. */
   private void clear() {
     if (cleared || starting) {
-      return; // comes again when all are started
+      return; // this is called again once all tasks are started
     }
     cleared = true;
     AttemptRuntime ended = runtime;

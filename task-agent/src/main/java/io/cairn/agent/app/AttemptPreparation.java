@@ -37,8 +37,8 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.MDC;
 
 /**
- * Everything that comes before the tasks of an attempt can start, on a worker: code, definition,
- * restored state. Blocks.
+ * Does the work that must precede the start of an attempt's tasks: it loads the job's code, runs
+ * its definition and restores the state. It blocks, and runs on a worker thread.
  */
 final class AttemptPreparation {
 
@@ -49,7 +49,9 @@ final class AttemptPreparation {
   private final SharedCode shared;
 
   /**
-   * @param tasks of this agent, by number
+   * Creates the preparation.
+   *
+   * @param tasks this agent's tasks, by number
    */
   AttemptPreparation(
       Deploy deploy,
@@ -65,10 +67,10 @@ final class AttemptPreparation {
   }
 
   /**
-   * Does it all.
+   * Runs all steps.
    *
-   * @param cancelled asked between the steps
-   * @return what the runtime needs, and the code, which the caller closes
+   * @param cancelled is checked between the steps
+   * @return the runtime's specification and the job's code, which the caller must close
    */
   Prepared prepare(BooleanSupplier cancelled) throws IOException, DeploymentException {
     SharedCode.Use use = shared.take();
@@ -125,7 +127,9 @@ final class AttemptPreparation {
     return policies;
   }
 
-  /** From the store of another cluster, which is read here and never again. */
+  /**
+   * Restores the state from another cluster's blob store, which is opened only for this purpose.
+   */
   private void restoreForeign(JobDefinition definition, BooleanSupplier cancelled)
       throws IOException, DeploymentException {
     URI root = URI.create(deploy.getRestoreStore());
@@ -163,7 +167,10 @@ final class AttemptPreparation {
     }
   }
 
-  /** On a thread of its own, whose lines in the log all say what they are about. */
+  /**
+   * Runs one task's restore on a pool thread, and labels its log lines with the job, task and
+   * checkpoint.
+   */
   private CompletableFuture<Void> start(HostedTask task, Runnable restore) {
     return CompletableFuture.runAsync(
         () -> {
@@ -195,7 +202,7 @@ final class AttemptPreparation {
           .meters()
           .restored(System.nanoTime() - begun, result.fetchedBytes(), result.reusedBytes());
       if (deploy.getRestoreRoot().isEmpty() && result.isStored()) {
-        // A savepoint's files are never built on: they are deleted when a person says so.
+        // A savepoint never becomes a base, because a user may delete its files at any time.
         services
             .agentThread()
             .execute(
@@ -245,6 +252,6 @@ final class AttemptPreparation {
         deploy.getRestoreOtherJob());
   }
 
-  /** An attempt that can start. */
+  /** An attempt that is ready to start. */
   record Prepared(AttemptSpec spec, SharedCode.Use code) {}
 }

@@ -2,9 +2,9 @@ package io.cairn.agent.app;
 
 import org.jspecify.annotations.Nullable;
 
-/** An attempt cannot be deployed on this agent. The message is for people. */
+/** Thrown if an attempt cannot be deployed on this agent. The message is shown to users. */
 final class DeploymentException extends Exception {
-  /** No task is to blame. */
+  /** Means that no single task caused the failure. */
   static final int NO_TASK = -1;
 
   private static final long serialVersionUID = 1L;
@@ -21,9 +21,11 @@ final class DeploymentException extends Exception {
   }
 
   /**
+   * Creates the exception for a task that cannot be restored.
+   *
    * @param task the number of the task that cannot be restored
-   * @param damagedCheckpoint the checkpoint, if its files are surely not what was written; 0 if it
-   *     may be worth another try
+   * @param damagedCheckpoint the checkpoint if its files are certainly damaged, or 0 if a retry may
+   *     succeed
    */
   DeploymentException(String message, @Nullable Throwable cause, int task, long damagedCheckpoint) {
     super(message, cause);

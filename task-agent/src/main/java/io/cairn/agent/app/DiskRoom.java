@@ -11,22 +11,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the agent's disk is full, or was lately. Tasks that fail for want of room leave theirs to
- * whoever comes next: so a full disk is remembered for a while, and the leader places tasks
- * elsewhere where it can. Thread-safe.
+ * Tracks whether the agent's disk is full or was full recently. Tasks that fail on a full disk free
+ * their space, so the disk would look usable again at once. A full disk is therefore remembered for
+ * a while, and the leader places tasks on other agents if it can. This class is thread-safe.
  */
 final class DiskRoom {
   private static final Logger log = LoggerFactory.getLogger(DiskRoom.class);
 
-  /** Of a disk that has less than a twentieth free, and less than this, nothing much is left. */
+  /**
+   * A disk counts as full if its free space is less than this and also less than a twentieth of its
+   * size.
+   */
   static final long LEAST_BYTES = 1L << 30;
 
   private static final int LEAST_PART = 20;
 
-  /** Longer than a restart and the filling of a disk take. */
+  /**
+   * How long a full disk is remembered. It is longer than a job needs to restart and fill the disk
+   * again.
+   */
   static final long REMEMBERED_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-  /** How much there is, in bytes. */
+  /** Reports the free and the total space of a disk, in bytes. */
   interface Disk {
     long free() throws IOException;
 
@@ -44,7 +50,7 @@ final class DiskRoom {
     this.nanoClock = nanoClock;
   }
 
-  /** Of the disk that holds this directory. */
+  /** Creates a tracker for the disk that holds this directory. */
   static DiskRoom of(Path directory) throws IOException {
     FileStore store = Files.getFileStore(directory);
     return new DiskRoom(
@@ -62,7 +68,10 @@ final class DiskRoom {
         System::nanoTime);
   }
 
-  /** Looks at the disk, which may hang; then nobody else does. */
+  /**
+   * Checks the free space. The disk may hang, so the method returns at once if another check is
+   * still running.
+   */
   void look() {
     if (!looking.compareAndSet(false, true)) {
       return;
@@ -77,13 +86,13 @@ final class DiskRoom {
         known = true;
       }
     } catch (IOException e) {
-      log.debug("the disk does not say how full it is", e); // its tasks will say what is wrong
+      log.debug("the disk does not say how full it is", e); // the tasks will report the problem
     } finally {
       looking.set(false);
     }
   }
 
-  /** Never waits. */
+  /** Returns whether the disk is full or was full recently. It never blocks. */
   boolean isFull() {
     return known && nanoClock.getAsLong() - fullNanos < REMEMBERED_NANOS;
   }

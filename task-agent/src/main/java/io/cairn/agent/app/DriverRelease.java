@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes the JDBC drivers of a job off the list of the JVM. {@link DriverManager} shows a driver
- * only to classes whose own loader has it, so each {@link JobClassLoader} has this class as one of
- * the job's. It uses nothing but the JDK.
+ * Deregisters the JDBC drivers of a job from the JVM. {@link DriverManager} shows a driver only to
+ * classes whose loader can load that driver. So each {@link JobClassLoader} loads its own copy of
+ * this class, which may therefore use only the JDK.
  */
 public final class DriverRelease implements Runnable {
-  /** By {@link JobLibraries}. */
+  /** {@link JobLibraries} calls this constructor by reflection. */
   public DriverRelease() {}
 
   @Override
@@ -25,7 +25,7 @@ public final class DriverRelease implements Runnable {
     for (Driver driver : own) {
       try {
         DriverManager.deregisterDriver(driver);
-      } catch (SQLException | RuntimeException e) { // a driver may have a say in it
+      } catch (SQLException | RuntimeException e) { // a driver's own code may throw here
         kept.add(driver.getClass().getName() + " (" + e.getClass().getName() + ")");
       }
     }

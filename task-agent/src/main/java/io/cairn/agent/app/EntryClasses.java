@@ -12,14 +12,14 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
 /**
- * Which classes of a jar are jobs. Only those are loaded whose file names the interface, which few
- * of thousands do.
+ * Finds the classes in a jar that define jobs. It loads only the classes whose file mentions the
+ * interface {@code Job}, which are a few among thousands.
  */
 final class EntryClasses {
   private static final String SUFFIX = ".class";
   private static final int MOST = 50;
 
-  /** Larger ones hold data. */
+  /** The most bytes that are read of a class file. A larger class mostly holds data. */
   private static final int MAX_CLASS_BYTES = 4 << 20;
 
   private static final String NAMED = Job.class.getName().replace('.', '/');
@@ -47,7 +47,7 @@ final class EntryClasses {
 
   private static boolean names(JarFile file, JarEntry entry) throws IOException {
     try (InputStream in = file.getInputStream(entry)) {
-      // Each byte is a character of its own, so that a search finds what is there.
+      // ISO 8859-1 maps each byte to one character, so the search works on the raw bytes.
       return new String(in.readNBytes(MAX_CLASS_BYTES), StandardCharsets.ISO_8859_1)
           .contains(NAMED);
     }

@@ -11,9 +11,10 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Takes out of a job's classes what would end the agent, and with it the tasks of all other jobs:
- * {@code System.exit}, {@code Runtime.exit} and {@code Runtime.halt}. In their place an exception
- * is thrown, so that only this job fails, and its reason says why. Any thread.
+ * Rewrites a job's classes so that they cannot end the agent's process, which also runs the tasks
+ * of other jobs. Calls of {@code System.exit}, {@code Runtime.exit} and {@code Runtime.halt} throw
+ * an exception instead. Only this job then fails, with a reason that explains why. Any thread may
+ * call this class.
  */
 final class ExitGuard {
   private static final String SYSTEM = "java/lang/System";
@@ -24,13 +25,16 @@ final class ExitGuard {
   private static final String WHY =
       "a job may not end the agent's process, which has tasks of other jobs too";
 
-  /** What the constant pool of a class that ends a process holds: names that few others use. */
+  /**
+   * The constant pool entries that a class with such a call must contain. Few other classes have
+   * them, so most classes need not be parsed.
+   */
   private static final Map<String, byte[]> NAMES =
       Map.of("exit", name("exit"), "halt", name("halt"));
 
   private ExitGuard() {}
 
-  /** The class without such calls; null if it has none. */
+  /** Returns the rewritten class, or null if it has no such calls. */
   static byte @Nullable [] guarded(byte[] code) {
     if (NAMES.values().stream().noneMatch(name -> holds(code, name))) {
       return null;
@@ -41,12 +45,12 @@ final class ExitGuard {
       Rewriter rewriter = new Rewriter(writer);
       reader.accept(rewriter, 0);
       return rewriter.ends ? writer.toByteArray() : null;
-    } catch (RuntimeException e) { // no class, or a newer one: the JVM refuses it, and says why
+    } catch (RuntimeException e) { // it is invalid or too new, which the JVM will report
       return null;
     }
   }
 
-  /** As the constant pool has it: its kind, its length, its letters. */
+  /** Encodes a name as a constant pool entry: the tag, the length and the characters. */
   private static byte[] name(String name) {
     return ("\u0001\u0000" + (char) name.length() + name).getBytes(StandardCharsets.ISO_8859_1);
   }
@@ -70,7 +74,10 @@ final class ExitGuard {
             || (owner.equals(RUNTIME) && (name.equals("exit") || name.equals("halt"))));
   }
 
-  /** Calls go to a method that the class gets for it: the code around them stays as it is. */
+  /**
+   * Redirects the calls to a method that is added to the class, so that the surrounding code stays
+   * unchanged.
+   */
   private static final class Rewriter extends ClassVisitor {
     private String self = "";
     private boolean isInterface;

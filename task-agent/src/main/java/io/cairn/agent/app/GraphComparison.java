@@ -10,14 +10,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares the graph that a job's code defines here with the one that was submitted, but for its
- * parallelism: that may have been changed since. Pure.
+ * Compares the graph that a job's code defines on this agent with the graph that was submitted. It
+ * ignores the parallelism, because the job may have been rescaled. This class has no side effects.
  */
 final class GraphComparison {
 
   private GraphComparison() {}
 
-  /** The first difference, for people; empty if the graphs are the same. */
+  /**
+   * Describes the first difference for people, or returns an empty result if the graphs are equal.
+   */
   static Optional<String> difference(JobGraph submitted, JobPlan defined) {
     if (submitted.getKeyGroups() != defined.keyGroups()) {
       return differ("key groups", submitted.getKeyGroups(), defined.keyGroups());

@@ -9,12 +9,12 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * What every attempt on this agent uses.
+ * The services that all attempts on this agent share.
  *
  * @param clusterId the id of the cluster that this agent belongs to
- * @param work directory for running state
- * @param workers for work that blocks, attempts beside each other
- * @param restorers for restoring tasks; its size is how many are restored at the same time
+ * @param work the directory for the state of running tasks
+ * @param workers the threads for blocking work, which let several attempts be prepared in parallel
+ * @param restorers the threads that restore tasks; their number limits the parallel restores
  */
 record HostServices(
     Supplier<String> clusterId,

@@ -22,11 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The tasks on this agent, in parts that exchange no records, brought to what the coordinators say
- * again and again: a part that is not to run is stopped, one that is to run and does not is
- * started.
+ * Keeps the tasks on this agent in line with the deployments and job views that the coordinators
+ * send. It works per failover region: it stops a region that must not run, and starts a region that
+ * should run but does not.
  *
- * <p>Of the agent's thread.
+ * <p>Only the agent's thread may use this class.
  */
 public final class HostedJobs {
 
@@ -35,63 +35,75 @@ public final class HostedJobs {
   private final Function<Deploy, List<Host>> maker;
   private final Consumer<JobView> afterwards;
 
-  /** By job, then by part. */
+  /** The hosts by job id, and then by failover region. */
   private final Map<Long, Map<Integer, Host>> hosts = new HashMap<>();
 
   private final Map<Long, JobView> views = new HashMap<>();
   private boolean stopped;
 
-  /** Tasks of a job on this agent that exchange records: what happens to one happens to all. */
+  /** The tasks of one failover region on this agent. They start, fail and stop together. */
   public interface Host {
-    /** Of the job. */
+    /** Returns the job's id. */
     long jobId();
 
-    /** Which part of the job: as in the deployment. */
+    /** Returns the number of the failover region, as in the deployment. */
     int part();
 
-    /** With which attempt the tasks begin. */
+    /** Returns the attempt with which the tasks start. */
     long attempt();
 
-    /** How many tasks of the part the deployment places here. */
+    /** Returns how many tasks of the region the deployment places on this agent. */
     int taskCount();
 
-    /** Prepares and starts the tasks, once what was there before is gone. */
+    /**
+     * Prepares and starts the tasks once {@code after} has completed, which means that their
+     * predecessors are gone.
+     */
     void begin(CompletableFuture<Void> after);
 
-    /** How the job stands; these tasks are to run. */
+    /** Passes on the job's newest view, according to which these tasks may run. */
     void view(JobView now);
 
-    /** Its tasks here that have some barriers of a checkpoint and await others. */
+    /**
+     * Returns the tasks that have received some barriers of a checkpoint and are waiting for
+     * others.
+     */
     default List<AlignmentProgress> aligning() {
       return List.of();
     }
 
-    /** Whether its tasks here get on. */
+    /** Returns the progress of the tasks. */
     default List<TaskActivity> movement() {
       return List.of();
     }
 
-    /** Its sinks here whose stores do not take their output: why, for each open checkpoint. */
+    /**
+     * Returns the errors of sinks whose stores do not accept their output, once for each running
+     * checkpoint.
+     */
     default List<UploadProgress> waiting() {
       return List.of();
     }
 
-    /** Stops the tasks, if any; the future completes when they are gone, never exceptionally. */
+    /** Stops the tasks. The future completes when they have ended, and never fails. */
     CompletableFuture<Void> stop();
   }
 
   /**
-   * Hosts nothing yet.
+   * Creates an instance without any jobs.
    *
-   * @param maker of what runs a deployment, one for each part that begins here; starts nothing
-   * @param afterwards told of each view when the hosts have been
+   * @param maker creates a host for each failover region that a deployment starts on this agent,
+   *     without starting it
+   * @param afterwards receives each view after the hosts have received it
    */
   public HostedJobs(Function<Deploy, List<Host>> maker, Consumer<JobView> afterwards) {
     this.maker = maker;
     this.afterwards = afterwards;
   }
 
-  /** Tasks to run. Known ones are left as they are. */
+  /**
+   * Starts the tasks of a deployment. A deployment that is already known or outdated is ignored.
+   */
   public void deploy(Deploy deploy) {
     long jobId = deploy.getJobId();
     long attempt = deploy.getAttempt();
@@ -136,7 +148,7 @@ public final class HostedJobs {
     return !view.getEnded() && !held && attempt >= view.getAttempt();
   }
 
-  /** The parts that run already, each with its attempt. */
+  /** Returns the failover regions that keep running, each with its attempt. */
   private static Map<Integer, Long> goingOn(Deploy deploy) {
     Map<Integer, Long> parts = new HashMap<>();
     for (TaskPlace place : deploy.getPlacesList()) {
@@ -147,7 +159,7 @@ public final class HostedJobs {
     return parts;
   }
 
-  /** How a job must look here. */
+  /** Applies a job's newest view, and stops the regions that must no longer run. */
   public void view(JobView view) {
     long jobId = view.getJobId();
     if (view.getEnded()) {
@@ -172,7 +184,7 @@ public final class HostedJobs {
     return hosts.values().stream().flatMap(parts -> parts.values().stream());
   }
 
-  /** The attempts that are here, for the heartbeat. */
+  /** Returns the attempts on this agent, for the heartbeat. */
   public List<HostedAttempt> hosted() {
     return all()
         .map(
@@ -185,7 +197,7 @@ public final class HostedJobs {
         .toList();
   }
 
-  /** How many tasks of this attempt are here; 0 when it is over. */
+  /** Returns how many tasks of this attempt are on this agent, or 0 if the attempt is over. */
   public int tasks(long jobId, long attempt) {
     return hosts.getOrDefault(jobId, Map.of()).values().stream()
         .filter(host -> host.attempt() == attempt)
@@ -193,22 +205,25 @@ public final class HostedJobs {
         .sum();
   }
 
-  /** Tasks on this agent that have some barriers of a checkpoint and await others. */
+  /**
+   * Returns the tasks on this agent that have received some barriers of a checkpoint and are
+   * waiting for others.
+   */
   public List<AlignmentProgress> aligning() {
     return all().flatMap(host -> host.aligning().stream()).toList();
   }
 
-  /** Whether the tasks on this agent get on. */
+  /** Returns the progress of the tasks on this agent. */
   public List<TaskActivity> movement() {
     return all().flatMap(host -> host.movement().stream()).toList();
   }
 
-  /** Sinks on this agent whose stores do not take their output. */
+  /** Returns the errors of sinks on this agent whose stores do not accept their output. */
   public List<UploadProgress> waiting() {
     return all().flatMap(host -> host.waiting().stream()).toList();
   }
 
-  /** Stops everything, for good; the future completes when all tasks are gone. */
+  /** Stops all tasks for good. The future completes when they have ended. */
   public CompletableFuture<Void> stopAll() {
     stopped = true;
     CompletableFuture<?>[] stopping = all().map(Host::stop).toArray(CompletableFuture<?>[]::new);

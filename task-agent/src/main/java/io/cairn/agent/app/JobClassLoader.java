@@ -20,10 +20,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads a job's code apart from the agent's: the jar first, then the JDK. Only the job API, the
- * formats of files, the blob store's types in its signatures and slf4j are the agent's own; every
- * other library the job brings itself, in the version it wants. But for RocksDB: two of its native
- * libraries in one process end it. And {@link ExitGuard} sees to what else would.
+ * Loads a job's code separately from the agent's code. It looks in the job's jar first, and then in
+ * the JDK.
+ *
+ * <p>Only the job API, the file formats, the blob store's types, slf4j and RocksDB are shared with
+ * the agent. The job brings every other library itself, in any version. RocksDB is shared because
+ * two copies of its native library would crash the process. {@link ExitGuard} removes the calls
+ * with which a job could end the process.
  */
 final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
 
@@ -41,7 +44,7 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
       List.of(
           "io.cairn.api.", "io.cairn.formats.", "io.cairn.storage.blob.", LOGGING, "org.rocksdb.");
 
-  /** Those that are not closed. */
+  /** The loaders that are not closed yet. */
   private static final Set<JobClassLoader> OPEN = ConcurrentHashMap.newKeySet();
 
   private final long jobId;
@@ -49,7 +52,9 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
   private final ClassLoader agent;
 
   /**
-   * @param agent where the shared classes come from
+   * Creates a loader for a job's jar.
+   *
+   * @param agent the loader of the shared classes
    */
   JobClassLoader(long jobId, URL jar, ClassLoader agent) {
     super("job", new URL[] {jar}, ClassLoader.getPlatformClassLoader());
@@ -64,7 +69,7 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
     return jobId;
   }
 
-  /** A class of this name that some job uses. */
+  /** Returns a class with this name that any open loader has loaded. */
   static Optional<Class<?>> anyOpenWith(String name) {
     return OPEN.stream()
         .<Class<?>>map(loader -> loader.findLoadedClass(name))
@@ -86,7 +91,10 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
     }
   }
 
-  /** Bridges to slf4j have names of it, and are the job's. */
+  /**
+   * Loads a shared class from the agent. Logging bridges in the job's jar also use slf4j's package
+   * name, so those fall back to the jar.
+   */
   private Class<?> shared(String name) throws ClassNotFoundException {
     try {
       return agent.loadClass(name);
@@ -110,14 +118,17 @@ final class JobClassLoader extends URLClassLoader implements JobCodeLoader {
     }
   }
 
-  /** The class without what would end the agent; null if there is nothing of it in there. */
+  /**
+   * Defines the class without its calls that would end the process. Returns null if it has no such
+   * calls.
+   */
   private @Nullable Class<?> guarded(String name) throws ClassNotFoundException {
     URL file = findResource(fileOf(name));
     byte[] code = file == null ? null : ExitGuard.guarded(read(name, file));
     return code == null ? null : define(name, code);
   }
 
-  /** The agent's own classes that are to be loaded as if they were the job's. */
+  /** Defines one of the agent's own classes in this loader, as if it belonged to the job. */
   private Class<?> guest(String name) throws ClassNotFoundException {
     URL file = agent.getResource(fileOf(name));
     if (file == null) {

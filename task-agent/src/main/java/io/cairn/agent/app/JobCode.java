@@ -16,10 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A job's code, loaded and defined on this agent; closed when the attempt that uses it is over.
+ * A job's code, loaded and defined on this agent. It is closed when the attempt that uses it is
+ * over.
  *
- * @param loader of every class of the job
- * @param definition what the job's entry class defined, at the parallelism of its attempt
+ * @param loader the loader of all classes of the job
+ * @param definition the job that the entry class defined, with the parallelism of the attempt
  */
 record JobCode(JobClassLoader loader, JobDefinition definition, JobArguments arguments)
     implements AutoCloseable {
@@ -27,7 +28,8 @@ record JobCode(JobClassLoader loader, JobDefinition definition, JobArguments arg
   /**
    * Loads the entry class and runs its definition.
    *
-   * @throws DeploymentException if the code does not load, define, or define what was submitted
+   * @throws DeploymentException if the code cannot be loaded, fails to define the job, or defines
+   *     another graph than the submitted one
    */
   static JobCode load(long jobId, Path jar, JobSpec spec) throws IOException, DeploymentException {
     JobLevels.show(spec.getEntryClass());
@@ -53,9 +55,9 @@ record JobCode(JobClassLoader loader, JobDefinition definition, JobArguments arg
   }
 
   /**
-   * What the code defines, without keeping it.
+   * Returns the plan that the code defines, and unloads the code again.
    *
-   * @throws DeploymentException if it does not load or define
+   * @throws DeploymentException if the code cannot be loaded or fails to define the job
    */
   static JobPlan plan(Path jar, String entryClass, Map<String, String> arguments)
       throws IOException, DeploymentException {

@@ -22,17 +22,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The code of jobs, fetched once from the blob store and kept by its SHA-256, which is checked each
- * time: code that is not what was submitted never runs. Any thread.
+ * Fetches the jars of jobs from the blob store, and caches them on disk under their SHA-256. The
+ * hash is verified at every use, so only the submitted code ever runs. This class is thread-safe.
  */
 final class JobJars {
 
   private static final Pattern SHA256 = Pattern.compile("[0-9a-f]{64}");
 
-  /** Larger code is surely a mistake. */
+  /** The largest jar. A larger one is certainly a mistake. */
   private static final long MAX_BYTES = 512L << 20;
 
-  /** As many jars are kept, those that were used last. */
+  /** The number of cached jars. The most recently used ones are kept. */
   private static final int MAX_KEPT = 16;
 
   private static final int LOCKS = 64;
@@ -40,7 +40,10 @@ final class JobJars {
   private final BlobStore store;
   private final Path directory;
 
-  /** By hash: a jar that comes slowly holds up the jobs that need it, and hardly another. */
+  /**
+   * The locks, chosen by hash. A slow download delays the jobs that need the same jar, and seldom
+   * any other.
+   */
   private final Object[] locks = Stream.generate(Object::new).limit(LOCKS).toArray();
 
   JobJars(BlobStore store, Path directory) {
@@ -49,9 +52,9 @@ final class JobJars {
   }
 
   /**
-   * The jar on this machine.
+   * Returns the local path of the jar, and downloads it first if necessary.
    *
-   * @throws IOException if it cannot be fetched, or is not the one that was named
+   * @throws IOException if the jar cannot be fetched, or has another hash
    */
   Path fetch(String sha256) throws IOException {
     if (!SHA256.matcher(sha256).matches()) {
@@ -95,8 +98,8 @@ final class JobJars {
   }
 
   /**
-   * Deletes the jars that were not used for longest. A class loader that still has one open reads
-   * on from it.
+   * Deletes the least recently used jars. A class loader that has one of them open can still read
+   * it.
    */
   private void deleteUnused(Path fetched) throws IOException {
     List<Path> kept;

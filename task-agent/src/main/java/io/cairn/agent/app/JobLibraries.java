@@ -15,22 +15,23 @@ import java.util.logging.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What libraries of a job register with the JVM, which has one list for everybody: JDBC drivers,
- * providers of cryptography, handlers of {@code java.util.logging}. It is there for as long as the
- * job's class loader. A closed loader finds no more classes, so what it left on a list would fail
- * the next job that looks there, and keep all classes of this one in memory. Any thread.
+ * Manages what a job's libraries register in the JVM's global lists: JDBC drivers, security
+ * providers and handlers of {@code java.util.logging}. These entries must be removed when the job's
+ * class loader is closed. A closed loader cannot load classes, so a leftover entry would fail the
+ * next job that uses the list. It would also keep all classes of the old job in memory. Any thread
+ * may call this class.
  */
 final class JobLibraries {
   private static final org.slf4j.Logger log = LoggerFactory.getLogger(JobLibraries.class);
 
-  /** A jar with more drivers than that is a mistake. */
+  /** The most drivers that are loaded. A jar with more is a mistake. */
   private static final int MOST_DRIVERS = 100;
 
   private JobLibraries() {}
 
   /**
-   * Loads the JDBC drivers that the jar names, which register themselves. {@code DriverManager}
-   * does so for whoever asks it first in the life of the process, and never again.
+   * Loads the JDBC drivers that the jar declares, which then register themselves. {@code
+   * DriverManager} does this only once per process, for its first caller.
    */
   static void loadDrivers(JobClassLoader loader) {
     Iterator<Driver> drivers = ServiceLoader.load(Driver.class, loader).iterator();
@@ -40,13 +41,13 @@ final class JobLibraries {
           return;
         }
         drivers.next();
-      } catch (Throwable e) { // the job may do without this one
+      } catch (Throwable e) { // the job may not need this driver
         log.warn("a JDBC driver in the job's jar cannot be loaded: {}", OneLine.of(e));
       }
     }
   }
 
-  /** Takes all of the loader's classes off the lists. */
+  /** Removes all classes of this loader from the global lists. */
   static void release(JobClassLoader loader) {
     attempt("its JDBC drivers", () -> releaseDrivers(loader));
     attempt("its security providers", () -> releaseProviders(loader));
@@ -57,7 +58,10 @@ final class JobLibraries {
     void run() throws ReflectiveOperationException;
   }
 
-  /** What goes wrong in one, the job's own code perhaps, does not keep the others. */
+  /**
+   * Runs one step of the release. A failure, perhaps in the job's own code, does not prevent the
+   * other steps.
+   */
   private static void attempt(String what, Release release) {
     try {
       release.run();
@@ -72,8 +76,9 @@ final class JobLibraries {
   }
 
   /**
-   * The JVM has one provider of each name: that of the first job which brings it. Another job with
-   * the same one was served by it until now, and gets its own in the same place.
+   * Removes the loader's security providers. The JVM keeps one provider per name, which comes from
+   * the first job that registered it. If another running job has the same provider class, its copy
+   * is registered at the same position.
    */
   private static void releaseProviders(JobClassLoader loader) throws ReflectiveOperationException {
     Provider[] all = Security.getProviders();
@@ -84,7 +89,7 @@ final class JobLibraries {
         Optional<Class<?>> next = JobClassLoader.anyOpenWith(own.getName());
         if (next.isPresent()) {
           Constructor<?> make = next.get().getDeclaredConstructor();
-          make.setAccessible(true); // those of Kafka's providers are not public
+          make.setAccessible(true); // the constructors of Kafka's providers are not public
           Security.insertProviderAt((Provider) make.newInstance(), place + 1);
         }
       }

@@ -15,12 +15,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Finds out what job a jar holds, for people who submit it from a browser: by running its
- * definition, as before a deployment. Each question has a thread of its own, as user code may not
- * return; then others are refused, and an agent that is well is asked. Any thread.
+ * Finds out which job a jar defines, for users who submit it from a browser. It runs the job's
+ * definition, as a deployment would. Each question gets its own thread, because user code may never
+ * return. If too many are open, new questions are ignored, and the leader asks another agent. This
+ * class is thread-safe.
  */
 final class JobQuestions {
-  /** At the same time. */
+  /** The most questions that are answered at the same time. */
   private static final int MOST = 2;
 
   private final JobJars jars;
@@ -31,11 +32,11 @@ final class JobQuestions {
     this.jars = jars;
   }
 
-  /** Returns at once. */
+  /** Starts answering a question, and returns at once. */
   void ask(PlanQuestion question) {
     if (open.incrementAndGet() > MOST) {
       open.decrementAndGet();
-      return; // the leader asks another agent, or again
+      return; // the leader will ask another agent
     }
     Runnable work =
         () -> {
@@ -48,7 +49,7 @@ final class JobQuestions {
     Daemons.of("job-question", work).start();
   }
 
-  /** Those that were found since the last call. */
+  /** Returns the answers that have been found since the last call. */
   List<PlanAnswer> answers() {
     List<PlanAnswer> found = new ArrayList<>();
     for (PlanAnswer next = answers.poll(); next != null; next = answers.poll()) {

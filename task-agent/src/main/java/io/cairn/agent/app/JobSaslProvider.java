@@ -34,7 +34,10 @@ final class JobSaslProvider extends Provider {
     offer("SCRAM-SHA-512", SCRAM);
   }
 
-  /** Call it before any job's code runs, as providers are asked in the order of registration. */
+  /**
+   * Registers this provider. It must be called before any job's code runs, because providers are
+   * asked in the order of their registration.
+   */
   static void install() {
     Security.addProvider(new JobSaslProvider());
   }
@@ -50,7 +53,10 @@ final class JobSaslProvider extends Provider {
         });
   }
 
-  /** Returns null for a handler that is not Kafka's in a job; the JVM then asks other providers. */
+  /**
+   * Creates SASL clients with the handler's class loader. It returns null for a handler that does
+   * not come from a job's copy of Kafka, and the JVM then asks the other providers.
+   */
   private record ByLoader(String mechanism, String factory) implements SaslClientFactory {
     @Override
     public @Nullable SaslClient createSaslClient(

@@ -9,8 +9,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What this agent knows of its cluster, kept over restarts: its id, and the session addresses of
- * the coordinators as one of them last told. Read by any thread, changed by the agent's.
+ * Stores the cluster's id and the last known session addresses of its coordinators in a file, so
+ * that they survive restarts of the agent. Any thread may read them, but only the agent's thread
+ * may change them.
  */
 final class KnownCluster {
 
@@ -31,7 +32,7 @@ final class KnownCluster {
     this.facts = facts;
   }
 
-  /** Reads the file; nothing is known when it is missing. */
+  /** Reads the file. A missing file means that the agent has not joined a cluster yet. */
   static KnownCluster read(Path file) throws IOException {
     List<String> lines;
     try {
@@ -52,22 +53,22 @@ final class KnownCluster {
         file, new Facts(lines.get(0).substring(CLUSTER.length()), coordinators));
   }
 
-  /** The cluster this agent belongs to; empty while it has not joined one. */
+  /** Returns the id of this agent's cluster, or an empty string if it has not joined one. */
   String clusterId() {
     return facts.clusterId();
   }
 
-  /** Session addresses; empty while none were told. */
+  /** Returns the session addresses, or an empty list if none have been received. */
   List<String> coordinators() {
     return facts.coordinators();
   }
 
-  /** This agent has joined the cluster. */
+  /** Records that this agent has joined the cluster. */
   void joined(String clusterId) throws IOException {
     remember(new Facts(clusterId, facts.coordinators()));
   }
 
-  /** The coordinators are these now. An empty list says nothing. */
+  /** Records the current addresses of the coordinators. An empty list is ignored. */
   void coordinators(List<String> addresses) throws IOException {
     if (!addresses.isEmpty() && !facts.clusterId().isEmpty()) {
       remember(new Facts(facts.clusterId(), addresses));

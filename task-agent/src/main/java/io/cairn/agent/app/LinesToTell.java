@@ -5,7 +5,10 @@ import io.cairn.protocol.v1.JobLine;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which lines about jobs the leader has not been told. Of the agent's thread. */
+/**
+ * Tracks which log lines of jobs have not been sent to the leader yet. Only the agent's thread may
+ * use this class.
+ */
 final class LinesToTell {
   private final JobLines lines;
   private long term;
@@ -15,7 +18,10 @@ final class LinesToTell {
     this.lines = lines;
   }
 
-  /** Those since the last call; a new leader knows none yet. */
+  /**
+   * Returns the lines since the last call. In a new term it returns all kept lines, because the new
+   * leader has none.
+   */
   List<JobLine> next(long ofTerm) {
     if (ofTerm != term) {
       term = ofTerm;

@@ -4,18 +4,21 @@ import java.lang.management.ManagementFactory;
 import java.util.Optional;
 
 /**
- * Whether an agent's memory fits its machine or container: one that takes more is killed by the
- * kernel, without a word in its log.
+ * Checks whether the agent's memory settings fit its machine or container. The kernel kills a
+ * process that uses too much memory, and the agent's log then shows no reason.
  */
 final class MemoryNeed {
-  /** For code, threads and the network, outside the heap and the budget for state. */
+  /**
+   * The memory for code, threads and network buffers, in addition to the heap and the budget for
+   * state.
+   */
   static final long BESIDES_BYTES = 150L << 20;
 
   private static final int MIB_SHIFT = 20;
 
   private MemoryNeed() {}
 
-  /** A line for the log, if it may take more than there is. */
+  /** Returns a warning for the log if the agent may use more memory than is available. */
   static Optional<String> shortage(long stateBytes) {
     return ManagementFactory.getOperatingSystemMXBean()
             instanceof com.sun.management.OperatingSystemMXBean machine

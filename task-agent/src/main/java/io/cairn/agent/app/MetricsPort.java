@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves {@code /metrics}, and nothing else: one request for each connection, and a deadline for
- * the whole of it. Closed once; any thread.
+ * The agent's HTTP server, which serves only {@code /metrics}. Each connection carries one request
+ * and has a deadline. This class is thread-safe, and is closed once.
  */
 final class MetricsPort implements AutoCloseable {
   private static final String PATH = "/metrics";
@@ -55,11 +55,12 @@ final class MetricsPort implements AutoCloseable {
   private final Channel listening;
 
   /**
-   * Binds the address and serves.
+   * Binds the address and starts serving.
    *
-   * @param address port 0: any free one, see {@link #port}
-   * @param tls if given, only HTTPS is spoken; a scraper needs no certificate
-   * @param authentication of those who ask, by token
+   * @param address the address to bind; port 0 means any free port, which {@link #port} then
+   *     returns
+   * @param tls if present, only HTTPS is served; clients need no certificate
+   * @param authentication checks the tokens of clients
    * @throws IOException when the address cannot be bound
    */
   MetricsPort(
@@ -82,7 +83,7 @@ final class MetricsPort implements AutoCloseable {
     }
   }
 
-  /** The port it listens on. */
+  /** Returns the port that the server listens on. */
   int port() {
     return ((InetSocketAddress) listening.localAddress()).getPort();
   }

@@ -14,7 +14,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Restores tasks whose operator had another parallelism in the checkpoint. Any thread; blocks. */
+/**
+ * Restores tasks whose operator had another parallelism in the checkpoint. Any thread may call this
+ * class, and its methods block.
+ */
 final class OperatorRestores {
   private final JobDefinition definition;
   private final HostServices services;
@@ -25,9 +28,9 @@ final class OperatorRestores {
   }
 
   /**
-   * Makes one task's state of what all tasks of its operator left.
+   * Builds one task's state from the snapshots of all old tasks of its operator.
    *
-   * @throws IOException if something cannot be read, or cannot be shared out
+   * @throws IOException if a snapshot cannot be read or its state cannot be redistributed
    */
   void restore(TaskRestorer.Cut cut, HostedTask task, OperatorRestore restore, Path target)
       throws IOException {
@@ -61,7 +64,10 @@ final class OperatorRestores {
                     target));
   }
 
-  /** As the runtime has it: an operator with more tasks than key groups is not keyed. */
+  /**
+   * Returns a task's key groups, by the same rule as the runtime. An operator with more tasks than
+   * key groups is not keyed.
+   */
   private static KeyGroupRange range(JobPlan plan, int instance, int parallelism) {
     int groups = plan.keyGroups();
     return parallelism <= groups

@@ -5,7 +5,7 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What was opened, in order, to be closed in the reverse order. Any thread. */
+/** Remembers opened resources, and closes them in the reverse order. This class is thread-safe. */
 final class OwnedResources implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(OwnedResources.class);
@@ -13,7 +13,7 @@ final class OwnedResources implements AutoCloseable {
   private final Deque<AutoCloseable> closings = new ArrayDeque<>();
 
   /**
-   * Remembers how to close something.
+   * Remembers a resource and how to close it.
    *
    * @return the resource
    */
@@ -22,12 +22,12 @@ final class OwnedResources implements AutoCloseable {
     return resource;
   }
 
-  /** As {@link #own(Object, AutoCloseable)}, for what closes itself. */
+  /** Remembers a resource that is closed by its own {@code close} method. */
   <T extends AutoCloseable> T own(T resource) {
     return own(resource, resource);
   }
 
-  /** Closes everything, whatever fails. Idempotent. */
+  /** Closes all resources, even if some of them fail to close. It may be called repeatedly. */
   @Override
   public synchronized void close() {
     while (!closings.isEmpty()) {

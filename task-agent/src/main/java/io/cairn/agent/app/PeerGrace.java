@@ -1,23 +1,27 @@
 package io.cairn.agent.app;
 
 /**
- * How long an attempt that failed only because a peer went away waits for the coordinators to
- * notice: they know the cause. Of the agent's thread.
+ * Computes how long to wait before reporting a failure that was caused only by a lost peer. During
+ * that time the coordinators usually learn the real cause and restart the job. Only the agent's
+ * thread may use this class.
  */
 public final class PeerGrace {
-  /** Two leases of the default, for a lost leader in between; and what an agent takes to stop. */
+  /**
+   * The shortest wait. It is two default leases, which allows for a leader change, and exceeds the
+   * time that an agent needs to stop.
+   */
   private static final long LEAST_MILLIS = 6_000;
 
   private static final int LEASES = 2;
 
   private long leaseMillis;
 
-  /** As the coordinators have said. */
+  /** Sets the lease that the coordinators have announced. */
   public void lease(long millis) {
     leaseMillis = millis;
   }
 
-  /** So long it waits. */
+  /** Returns the time to wait. */
   public long millis() {
     return Math.max(LEAST_MILLIS, LEASES * leaseMillis);
   }

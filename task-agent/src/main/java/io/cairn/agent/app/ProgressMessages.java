@@ -14,11 +14,11 @@ import io.cairn.protocol.v1.WatermarkValues;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** What coordinators hear of a task that runs. */
+/** Builds the message that reports a running task's progress to the coordinators. */
 final class ProgressMessages {
   /**
-   * With an error of 300 characters, at 3 bytes each at most, {@link ProgressToReport#MOST} sinks
-   * take 2.7 MB of a frame's 4 MiB.
+   * The longest name of a store. With this name and an error of 300 characters, at up to 3 bytes
+   * per character, {@link ProgressToReport#MOST} sinks take 2.7 MB of a frame's 4 MiB.
    */
   private static final int MAX_STORE_CHARS = 150;
 
@@ -63,7 +63,10 @@ final class ProgressMessages {
     return told.build();
   }
 
-  /** Leaves out what there is nothing to say about, which is nearly everything for most tasks. */
+  /**
+   * Adds the task's health. Fields without content are left out, which for most tasks is nearly all
+   * of them.
+   */
   private static void add(TaskHealth health, TaskActivity.Builder told) {
     TaskHealth.Delivery delivery = health.delivery();
     if (delivery != null) {

@@ -7,11 +7,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Which tasks the next heartbeat tells about: all of them every two seconds; where there are more
- * than a heartbeat may hold, the next ones in turn. Of the agent's thread.
+ * Chooses the tasks whose progress the next heartbeat reports. Every task is reported every two
+ * seconds. If there are too many for one heartbeat, the following heartbeats carry the rest. Only
+ * the agent's thread may use this class.
  */
 final class ProgressToReport {
-  /** Of some 60 bytes each. */
+  /** The most tasks in one heartbeat. Each takes about 60 bytes. */
   static final int MOST = 2_000;
 
   static final long EVERY_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -27,7 +28,7 @@ final class ProgressToReport {
     this.lookedAt = nanoClock.getAsLong() - EVERY_NANOS;
   }
 
-  /** Often nothing. */
+  /** Returns the reports for the next heartbeat. The list is often empty. */
   List<TaskActivity> next() {
     long now = nanoClock.getAsLong();
     if (rest.isEmpty() && now - lookedAt >= EVERY_NANOS) {

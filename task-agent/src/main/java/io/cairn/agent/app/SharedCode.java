@@ -5,8 +5,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The code of one deployment, for all parts of the job that begin with it here: loaded for the
- * first, closed after the last. Any thread.
+ * The job's code for one deployment, which all its failover regions on this agent share. The code
+ * is loaded for the first user and closed after the last. This class is thread-safe.
  */
 final class SharedCode {
   private final long jobId;
@@ -21,7 +21,7 @@ final class SharedCode {
     this.spec = spec;
   }
 
-  /** One user's hold on the code; to be closed once. */
+  /** One user's reference to the code. It must be closed exactly once. */
   record Use(JobCode code, SharedCode of) implements AutoCloseable {
     @Override
     public void close() throws IOException {
@@ -30,9 +30,10 @@ final class SharedCode {
   }
 
   /**
-   * Loads the code, unless it is.
+   * Returns a reference to the code, and loads the code first if necessary.
    *
-   * @throws DeploymentException if it does not load, define, or define what was submitted
+   * @throws DeploymentException if the code cannot be loaded, fails to define the job, or defines
+   *     another graph than the submitted one
    */
   synchronized Use take() throws IOException, DeploymentException {
     JobCode loaded = code;

@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks whose the blob store of this agent is, until it is somebody's: coordinators refuse an agent
- * that has another store than they. On a thread of its own, as a store may hang.
+ * Reads the owner of this agent's blob store until the store has one. The coordinators use the
+ * owner to refuse an agent that has a different store than they do. The check runs on its own
+ * thread, because a store may hang.
  */
 final class StoreLook implements AutoCloseable {
   private static final long PAUSE_MILLIS = 2_000;
@@ -24,12 +25,15 @@ final class StoreLook implements AutoCloseable {
 
   private final CountDownLatch looked = new CountDownLatch(1);
 
-  /** Does not look yet. */
+  /** Creates a check that is not started yet. */
   StoreLook(BlobStore store) {
     this.store = store;
   }
 
-  /** Returns when the store has answered, or takes longer than that: so the first hello knows. */
+  /**
+   * Starts the check, and waits up to a second for the first result, so that the agent's first
+   * hello can include it.
+   */
   void start() {
     looking =
         new Repeated("look at the blob store", this::look).start("store-look", 0, PAUSE_MILLIS);
@@ -40,7 +44,10 @@ final class StoreLook implements AutoCloseable {
     }
   }
 
-  /** The cluster's id; an empty text: nobody's; empty: it is not known. */
+  /**
+   * Returns the id of the cluster that owns the store. The id is an empty string if the store has
+   * no owner. The result is empty if the store could not be read.
+   */
   Optional<String> owner() {
     return owner;
   }
@@ -49,7 +56,7 @@ final class StoreLook implements AutoCloseable {
     if (owner.orElse("").isEmpty()) {
       try {
         owner = Optional.of(StoreOwner.read(store));
-      } catch (IOException | RuntimeException unknown) { // clients of stores throw both
+      } catch (IOException | RuntimeException unknown) { // clients of stores throw both kinds
         owner = Optional.empty();
       }
       looked.countDown();

@@ -6,8 +6,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Threads of user code that did not end when their attempt did: Java cannot end them. Each holds
- * its slot until it is dead, or this process is. Any thread.
+ * Tracks threads of user code that did not end with their attempt, because Java cannot kill a
+ * thread. Each thread ran one operator chain, and holds one slot until it ends or the agent is
+ * restarted. This class is thread-safe.
  */
 final class StuckTasks {
   private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -16,13 +17,13 @@ final class StuckTasks {
     threads.addAll(left);
   }
 
-  /** How many slots they hold now. */
+  /** Returns how many slots these threads hold now. */
   int count() {
     threads.removeIf(thread -> !thread.isAlive());
     return threads.size();
   }
 
-  /** One of them and where it is, for people; empty when there is none. */
+  /** Returns the name and stack of one such thread, or an empty string if there is none. */
   String example() {
     return threads.stream()
         .filter(Thread::isAlive)

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Passes on what the tasks of an attempt say. Called by their threads. */
+/**
+ * Passes the events of an attempt's tasks on to the reporter, the snapshot pipeline and the
+ * metrics. The tasks' threads call it.
+ */
 final class TaskEvents implements TaskListener {
 
   private final Map<Integer, HostedTask> tasks;
@@ -19,8 +22,10 @@ final class TaskEvents implements TaskListener {
   private final Consumer<TaskFailure> failures;
 
   /**
-   * @param tasks of this agent, by number
-   * @param failures must not wait
+   * Creates the listener.
+   *
+   * @param tasks this agent's tasks, by number
+   * @param failures receives the failures of tasks, and must not block
    */
   TaskEvents(
       Map<Integer, HostedTask> tasks,

@@ -7,11 +7,11 @@ import io.cairn.protocol.v1.JobView;
 import io.cairn.protocol.v1.RunningCheckpoint;
 import java.time.Duration;
 
-/** What the view of a job means for the tasks of its attempt. Pure. */
+/** Translates a job's view into orders for its tasks. This class has no side effects. */
 public final class ViewRules {
   private ViewRules() {}
 
-  /** What they are to be told; {@code view} is of their attempt. */
+  /** Returns the orders for the tasks that run under this view. */
   public static Orders orders(JobView view) {
     Orders orders =
         Orders.NONE

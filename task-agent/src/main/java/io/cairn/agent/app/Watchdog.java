@@ -9,13 +9,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says where a task is that does not react: in user code that blocks, or in an output whose reader
- * does not read. Its checkpoints time out, and nobody could tell why. Owned by the agent's thread.
+ * Logs the stack of a task that does not respond, because its user code blocks or its receiver does
+ * not read. Without this, the task's checkpoints would time out with no visible reason. Only the
+ * agent's thread may use this class.
  */
 final class Watchdog {
   private static final Logger log = LoggerFactory.getLogger(Watchdog.class);
 
-  /** Reacting takes the time of one record: some hundred times what a slow one needs. */
+  /**
+   * The time without a response after which a task is reported. A task normally responds after one
+   * record, and this is a few hundred times what a slow record takes.
+   */
   static final long DEAF_MILLIS = 10_000;
 
   private final AgentReporter reporter;
@@ -25,7 +29,7 @@ final class Watchdog {
     this.reporter = reporter;
   }
 
-  /** Looks once; each thread is told of once, until it has reacted. */
+  /** Checks all tasks once. A thread is reported only once, until it has responded again. */
   void look(long jobId, long attempt, AttemptRuntime runtime) {
     List<Thread> deaf = runtime.deaf(DEAF_MILLIS);
     told.retainAll(deaf);

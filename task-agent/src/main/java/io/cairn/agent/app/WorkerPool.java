@@ -8,12 +8,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A bounded pool of daemon threads for work that blocks. Operating errors are handled where they
- * happen; somebody waits for what any other exception has left undone, so it is a fault.
+ * A bounded pool of daemon threads for blocking work. Tasks must handle their own operating errors.
+ * Any exception that escapes halts the agent, because other code would wait forever for the
+ * unfinished work.
  */
 final class WorkerPool extends ThreadPoolExecutor {
 
-  /** Deletions and journal writes of 1,000 tasks and some checkpoints, with room. */
+  /**
+   * The most queued tasks. This is ample for the deletions and journal writes of 1,000 tasks over
+   * several checkpoints.
+   */
   private static final int MAX_WAITING = 16_384;
 
   WorkerPool(String name, int threads, FaultHandler faults) {
@@ -28,7 +32,10 @@ final class WorkerPool extends ThreadPoolExecutor {
     allowCoreThreadTimeOut(true);
   }
 
-  /** A task of a job may be who makes one of them necessary: it inherits nothing from that. */
+  /**
+   * Creates the thread factory. A job's thread may trigger the creation of a pool thread, which
+   * must then not inherit the job's thread group, class loader or thread-local values.
+   */
   private static ThreadFactory threads(String name, FaultHandler faults) {
     AtomicInteger number = new AtomicInteger();
     ThreadGroup group = Thread.currentThread().getThreadGroup();

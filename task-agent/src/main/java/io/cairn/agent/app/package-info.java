@@ -1,9 +1,11 @@
 /**
- * The agent process: configuration, wiring, and what it does with deployments and views of jobs.
+ * The agent process: its configuration, its wiring, and its handling of deployments and job views.
  *
- * <p>It joins the parts: the session tells it what should run, the runtime runs it, the snapshot
- * pipeline keeps what the tasks hand over. Decisions are made by one thread, the agent's; whatever
- * blocks runs on bounded pools. Begin reading at {@link io.cairn.agent.app.AgentMain}, then {@link
+ * <p>This package connects three components. The session says what should run, the runtime runs it,
+ * and the snapshot pipeline stores the tasks' snapshots. One thread, the agent's thread, makes all
+ * decisions. Blocking work runs on bounded pools.
+ *
+ * <p>Begin with {@link io.cairn.agent.app.AgentMain}, then read {@link
  * io.cairn.agent.app.HostedJobs} and {@link io.cairn.agent.app.AttemptHost}.
  */
 @NullMarked

@@ -7,11 +7,14 @@ import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import java.util.concurrent.CompletableFuture;
 
-/** Commands about agents. */
+/** The HTTP commands that drain and remove agents. */
 public final class AgentCommands {
   private AgentCommands() {}
 
-  /** Its tasks are to move off, and it gets no new ones; or it may get tasks again. */
+  /**
+   * Starts or ends the draining of an agent. A draining agent gets no new tasks, and its tasks are
+   * moved to other agents.
+   */
   public static CompletableFuture<Reply> drain(Command command, boolean draining) {
     Body body = command.body().empty();
     long now = System.currentTimeMillis();
@@ -19,7 +22,7 @@ public final class AgentCommands {
         new Event.AgentDraining(body.requestId(), agent(command), draining, body.who(), now));
   }
 
-  /** It is not expected back. */
+  /** Removes a lost agent that is not expected to come back. */
   public static CompletableFuture<Reply> remove(Command command) {
     Body body = command.body().empty();
     return command.propose(new Event.AgentRemoved(body.requestId(), agent(command), body.who()));

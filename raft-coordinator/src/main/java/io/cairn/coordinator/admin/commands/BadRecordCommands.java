@@ -10,15 +10,15 @@ import io.cairn.coordinator.http.Body.MayLack;
 import io.cairn.coordinator.http.Reply;
 import java.util.concurrent.CompletableFuture;
 
-/** Shows and overrides what the operators of a job do with bad records. */
+/** The HTTP command that overrides what an operator does with bad records. */
 public final class BadRecordCommands {
   private BadRecordCommands() {}
 
   private record Wanted(String operator, BadRecordOverride.Action action, @MayLack long limit) {}
 
   /**
-   * Logs the override, and then restarts the job, because tasks learn the policy when they open. A
-   * job that somebody has cancelled stays so. Both steps can be repeated with the same request id.
+   * Proposes the override and then restarts the job, because tasks read the policy only when they
+   * open. A cancelled job is not restarted. Both steps can be repeated with the same request id.
    */
   public static CompletableFuture<Reply> override(Command command) {
     Body body = command.body();

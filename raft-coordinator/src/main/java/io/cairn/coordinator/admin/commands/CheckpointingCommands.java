@@ -19,11 +19,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Commands about a job's checkpoints and savepoints, and how they are taken. */
+/**
+ * The HTTP commands that trigger and abort checkpoints, manage savepoints, and change a job's
+ * checkpoint settings.
+ */
 public final class CheckpointingCommands {
   private CheckpointingCommands() {}
 
-  /** What a checkpoint uploads: what its base does not have, or all. */
+  /** Whether a checkpoint uploads only the files that its base lacks, or all files. */
   private enum Mode {
     INCREMENTAL,
     FULL
@@ -31,9 +34,7 @@ public final class CheckpointingCommands {
 
   private record Trigger(@MayLack @Nullable Mode mode) {}
 
-  /**
-   * What follows from it is in docs/architecture.md, "The way of a checkpoint through the code".
-   */
+  /** Requests a checkpoint. The file docs/architecture.md describes the steps that follow. */
   public static CompletableFuture<Reply> trigger(Command command) {
     String requestId = command.body().requestId();
     boolean full = command.body().as(Trigger.class).mode() == Mode.FULL;
@@ -62,7 +63,7 @@ public final class CheckpointingCommands {
 
   private record Change(@JsonSetter(contentNulls = Nulls.SKIP) Map<String, Long> settings) {}
 
-  /** What they must obey is checked when the change is applied, against the others' values. */
+  /** Changes settings. The state machine validates them together with the job's other settings. */
   public static CompletableFuture<Reply> change(Command command) {
     Map<String, Long> named = command.body().as(Change.class).settings();
     if (named.isEmpty()) {
@@ -84,7 +85,10 @@ public final class CheckpointingCommands {
         "changeId");
   }
 
-  /** The settings that a field names; PAUSED has commands of its own. */
+  /**
+   * Converts the settings in a field of a request. PAUSED is not accepted, because it has its own
+   * commands.
+   */
   static Map<Setting, Long> settings(String field, Map<String, Long> named) {
     Map<String, Setting> known = new TreeMap<>();
     EnumSet.complementOf(EnumSet.of(Setting.PAUSED)).forEach(one -> known.put(one.shown(), one));

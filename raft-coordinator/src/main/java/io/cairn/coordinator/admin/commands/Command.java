@@ -16,21 +16,25 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A person's command that has come to the leader, which makes an event of it; see {@link
- * LeaderRoute}. A leader that is ready has applied all earlier ones, so its own state will do.
+ * A user's command that has reached the leader through {@link LeaderRoute}. The leader turns it
+ * into an event. A ready leader has applied all earlier commands, so the command can rely on the
+ * local state.
  */
 public record Command(Call call, Body body, Term term, ReplicatedState replica) {
-  /** The job that the path names. */
+  /** Returns the job that the request's path names. */
   JobState job() {
     return JobLookup.find(replica.state(), call.segment(1));
   }
 
-  /** Logs the event, and answers what came of it. */
+  /** Proposes the event, and returns its outcome as a reply. */
   CompletableFuture<Reply> propose(Event event) {
     return propose(event, "");
   }
 
-  /** The same; the answer has the id that the event was given in this field. */
+  /**
+   * Proposes the event. The reply holds the id that the state machine allocated, in the field
+   * {@code idField}.
+   */
   CompletableFuture<Reply> propose(Event event, String idField) {
     return FormatGate.open(replica, event)
         .thenCompose(level -> replica.propose(term, List.of(event)))

@@ -8,12 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a person named: the directory of a checkpoint or savepoint in some blob store, or that of a
- * job there.
+ * The location that a user gave for a restore. It is the directory of a checkpoint, of a savepoint
+ * or of a whole job, in any blob store.
  *
- * @param root of the blob store
- * @param job the job's directory below the root; empty when a savepoint was copied elsewhere
- * @param checkpoint the checkpoint's directory below the root; empty when only the job is named
+ * @param root the root of the blob store
+ * @param job the job's directory below the root; empty for a savepoint that was copied elsewhere
+ * @param checkpoint the checkpoint's directory below the root; empty if only the job was given
  */
 record ForeignPlace(URI root, String job, String checkpoint) {
   private static final Pattern IN_STORE =
@@ -60,7 +60,7 @@ record ForeignPlace(URI root, String job, String checkpoint) {
         return uri;
       }
     } catch (URISyntaxException e) {
-      // The answer is the same as for a URI without a path.
+      // Fall through to the same error as for a URI without a path.
     }
     throw wrong(typed);
   }

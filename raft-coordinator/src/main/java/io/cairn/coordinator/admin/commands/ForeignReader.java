@@ -20,15 +20,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a checkpoint of another cluster by its files alone. Only reads. Blocks; of one thread.
+ * Finds a checkpoint of another cluster, using only its files. This class only reads. Its methods
+ * block, and only one thread may use it.
  *
- * <p>Pending metadata counts like published: it is written when every snapshot is durable, and the
- * sinks may have committed up to it before it was published. So the newest of both is the cut from
- * which nothing is done twice, whatever was decided about it.
+ * <p>Pending metadata counts like published metadata. It is written when every snapshot is durable,
+ * and the sinks may have committed up to it before it was published. Restoring the newest
+ * checkpoint of either kind therefore commits nothing twice, whatever the other cluster decided
+ * about it.
  */
 final class ForeignReader {
 
-  /** Directories of a job that are looked at: as many as a job can keep, many times over. */
+  /**
+   * The most directories of a job that are examined. This is many times more than a job can retain.
+   */
   private static final int MAX_DIRECTORIES = 10_000;
 
   private static final Pattern ID = Pattern.compile("(?:.*-)?([0-9]{1,18})");
@@ -42,12 +46,15 @@ final class ForeignReader {
   }
 
   /**
-   * A checkpoint and where it is.
+   * A checkpoint and its location.
    *
-   * @param directory of its metadata, below the store's root
+   * @param directory the directory of its metadata, below the store's root
    */
   record Found(String directory, StoredMetadata metadata) {
-    /** What the paths in its handles are relative to, below the store's root. */
+    /**
+     * Returns the directory, below the store's root, to which the paths in the handles are
+     * relative.
+     */
     String handlesRoot() {
       return metadata.savepoint().isEmpty()
           ? directory.substring(0, directory.lastIndexOf("/checkpoints/"))
@@ -56,9 +63,9 @@ final class ForeignReader {
   }
 
   /**
-   * The checkpoint that is meant, with all its segments there.
+   * Returns the requested checkpoint, after checking that all its segments exist.
    *
-   * @param older whether one that is not the newest may be meant
+   * @param older whether the user allows a checkpoint that is not the newest
    */
   Found find(boolean older) throws IOException {
     Found named = place.checkpoint().isEmpty() ? null : read(place.checkpoint());
@@ -87,7 +94,9 @@ final class ForeignReader {
     return whole(named);
   }
 
-  /** The newest one up to which sinks may have committed; null when there is none. */
+  /**
+   * Returns the newest checkpoint up to which sinks may have committed, or null if there is none.
+   */
   private @Nullable Found newest() throws IOException {
     for (String directory : newestFirst()) {
       Found found = readIfThere(directory);
@@ -148,7 +157,10 @@ final class ForeignReader {
     }
   }
 
-  /** Better now than on the agents, one after the other. Blocks are verified when restored. */
+  /**
+   * Checks that all segments exist, so that a missing one fails the request and not the agents
+   * later. The blocks are verified during the restore.
+   */
   private Found whole(Found found) throws IOException {
     TreeSet<SegmentPath> segments = new TreeSet<>();
     for (SnapshotHandle handle : found.metadata().handles()) {

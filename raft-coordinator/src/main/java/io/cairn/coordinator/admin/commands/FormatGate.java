@@ -15,26 +15,34 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets a command through when the cluster has the {@link FormatLevel} that it needs: an older
- * member would not know what it says, and differ from the others. A new cluster begins at the first
- * level and raises it at once; so whoever comes that early waits for it.
+ * Holds a command back until the cluster has the {@link FormatLevel} that the command needs. An
+ * older coordinator would not understand the event, and its state would diverge. A new cluster
+ * starts at the first level and raises it at once, so an early command waits briefly instead of
+ * failing.
  */
 final class FormatGate {
-  /** Twice as long as a leader takes to raise it, and well below {@link Limits#CONSENSUS}. */
+  /**
+   * The longest wait. It is twice the time that a leader needs to raise the level, and well below
+   * {@link Limits#CONSENSUS}.
+   */
   private static final Duration WAIT = Duration.ofMillis(1_500);
 
   private static final long LOOK_MILLIS = 50;
 
   private FormatGate() {}
 
-  /** Completed when the cluster knows all that the event says; or by a {@link ProblemException}. */
+  /**
+   * Returns a future that completes when the cluster has the level that the event needs. It fails
+   * with a {@link ProblemException} if the level is not reached in time.
+   */
   static CompletableFuture<Integer> open(ReplicatedState replica, Event event) {
     return await(replica, required(event), System.nanoTime() + WAIT.toNanos());
   }
 
   /**
-   * The fields of an event declare their levels. The one exception is a new meaning in an old
-   * field: the list of dropped operators may also name single states.
+   * Returns the level that an event needs. The fields of an event declare their levels. The one
+   * exception is a new meaning of an old field: the list of dropped operators may also name single
+   * states.
    */
   static RequiredLevel required(Event event) {
     RequiredLevel declared = RequiredLevel.of(event);

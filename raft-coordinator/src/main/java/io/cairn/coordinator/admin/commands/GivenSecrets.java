@@ -20,25 +20,33 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Refuses a job that is given a password where its code asks for a reference: what is in the log
- * stays there. {@code cairn job submit} does the same before it sends anything; this is for others.
- * The job's jar says which arguments are secrets. Where the store does not show it soon, the job
- * goes on: its agents will refuse it.
+ * Refuses a job that passes a secret by value where its code expects a reference, because arguments
+ * stay in the Raft log for good. {@code cairn job submit} makes the same check before it sends
+ * anything, so this class protects other clients.
+ *
+ * <p>The job's jar says which arguments are secrets. If the jar cannot be read quickly, the job is
+ * accepted, and its agents will refuse it.
  */
 public final class GivenSecrets {
-  /** A jar of 10 MB takes a tenth of that; a person waits for the answer. */
+  /**
+   * The longest wait for the jar, while a user waits for the answer. A jar of 10 MB takes a tenth
+   * of this time.
+   */
   private static final Duration READING = Duration.ofSeconds(1);
 
   private final BlobStore blobs;
   private final Executor threads;
 
-  /** {@code threads} may wait for the blob store. */
+  /** Creates the check. It runs on {@code threads}, which may block on the blob store. */
   public GivenSecrets(BlobStore blobs, Executor threads) {
     this.blobs = blobs;
     this.threads = threads;
   }
 
-  /** Goes on with the command, or fails with a {@link ProblemException}. */
+  /**
+   * Runs the command, unless the job has a secret by value. In that case the result fails with a
+   * {@link ProblemException}.
+   */
   CompletableFuture<Reply> unlessIn(JobSpec spec, Supplier<CompletableFuture<Reply>> command) {
     List<String> suspects = new ArrayList<>();
     spec.arguments()
@@ -80,12 +88,12 @@ public final class GivenSecrets {
         InputStream bytes = new Hurried(jar.stream(0), untilNanos)) {
       suspects.retainAll(SecretArguments.in(bytes));
       return suspects;
-    } catch (IOException unreadable) { // then the job will not start either
+    } catch (IOException unreadable) { // the job will not start either
       return List.of();
     }
   }
 
-  /** Ends with an error when its time is over. */
+  /** A stream that fails once its deadline has passed. */
   private static final class Hurried extends FilterInputStream {
     private final long untilNanos;
 

@@ -16,12 +16,12 @@ import org.eclipse.jetty.io.Content;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes jars that people send. Each is written to the blob store as it comes, and holds a thread
- * only while there is something to write: so somebody on a slow line keeps nobody waiting. Safe for
- * use by any thread; does not block.
+ * Receives the jars that users upload. Each jar is written to the blob store as it arrives, and
+ * holds a thread only while there is data to write. A slow client therefore delays no other upload.
+ * This class is thread-safe and does not block.
  */
 public final class JarReceiver {
-  /** After so many bytes another jar has its turn. */
+  /** After this many bytes, an upload gives its thread to the next upload. */
   private static final int TURN_BYTES = 1 << 20;
 
   private final BlobStore blobs;
@@ -30,9 +30,10 @@ public final class JarReceiver {
   private final Semaphore places = new Semaphore(Limits.JARS_COMING);
 
   /**
-   * Makes one.
+   * Creates a receiver.
    *
-   * @param threads may wait for the blob store; take {@link Limits#JARS_COMING} tasks at once
+   * @param threads runs the uploads; it may block on the blob store, and must accept {@link
+   *     Limits#JARS_COMING} tasks at once
    */
   public JarReceiver(BlobStore blobs, Executor threads, LongSupplier nanoClock) {
     this.blobs = blobs;
@@ -40,7 +41,7 @@ public final class JarReceiver {
     this.nanoClock = nanoClock;
   }
 
-  /** The answer, when the whole jar is stored. */
+  /** Receives a jar. The result completes when the whole jar is stored. */
   public CompletableFuture<Reply> receive(Content.Source body, long length) {
     if (length > Limits.MAX_JAR_BYTES) {
       return CompletableFuture.failedFuture(JarUpload.tooLarge());
@@ -57,7 +58,7 @@ public final class JarReceiver {
     return receipt.answer.whenComplete((reply, failure) -> places.release());
   }
 
-  /** One jar. Its steps follow one another, on any of the threads. */
+  /** One running upload. Its steps run one after another, each on any of the threads. */
   private final class Receipt implements Runnable {
     private final Content.Source body;
     private final CompletableFuture<Reply> answer = new CompletableFuture<>();
@@ -94,7 +95,7 @@ public final class JarReceiver {
       }
     }
 
-    /** What is there; Jetty says when there is more. */
+    /** Writes the available data. Jetty calls back when more has arrived. */
     private void take(JarUpload to) throws IOException {
       for (long taken = 0; taken < TURN_BYTES; ) {
         Content.Chunk chunk = body.read();
@@ -136,9 +137,9 @@ public final class JarReceiver {
   }
 
   /**
-   * Ends a jar that would never come to its end. A line that is silent, Jetty ends; on this one
-   * something comes now and then. Only the time counts in which the sender is waited for: the blob
-   * store may be slow too.
+   * Ends an upload that is too slow ever to finish. Jetty ends only connections that send nothing
+   * at all. Only the time spent waiting for the client counts, because the blob store may be slow
+   * too.
    */
   static final class LeastSpeed {
     private long nanos;

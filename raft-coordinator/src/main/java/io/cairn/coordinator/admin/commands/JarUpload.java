@@ -12,12 +12,13 @@ import java.util.HexFormat;
 import java.util.UUID;
 
 /**
- * A job's jar on its way into the blob store. It gets the hash of its content for a name, so that
- * the same one is stored once and no file is ever seen half written. Any coordinator may do it: the
- * blob store is shared. Blocks; of one thread at a time.
+ * Writes a job's jar to the blob store. The file is named by the hash of its content, so equal jars
+ * are stored once and no file is ever seen half written. Any coordinator can do this, because the
+ * blob store is shared. The methods block, and only one thread at a time may call them.
  *
- * <p>Not in the job's directory: the jar must be durable before the log takes the job, and only
- * then has the job an id. As jobs may share a jar, none is deleted with its job.
+ * <p>Jars are not stored in the job's directory. The jar must be durable before the job is logged,
+ * and the job gets its id only then. Several jobs may share a jar, so a jar is not deleted with its
+ * job.
  */
 final class JarUpload {
   private static final int BUFFER_BYTES = 1 << 16;
@@ -33,12 +34,12 @@ final class JarUpload {
     this.out = blobs.create(temporary);
   }
 
-  /** Whoever begins one ends it, by {@link #finish} or {@link #abort}. */
+  /** Begins an upload. The caller must end it with {@link #finish} or {@link #abort}. */
   static JarUpload begin(BlobStore blobs) throws IOException {
     return new JarUpload(blobs);
   }
 
-  /** Stores a jar and answers the hash of its content. */
+  /** Stores a jar and returns the hash of its content. */
   static String put(BlobStore blobs, InputStream content) throws IOException {
     JarUpload upload = begin(blobs);
     try {
@@ -52,7 +53,7 @@ final class JarUpload {
     }
   }
 
-  /** Takes what comes next. */
+  /** Appends bytes to the jar. */
   void write(byte[] bytes, int length) throws IOException {
     total += length;
     if (total > Limits.MAX_JAR_BYTES) {
@@ -67,7 +68,7 @@ final class JarUpload {
         413, "too-large", "a jar has at most " + Limits.MAX_JAR_BYTES + " bytes");
   }
 
-  /** The hash of the whole content, under which it is stored now. */
+  /** Publishes the jar, and returns the hash under which it is stored. */
   String finish() throws IOException {
     if (total == 0) {
       throw ProblemException.of(400, "malformed", "the body is empty; it should be a jar");
@@ -79,7 +80,7 @@ final class JarUpload {
     return sha256;
   }
 
-  /** Leaves nothing behind; does nothing after {@link #finish}. */
+  /** Discards the upload. It does nothing after {@link #finish}. */
   void abort() {
     out.abort();
   }

@@ -18,7 +18,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Commands that begin a job, end it, or give it another attempt. */
+/** The HTTP commands that submit, stop, rescale and restart jobs. */
 public final class JobCommands {
   private JobCommands() {}
 
@@ -37,7 +37,10 @@ public final class JobCommands {
                 .thenCompose(event -> command.propose(event, "jobId")));
   }
 
-  /** What the records of a job refuse is the job's fault, and not that of one field. */
+  /**
+   * Builds a part of a job's specification. A value that a constructor refuses is reported as an
+   * invalid job, not as an invalid field.
+   */
   static <T> T checked(Supplier<T> job) {
     try {
       return job.get();
@@ -80,12 +83,15 @@ public final class JobCommands {
 
   private record Restart(@MayLack long from) {}
 
-  /** A job that has ended badly is submitted again as it was, and continues where it was. */
+  /**
+   * Restarts a job. A job that has failed or was cancelled is submitted again unchanged, and
+   * continues from its last checkpoint.
+   */
   public static CompletableFuture<Reply> restart(Command command) {
     return restart(command, new CheckpointId(command.body().as(Restart.class).from()));
   }
 
-  /** The same from this checkpoint; NONE: from the newest. */
+  /** Restarts a job from the given checkpoint, or from the newest one if {@code from} is NONE. */
   public static CompletableFuture<Reply> restart(Command command, CheckpointId from) {
     Body body = command.body();
     JobState job = command.job();

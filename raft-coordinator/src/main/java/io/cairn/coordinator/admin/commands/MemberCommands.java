@@ -26,14 +26,14 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Commands about coordinators and their leader. Executed on the leader; each does nothing when it
- * was done before, so a {@code requestId} is taken, but not needed.
+ * The HTTP commands that add, remove and replace coordinators, and that transfer the leadership.
+ * They run on the leader. Each is idempotent, so a {@code requestId} is accepted but not required.
  */
 public final class MemberCommands {
-  /** What takes longer goes on; the caller asks again. */
+  /** The longest wait for a change. A slower change continues, and the caller asks again. */
   private static final long WAIT_MILLIS = 2_000;
 
-  /** Of who does not say who it is. */
+  /** The name that is recorded for a caller who gives none. */
   private static final String UNKNOWN = "unknown";
 
   private static final long PAUSE_MILLIS = 20;
@@ -80,7 +80,10 @@ public final class MemberCommands {
         term -> mayJoin(by).thenCompose(may -> changes.replace(new Order(term, who), id, by)));
   }
 
-  /** Tries the addresses, unless they are those that everybody uses already. */
+  /**
+   * Checks that the new member answers at its addresses, unless it already votes under these
+   * addresses.
+   */
   private CompletableFuture<Void> mayJoin(ClusterMember member) {
     if (cluster.group().status().voters().contains(member.raft())
         && cluster.members().member(member.id()).equals(Optional.of(member))) {
@@ -92,7 +95,8 @@ public final class MemberCommands {
         .orTimeout(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
         .handle(
             (view, failure) -> {
-              // Only now: an earlier call may have begun the change while this one waited.
+              // Check this only now, because an earlier call may have begun the change during the
+              // wait.
               boolean joining = changes.described(member);
               String silence = failure == null ? "" : Failures.inShort(failure);
               return NewMemberCheck.refusal(member, ours, joining, view, silence);

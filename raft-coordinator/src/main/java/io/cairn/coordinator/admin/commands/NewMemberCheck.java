@@ -8,20 +8,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a coordinator may be added, or get other addresses, by what it says of itself. Raft would
- * not ask: it would give its log to a replica of another cluster, and destroy that one's. Pure.
+ * Decides from a coordinator's status whether it may be added or given other addresses. Raft itself
+ * makes no such check: it would send its log to a replica of another cluster, and so destroy that
+ * replica's log. This class has no side effects.
  */
 final class NewMemberCheck {
   private NewMemberCheck() {}
 
   /**
-   * Why it is refused; empty when it is not.
+   * Returns why the member is refused, or an empty result if it is accepted.
    *
    * @param ours the id of the cluster that it is to join
-   * @param joining whether our log describes it already, so that it may have got entries of it. It
-   *     can name their cluster only when it has applied the first ones
-   * @param view its answer to {@link ReplicaRoute}; null: none
-   * @param silence why there is none
+   * @param joining whether this cluster's log already describes the member, so that it may have
+   *     received entries. It knows their cluster id only after it has applied the first ones
+   * @param view its answer from {@link ReplicaRoute}, or null if it did not answer
+   * @param silence why it did not answer
    */
   static Optional<GroupChangeException> refusal(
       ClusterMember member, String ours, boolean joining, @Nullable JsonNode view, String silence) {

@@ -12,7 +12,10 @@ import io.cairn.coordinator.leader.OrphanSweep;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The plan for orphans, and its execution. The leader does both, on the sweep's own thread. */
+/**
+ * The HTTP routes that list and delete orphaned files in the blob store. The leader does the work,
+ * on the thread of {@link OrphanSweep}.
+ */
 public final class Orphans {
   private final OrphanSweep sweep;
   private final LeaderRoute route;
@@ -27,7 +30,8 @@ public final class Orphans {
   }
 
   public CompletableFuture<Reply> run(Call call) {
-    var unused = Body.of(call).empty().requestId(); // for the audit: running twice does no harm
+    // needed only for the audit log, since a second run does no harm
+    var unused = Body.of(call).empty().requestId();
     return route.workOnLeader(call, term -> sweep.run().thenApply(swept -> Reply.ok(view(swept))));
   }
 

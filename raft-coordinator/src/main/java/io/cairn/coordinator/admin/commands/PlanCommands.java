@@ -15,11 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * What job a stored jar defines, for whoever submits one without running its code first: a page, or
- * a script. See {@link JobPlans}.
+ * The HTTP route that returns the graph which an uploaded jar defines. It serves clients that
+ * cannot run the job's code themselves, such as the dashboard and scripts. See {@link JobPlans}.
  */
 public final class PlanCommands {
-  /** Three agents may have their turn. */
+  /** The longest wait for an answer. It leaves time to ask three agents in turn. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final JobPlans plans;

@@ -9,14 +9,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What to do about a rescale that tears operators apart which feed each other instance by instance.
- * Whoever wrote the job never said so: equal parallelism was enough. The state machine names only
- * the edge, and its words cannot change: replicas of two releases must remember the same answer.
+ * Explains a refused rescale that would give different parallelisms to operators connected by a
+ * forward edge. The job's author may not know of that edge, because equal parallelism was enough to
+ * create it.
+ *
+ * <p>The state machine's own message names only the edge. That message cannot be changed, because
+ * it is part of the replicated state and must be equal in all releases.
  */
 final class RescaleAdvice {
   private RescaleAdvice() {}
 
-  /** Empty where the rescale is refused for something else, if at all. */
+  /** Returns the advice, or an empty result if the rescale does not have this problem. */
   static Optional<String> of(JobGraph graph, Event.RescaleJob event) {
     Set<String> fixed = graph.fixedOperators();
     for (String named : event.operators().keySet()) {
@@ -44,7 +47,7 @@ final class RescaleAdvice {
     return event.operators().getOrDefault(node.id(), others);
   }
 
-  /** Whoever has the parallelism of this one, through others too; in the order of the job. */
+  /** Returns this operator and all operators that forward edges connect to it, in graph order. */
   private static List<String> together(JobGraph graph, String operator) {
     Set<String> found = graph.inStepWith(List.of(operator));
     return graph.operators().stream().map(OperatorNode::id).filter(found::contains).toList();

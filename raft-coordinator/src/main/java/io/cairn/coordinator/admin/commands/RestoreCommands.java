@@ -25,12 +25,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * A job goes on from a checkpoint that another cluster left in a blob store. The one who is asked
- * reads it and fetches the job's code; the leader proposes. Files of the other cluster are read
- * only.
+ * The HTTP command that continues a job from a checkpoint of another cluster. The coordinator that
+ * receives the request reads the checkpoint and copies the job's jar. The leader then proposes the
+ * event. The other cluster's files are only read.
  */
 public final class RestoreCommands {
-  /** One entry of the log; a handle takes some 100 bytes, its segments' names apart. */
+  /**
+   * The size limit of the event, which must fit into one log entry. A handle takes about 100 bytes,
+   * plus the names of its segments.
+   */
   private static final int MAX_EVENT_BYTES = 4 << 20;
 
   private final ReplicatedState replica;
@@ -40,11 +43,11 @@ public final class RestoreCommands {
   private final LeaderRoute route;
 
   /**
-   * Makes them.
+   * Creates the command.
    *
    * @param blobs the cluster's own store
-   * @param stores opens the others
-   * @param blocking bounded; work that waits for stores runs there
+   * @param stores opens the stores of other clusters
+   * @param blocking a bounded executor for work that waits for a store
    */
   public RestoreCommands(
       ReplicatedState replica,
@@ -59,7 +62,7 @@ public final class RestoreCommands {
     this.route = route;
   }
 
-  /** What a person wants. */
+  /** The body of the request. */
   private record Wish(String from, @MayLack String name, boolean older) {}
 
   public CompletableFuture<Reply> restore(Call call) {
@@ -122,7 +125,10 @@ public final class RestoreCommands {
         metadata.handles());
   }
 
-  /** A root that was taken over has directories of jobs that this cluster did not number. */
+  /**
+   * Returns the highest job id among the directories in this cluster's store. A root that was taken
+   * over has directories of jobs that this cluster did not number.
+   */
   private long newestDirectory() throws IOException {
     long newest = 0;
     for (BlobInfo job : blobs.list("jobs")) {
@@ -145,7 +151,7 @@ public final class RestoreCommands {
             spec.policy());
   }
 
-  /** Copies the job's code into the cluster's own store, unless it is there. */
+  /** Copies the job's jar into the cluster's own store, unless it is already there. */
   private void fetchJar(BlobStore foreign, ForeignPlace place, String sha256) throws IOException {
     String path = "jars/" + sha256 + ".jar";
     if (blobs.exists(path)) {

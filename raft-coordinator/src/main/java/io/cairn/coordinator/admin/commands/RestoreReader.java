@@ -16,20 +16,23 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From which cut a job is to begin: a savepoint, as {@code JOB/NAME} or as the path of its
- * directory below the blob store's root; else where the last job of its name was, unless it begins
- * afresh.
+ * The field {@code restore} of a submission, which says where the job starts from. By default, the
+ * job continues from the last job with the same name.
  *
- * @param fresh whether the job begins empty
- * @param savepoint as it was typed; empty: none
- * @param dropState operators, and single states as {@code OPERATOR/STATE}, that are not wanted
+ * @param fresh whether the job starts without state
+ * @param savepoint a savepoint as {@code JOB/NAME}, or as its directory below the blob store's
+ *     root; empty if none was given
+ * @param dropState the operators, and single states as {@code OPERATOR/STATE}, whose state is
+ *     discarded
  */
 record RestoreReader(boolean fresh, @MayLack String savepoint, @MayLack List<String> dropState) {
   private static final Pattern NAMED = Pattern.compile("([^/]+)/([a-z0-9][a-z0-9-]{0,63})");
   private static final Pattern PATH =
       Pattern.compile("/?jobs/([0-9]{1,18})/savepoints/([a-z0-9-]{1,64})-([0-9]{1,18})/?");
 
-  /** What is meant, by what the leader knows; null when the job begins empty. */
+  /**
+   * Resolves the request against the leader's state. Returns null if the job starts without state.
+   */
   @Nullable RestoreWish find(ClusterState state) {
     if (fresh && (!savepoint.isEmpty() || !dropState.isEmpty())) {
       throw Body.wrong("restore.fresh", "goes with neither a savepoint nor state to drop");
@@ -55,7 +58,10 @@ record RestoreReader(boolean fresh, @MayLack String savepoint, @MayLack List<Str
             + " is '%s'".formatted(savepoint));
   }
 
-  /** A job that was submitted later may have taken the name: then an older one is meant. */
+  /**
+   * Returns the job that has the savepoint. If a newer job has taken over the name and lacks the
+   * savepoint, the newest older job that has it is returned.
+   */
   private static JobState withSavepoint(ClusterState state, String typed, String savepoint) {
     JobState found = JobLookup.find(state, typed);
     if (has(found, savepoint) || !JobLookup.isName(typed, found)) {

@@ -9,14 +9,19 @@ import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Whether agents would find somebody at a coordinator's session address. */
+/**
+ * Checks that a new coordinator accepts connections at its session address, where agents will
+ * connect.
+ */
 final class SessionProbe {
-  /** As an agent waits for a connection. */
+  /** The same connect timeout that agents use. */
   private static final int CONNECT_MILLIS = 1_000;
 
   private SessionProbe() {}
 
-  /** Fails with a {@link GroupChangeException} when nobody takes connections there. */
+  /**
+   * Returns a future that fails with a {@link GroupChangeException} if no connection can be made.
+   */
   static CompletableFuture<Void> accepts(ClusterMember member) {
     return CompletableFuture.runAsync(() -> connect(member));
   }

@@ -4,14 +4,17 @@ import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
 import java.net.URI;
 
-/** Opens blob stores beside the cluster's own, with the same client settings. Any thread. */
+/**
+ * Opens the blob stores of other clusters, with the same client settings as this cluster's store.
+ * Any thread may call it.
+ */
 @FunctionalInterface
 public interface StoreOpener {
   /**
-   * Opens a store; the caller closes it.
+   * Opens a store, which the caller must close.
    *
    * @throws IOException if it cannot be opened
-   * @throws IllegalArgumentException if the URI makes no sense
+   * @throws IllegalArgumentException if the URI is not valid
    */
   BlobStore open(URI root) throws IOException;
 }

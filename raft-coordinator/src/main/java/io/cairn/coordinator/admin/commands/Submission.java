@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** The body of {@code POST /jobs}. What a job must obey, the records of its {@link #spec} check. */
+/** The body of {@code POST /jobs}. The constructors that {@link #spec} calls validate the job. */
 record Submission(
     String name,
     Graph graph,
@@ -26,7 +26,10 @@ record Submission(
     @MayLack @Nullable RestoreReader restore) {
   private static final int DEFAULT_KEY_GROUPS = 128;
 
-  /** Every ten seconds, given up after ten minutes, three kept, ten restarts without progress. */
+  /**
+   * The defaults: a checkpoint every ten seconds, a timeout of ten minutes, three retained
+   * checkpoints, and ten restarts without progress.
+   */
   private static final CheckpointPolicy DEFAULT_POLICY =
       new CheckpointPolicy(10_000, 600_000, 0, 3, 10, 1_000);
 
@@ -52,7 +55,7 @@ record Submission(
     }
   }
 
-  /** The jitter is an interval unless it is said. */
+  /** Returns the job's specification. The jitter defaults to one checkpoint interval. */
   JobSpec spec() {
     Map<Setting, Long> values = DEFAULT_POLICY.all();
     Map<Setting, Long> said = CheckpointingCommands.settings("policy", policy);

@@ -21,27 +21,29 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A checkpoint in an answer.
+ * A checkpoint as the HTTP API shows it.
  *
- * @param base the checkpoint it builds on; 0: it is full
- * @param requestedAt milliseconds since 1970, by the leader's clock
- * @param durationMillis from the request to the end, or to now, in time that a leader measured
- * @param acks tasks that have acknowledged
- * @param local tasks whose snapshot is on their agent's disk
- * @param taskCount tasks of the job
- * @param uploadedBytes those of the acks, and on the leader those of uploads under way
- * @param maxAlignMillis longest alignment of a task that has acknowledged; so the next two
- * @param maxLocalMillis longest local stage, from the barrier on
- * @param maxUploadMillis longest upload, beside the processing
- * @param overtakenBytes of records that barriers have overtaken: part of the state
- * @param reason of an abort in words, else empty
- * @param cause of an abort in fields, else absent
- * @param savepoint its name, when it is a savepoint, else absent
- * @param salvage why its attempt was over before all of its acks were in, if it was, else absent
- * @param slowest the task that it waits or waited for; absent when not known
- * @param flink the same under Flink's names
- * @param tasks in a list the number of tasks again; in the answer about one checkpoint a row per
- *     task
+ * @param base the checkpoint that it builds on, or 0 for a full checkpoint
+ * @param requestedAt the time of the request, in milliseconds since 1970 by the leader's clock
+ * @param durationMillis the time from the request to the end, or until now, as the leaders measured
+ *     it
+ * @param acks the number of tasks that have acknowledged
+ * @param local the number of tasks whose snapshot is on their agent's disk
+ * @param taskCount the number of tasks of the job
+ * @param uploadedBytes the bytes of acknowledged uploads; the leader adds those of running uploads
+ * @param maxAlignMillis the longest barrier alignment among the tasks that have acknowledged
+ * @param maxLocalMillis the longest local snapshot among those tasks, counted from the barrier
+ * @param maxUploadMillis the longest upload among those tasks
+ * @param overtakenBytes the size of the in-flight records that an unaligned checkpoint stores with
+ *     the state
+ * @param reason why it was aborted, as text; empty if it was not aborted
+ * @param cause why it was aborted, as fields; absent if it was not aborted
+ * @param savepoint the savepoint's name; absent if it is not a savepoint
+ * @param salvage why its attempt ended before all acks had arrived; absent if that did not happen
+ * @param slowest the task that it waits or waited for; absent if unknown
+ * @param flink the same values under Flink's field names
+ * @param tasks the number of tasks in a list of checkpoints, or one row per task in the answer
+ *     about one checkpoint
  */
 public record CheckpointJson(
     long id,
@@ -69,10 +71,10 @@ public record CheckpointJson(
     Object tasks) {
 
   /**
-   * Why it was aborted.
+   * The cause of an abort.
    *
-   * @param task null when no single task caused it
-   * @param who a person, else empty
+   * @param task the task that caused it, or null if no single task did
+   * @param who the person who aborted it; empty if no person did
    */
   record CauseJson(
       String reason,
@@ -94,11 +96,12 @@ public record CheckpointJson(
   }
 
   /**
-   * A task's part.
+   * One task's progress in the checkpoint.
    *
-   * @param since it is in this phase, in milliseconds since 1970 by the leader's clock; null when
-   *     it has acknowledged
-   * @param aligning the barriers that it waits for, when it was heard to wait; on the leader only
+   * @param since when the task entered its phase, in milliseconds since 1970 by the leader's clock;
+   *     null once it has acknowledged
+   * @param aligning the barriers that the task reports it is waiting for; only the leader knows
+   *     them
    */
   public record TaskJson(
       int task,
@@ -116,18 +119,19 @@ public record CheckpointJson(
       @JsonInclude(JsonInclude.Include.NON_EMPTY) String trouble) {}
 
   /**
-   * What a task waits for.
+   * The barrier alignment of a task.
    *
-   * @param blockedChannels of its inputs: the barrier has come, they are not read until all have
-   * @param inputChannels that it has
-   * @param awaited the first that has not sent its barrier, as {@code OPERATOR/INSTANCE}
+   * @param blockedChannels the input channels whose barrier has arrived; they are not read until
+   *     all barriers have arrived
+   * @param inputChannels the number of all input channels
+   * @param awaited the first upstream task whose barrier is missing, as {@code OPERATOR/INSTANCE}
    */
   record AligningJson(int blockedChannels, int inputChannels, String awaited) {}
 
   /**
    * The answer of {@code GET /jobs/{job}/checkpoints}.
    *
-   * @param checkpoints newest first: views, or such as JSON that is kept
+   * @param checkpoints the checkpoints, newest first; each is a view or its cached JSON
    */
   record CheckpointListJson(
       CountsJson counts, CheckpointSummary summary, List<Object> checkpoints) {
@@ -148,22 +152,26 @@ public record CheckpointJson(
     }
   }
 
-  /** Whether nothing but parts of the state has a say: no clock, and nothing that lives. */
+  /**
+   * Returns whether the checkpoint's view depends only on the replicated state, and not on the
+   * clock or on heartbeats. Such a view can be cached.
+   */
   static boolean isSettled(CheckpointState checkpoint) {
     return !checkpoint.status().isUnfinished() && checkpoint.acks() == checkpoint.taskCount();
   }
 
   private static final LiveProgress NOTHING_LIVE = new LiveProgress();
 
-  /** A checkpoint that {@link #isSettled}. */
+  /** The cacheable view of a checkpoint for which {@link #isSettled} is true. */
   static final JsonCache.View<Parts> SETTLED =
       new JsonCache.View<>(parts -> of(parts, 0, NOTHING_LIVE));
 
   /**
-   * All of the state that the view is made of.
+   * The objects of the replicated state that the view is made from.
    *
-   * @param now the job's graph
-   * @param placement of the attempt that took it; null when it is not kept
+   * @param now the job's current graph
+   * @param placement the placement of the attempt that took the checkpoint, or null if it is no
+   *     longer known
    * @param detailed whether the tasks are shown
    */
   record Parts(
@@ -195,7 +203,7 @@ public record CheckpointJson(
     }
   }
 
-  /** As it is now. */
+  /** Returns the current view of a checkpoint. */
   static CheckpointJson of(Parts parts, long elapsedMillis, LiveProgress live) {
     CheckpointState checkpoint = parts.checkpoint();
     boolean unfinished = checkpoint.status().isUnfinished();
@@ -259,7 +267,7 @@ public record CheckpointJson(
       TaskProgress progress = checkpoint.tasks().get(task);
       if (progress != null || checkpoint.status().isUnfinished()) {
         rows.add(row(parts, graph, task, progress, live));
-      } // else it never reported, or its row was dropped with age
+      } // otherwise the task never reported, or its row has been dropped from the history
     }
     return rows;
   }
@@ -299,7 +307,7 @@ public record CheckpointJson(
         .orElse(null);
   }
 
-  /** PENDING it is from the request on. */
+  /** Returns when the task entered its phase. A task is PENDING from the time of the request. */
   private static @Nullable Long since(CheckpointState checkpoint, @Nullable TaskProgress progress) {
     if (progress == null) {
       return checkpoint.requestedWallMillis();

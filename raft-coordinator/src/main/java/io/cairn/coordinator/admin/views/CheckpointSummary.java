@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Statistics over the checkpoints of a job that were COMPLETED and are remembered. Named as in
- * Flink's REST interface. Out of replicated state: the same on every replica.
+ * Statistics over the completed checkpoints of a job that are still in the history. The field names
+ * are those of Flink's REST API. The values come from the replicated state, so they are the same on
+ * every replica.
  *
- * @param duration from request to end, in milliseconds
- * @param checkpointedSize what was uploaded, in bytes
- * @param stateSize all that they refer to, in bytes
- * @param alignment longest of a task, in milliseconds
+ * @param duration the time from request to end, in milliseconds
+ * @param checkpointedSize the uploaded bytes
+ * @param stateSize the size of all state that a checkpoint refers to, in bytes
+ * @param alignment the longest barrier alignment of a task, in milliseconds
  */
 record CheckpointSummary(
     @JsonProperty("end_to_end_duration") Statistics duration,
@@ -23,7 +24,10 @@ record CheckpointSummary(
     @JsonProperty("state_size") Statistics stateSize,
     @JsonProperty("alignment") Statistics alignment) {
 
-  /** Percentiles by the nearest rank; all 0 when there is no value. */
+  /**
+   * The distribution of one value. Percentiles use the nearest rank. All fields are 0 if there are
+   * no values.
+   */
   record Statistics(
       int count, long min, long max, long avg, long p50, long p90, long p95, long p99) {
     static Statistics of(long[] values) {

@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The answer of {@code GET /cluster}.
  *
- * @param id of the replica that answers
- * @param leader null when it knows none
+ * @param id the id of the coordinator that answers
+ * @param leader the leader, or null if none is known
  * @param stateHash 16 hexadecimal digits; equal on replicas at the same index
- * @param formatLevel what every member and agent can read
- * @param newestFormatLevel what this replica can read
- * @param churn null where leaders stay
- * @param agents a list of {@link AgentJson}, or JSON of it
+ * @param formatLevel the format level that every coordinator and agent can read
+ * @param newestFormatLevel the highest format level that this coordinator can read
+ * @param churn a report of too frequent leader changes, or null if there is none
+ * @param agents a list of {@link AgentJson}, or its cached JSON
  */
 public record ClusterJson(
     String clusterId,
@@ -54,9 +54,11 @@ public record ClusterJson(
   record MemberJson(String id, String raft, String session, String admin, boolean leader) {}
 
   /**
-   * An agent's newest run.
+   * The newest incarnation of an agent.
    *
    * @param since when it registered or, if it is LOST, when it was lost, in milliseconds since 1970
+   * @param usedSlots the slots that are taken; from format level 8 on, an operator chain takes one
+   * @param tasks the tasks that run on the agent or are being deployed there
    */
   public record AgentJson(
       String id,
@@ -70,7 +72,7 @@ public record ClusterJson(
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) long since,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DrainJson drain) {}
 
-  /** Who wants an agent to have no tasks, and since when, in milliseconds since 1970. */
+  /** Who asked for an agent to be drained, and when, in milliseconds since 1970. */
   record DrainJson(String who, long since) {
     static @Nullable DrainJson of(@Nullable Drain drain) {
       return drain == null ? null : new DrainJson(drain.who(), drain.wallMillis());
@@ -78,10 +80,10 @@ public record ClusterJson(
   }
 
   /**
-   * The view of a replica.
+   * Returns the cluster as this replica sees it.
    *
-   * @param index that the state has reached
-   * @param churn null where leaders stay
+   * @param index the log index of the state
+   * @param churn a report of too frequent leader changes, or null if there is none
    * @param agents see {@link #AGENTS}
    */
   static ClusterJson of(
@@ -119,10 +121,10 @@ public record ClusterJson(
         agents);
   }
 
-  /** The agents, with how many of their slots are taken. */
+  /** The cacheable view of all agents, with their used slots. */
   static final JsonCache.View<AgentParts> AGENTS = new JsonCache.View<>(ClusterJson::agents);
 
-  /** All that {@link #AGENTS} is made of. */
+  /** The objects of the replicated state that {@link #AGENTS} is made from. */
   record AgentParts(HashedMap<AgentId, AgentState> agents, List<JobParts> jobs, Integer formatLevel)
       implements JsonCache.Parts {
     static AgentParts of(ClusterState state) {

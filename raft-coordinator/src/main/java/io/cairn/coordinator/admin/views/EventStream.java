@@ -21,19 +21,27 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Server-sent events about what this replica applies, for pages and scripts that follow it. Not a
- * log of events but of states: whoever is slow skips what lies between, and whoever comes anew gets
- * all at first. So nothing is kept for anyone, and nothing can be missed for good.
+ * Sends server-sent events about the changes that this replica applies, for the dashboard and for
+ * scripts.
  *
- * <p>The format is that of the WHATWG's HTML standard, "Server-sent events".
+ * <p>Each event describes the current state, not a single change. A slow subscriber skips
+ * intermediate states, and a new subscriber first gets the whole state. So nothing is buffered for
+ * a subscriber, and it still always ends up with the newest state.
+ *
+ * <p>The format is defined in the WHATWG HTML standard, section "Server-sent events".
  */
 public final class EventStream implements AutoCloseable {
-  /** Pages left open by a whole team. Each costs a connection and a few references. */
+  /**
+   * Enough for the open dashboards of a whole team. Each subscriber costs a connection and a few
+   * references.
+   */
   public static final int MAX_SUBSCRIBERS = 64;
 
   private static final long LOOK_MILLIS = 100;
 
-  /** After so many looks it is asked again whether a listener may listen: each second. */
+  /**
+   * The credentials of subscribers are checked again after this many polls, which is once a second.
+   */
   private static final int LOOKS_PER_CHECK = 10;
 
   private final ReplicatedState replica;
@@ -49,9 +57,9 @@ public final class EventStream implements AutoCloseable {
   }
 
   /**
-   * Takes over the response: it ends when the client goes, or with the server.
+   * Takes over the response. The response ends when the client disconnects or the server stops.
    *
-   * @param mayListen asked each second; when it says no, the response ends
+   * @param mayListen is called every second; the response ends when it returns false
    */
   public void open(Response response, Callback callback, BooleanSupplier mayListen) {
     if (subscribers.size() >= MAX_SUBSCRIBERS) {
@@ -64,7 +72,7 @@ public final class EventStream implements AutoCloseable {
     subscribers.add(new Subscriber(response, callback, mayListen));
   }
 
-  /** How many are open. */
+  /** Returns the number of open streams. */
   public int size() {
     return subscribers.size();
   }
@@ -88,11 +96,14 @@ public final class EventStream implements AutoCloseable {
   }
 
   /**
-   * One open stream of events. Told by the stream's thread; one write is under way at most, and
-   * what comes meanwhile is told with the next.
+   * One open event stream. Only the polling thread sends to it. At most one write is in progress,
+   * and changes that happen meanwhile are sent with the next write.
    */
   private static final class Subscriber {
-    /** Shows that the other side is gone, and keeps the connection from being idle. */
+    /**
+     * The interval of keep-alive comments. They reveal a client that is gone, and prevent an idle
+     * timeout.
+     */
     private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Response response;
@@ -110,7 +121,10 @@ public final class EventStream implements AutoCloseable {
       this.wroteAtNanos = System.nanoTime();
     }
 
-    /** Tells what is new, if anything is and the last was taken; false when nobody listens. */
+    /**
+     * Sends the changes, if there are any and the previous write has finished. Returns false if the
+     * stream has ended.
+     */
     boolean tell(Observed now, long nanos) {
       if (ended.get()) {
         return false;
@@ -143,7 +157,7 @@ public final class EventStream implements AutoCloseable {
       }
     }
 
-    /** Ends the response when whoever listens may no more. */
+    /** Ends the response if the subscriber's credentials are no longer valid. */
     void endIfForbidden() {
       if (!mayListen.getAsBoolean()) {
         end();
@@ -159,19 +173,20 @@ public final class EventStream implements AutoCloseable {
   }
 
   /**
-   * What one replica knew at one moment, to be compared with what a subscriber was told last. Pure.
+   * The replica's state at one moment. It is compared with the state that a subscriber received
+   * last.
    *
-   * @param index that the state has reached, or one shortly before
-   * @param leader empty when none is known
+   * @param index the log index of the state, or a slightly earlier one
+   * @param leader the leader's id; empty if no leader is known
    */
   private record Observed(ClusterState state, long index, long term, String leader) {
 
     /**
-     * What a subscriber is told.
+     * The content of one event.
      *
-     * @param index of the log
-     * @param cluster whether agents or leadership are others than before
-     * @param jobs those that are others than before
+     * @param index the log index
+     * @param cluster whether the agents or the leader have changed
+     * @param jobs the jobs that have changed
      */
     record Change(long index, long term, String leader, boolean cluster, List<JobChange> jobs) {}
 
@@ -194,7 +209,7 @@ public final class EventStream implements AutoCloseable {
       }
     }
 
-    /** How far a checkpoint is. */
+    /** The progress of a checkpoint. */
     record Progress(long id, String state, int acks, int local, int taskCount) {
       static Progress of(CheckpointState checkpoint) {
         return new Progress(
@@ -213,7 +228,10 @@ public final class EventStream implements AutoCloseable {
           replica.state(), index, leadership.currentTerm(), leadership.leaderId().orElse(""));
     }
 
-    /** What is new since then; null when nothing is. All, when there was nothing before. */
+    /**
+     * Returns the changes since an earlier state, or null if there are none. If {@code before} is
+     * null, everything counts as changed.
+     */
     @Nullable Change since(@Nullable Observed before) {
       List<JobChange> jobs = new ArrayList<>();
       for (JobState job : state.jobs().values()) {
@@ -229,7 +247,7 @@ public final class EventStream implements AutoCloseable {
       return cluster || !jobs.isEmpty() ? new Change(index, term, leader, cluster, jobs) : null;
     }
 
-    @SuppressWarnings("ReferenceEquality") // an equal job that is another object is told once more
+    @SuppressWarnings("ReferenceEquality") // at worst, an equal job is sent once more
     private static boolean isOther(@Nullable JobState before, JobState now) {
       return before != now;
     }

@@ -6,11 +6,12 @@ import io.cairn.coordinator.checkpoint.state.CheckpointState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a checkpoint's answer says again under the names of Flink's REST interface, so that what
- * reads that one reads this one.
+ * The fields of a checkpoint under the names of Flink's REST API, so that tools written for Flink
+ * can read them.
  *
  * @param status IN_PROGRESS, COMPLETED or FAILED
- * @param failureTimestamp milliseconds since 1970; absent when it did not fail
+ * @param failureTimestamp the time of the failure, in milliseconds since 1970; absent if it did not
+ *     fail
  */
 record FlinkNames(
     String status,
@@ -28,11 +29,11 @@ record FlinkNames(
         @Nullable String failureMessage) {
 
   /**
-   * Of a checkpoint.
+   * Returns the fields of a checkpoint.
    *
-   * @param durationMillis to its end, or to now
-   * @param uploadedBytes with those of uploads under way
-   * @param reason of an abort, else empty
+   * @param durationMillis the time until its end, or until now
+   * @param uploadedBytes the uploaded bytes, including those of running uploads
+   * @param reason why it was aborted; empty if it was not
    */
   static FlinkNames of(
       CheckpointState checkpoint, long durationMillis, long uploadedBytes, String reason) {

@@ -31,26 +31,31 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job in an answer.
+ * A job as the HTTP API shows it.
  *
- * @param since when its state last changed; absent when not known
- * @param attempt 0 before the first
- * @param runningTasks tasks of the attempt that have reported RUNNING
- * @param reason why it last failed or ended; empty when it never did
- * @param waitsFor what its next attempt waits for, and what to do; absent when for nothing
- * @param lastCompleted 0 when no checkpoint is COMPLETED
- * @param lastCompletedAt when that was, in milliseconds since 1970; absent when none is
- * @param running ids of unfinished checkpoints, ascending
+ * @param since when its state last changed, in milliseconds since 1970; absent if unknown
+ * @param attempt the number of the newest attempt, or 0 before the first
+ * @param runningTasks the number of tasks that have reported RUNNING
+ * @param reason why it last failed, restarted or ended; it stays when the job runs again, and is
+ *     empty if none of this has happened
+ * @param waitsFor what the next attempt waits for, and the remedy; absent if it waits for nothing
+ * @param lastCompleted the newest completed checkpoint, or 0 if there is none
+ * @param lastCompletedAt when that checkpoint completed, in milliseconds since 1970; absent if
+ *     there is none
+ * @param running the ids of the unfinished checkpoints, ascending
  * @param checkpointing whether periodic checkpoints are ON, OFF or PAUSED
- * @param pace how often they are due, and why; absent when they are not taken
- * @param origin the savepoint or checkpoint that it was submitted from, of another cluster if it
- *     has a store; else absent
- * @param rescale the parallelism that it is about to have, else absent
- * @param operators with their parallelism now, in graph order; fixed are also those in step with
- *     one
- * @param edges only in the answer about one job: which operator feeds which
- * @param placement only in the answer about one job, a list of {@link PlacementJson}; empty before
- *     the first attempt
+ * @param pace how often periodic checkpoints are due, and why; absent if none are taken
+ * @param origin the savepoint or checkpoint that the job started from; absent if it started empty.
+ *     It names a store if it comes from another cluster
+ * @param rescale the pending rescale; absent if there is none
+ * @param operators the operators in graph order, with their current parallelism. An operator also
+ *     counts as fixed if forward edges connect it to a fixed one
+ * @param edges the edges of the graph; only in the answer about one job
+ * @param placement a list of {@link PlacementJson}, which is empty before the first attempt; only
+ *     in the answer about one job
+ * @param slots the number of slots that the job needs
+ * @param reasonAt when the reason arose, in milliseconds since 1970; absent without a reason, or if
+ *     an older release recorded it
  */
 public record JobJson(
     long id,
@@ -77,7 +82,7 @@ public record JobJson(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Edge> edges,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Json placement) {
 
-  /** The second row says the same under Flink's names, and what only those tell. */
+  /** The counts of a job's checkpoints. The last four fields use Flink's names. */
   record CountsJson(
       long completed,
       long aborted,
@@ -122,11 +127,13 @@ public record JobJson(
   }
 
   /**
-   * How often periodic checkpoints are due, and what follows from it.
+   * How often periodic checkpoints are due, and the consequences of that interval.
    *
-   * @param costPercent of the job's time; absent, as the next one, until one was completed
-   * @param replayMillis so much input at most is processed again after a failure
-   * @param reason all of it in a line
+   * @param costPercent the share of the job's time that checkpoints cost; absent until one has
+   *     completed
+   * @param replayMillis the most input that is processed again after a failure; absent until a
+   *     checkpoint has completed
+   * @param reason a summary in one line
    */
   record PaceJson(
       long everyMillis,
@@ -147,11 +154,11 @@ public record JobJson(
   }
 
   /**
-   * A rescale that is not over.
+   * A rescale that has not finished.
    *
-   * @param phase CUT until the checkpoint that it waits for is completed, then DEPLOYING
-   * @param operators what their parallelism is to be
-   * @param who wants it; empty in DEPLOYING
+   * @param phase CUT until the checkpoint for the rescale has completed, and then DEPLOYING
+   * @param operators the new parallelism of each operator
+   * @param who the user who asked for it; empty in the phase DEPLOYING
    */
   record ScaleJson(String phase, SortedMap<String, Integer> operators, String who) {
     static @Nullable ScaleJson of(JobState job) {
@@ -170,18 +177,18 @@ public record JobJson(
 
   record PlacementJson(int task, String operator, int instance, String agent, String phase) {}
 
-  /** A job with what is given of it. */
+  /** The cacheable view of a job. */
   static final JsonCache.View<Parts> VIEW = new JsonCache.View<>(JobJson::of);
 
   private static final JsonCache.View<PlacedParts> PLACEMENT =
       new JsonCache.View<>(JobJson::placementOf);
 
   /**
-   * All that the view is made of.
+   * The objects of the replicated state that the view is made from.
    *
-   * @param state where more than the job has a say: it waits for slots, which others may have, or
-   *     its pace follows the clock
-   * @param placement in the answer about one job
+   * @param state the whole state if the view depends on more than the job, or else null. That is
+   *     the case if the job waits for slots or its checkpoint interval depends on the time
+   * @param placement the placement as JSON; only in the answer about one job
    */
   record Parts(
       JobState job, Integer formatLevel, @Nullable ClusterState state, @Nullable Json placement)
@@ -192,7 +199,10 @@ public record JobJson(
     }
   }
 
-  /** {@code only}: the operator whose tasks are shown; null: all, or none. */
+  /**
+   * The inputs of the placement's view. If {@code only} is not null, only that operator's tasks are
+   * shown.
+   */
   private record PlacedParts(
       JobGraph graph,
       @Nullable OperatorNode only,
@@ -200,7 +210,10 @@ public record JobJson(
       @Nullable HashedMap<Integer, AttemptTask> tasks)
       implements JsonCache.Parts {}
 
-  /** With the placement as JSON that is kept: acks change the job, and not that. */
+  /**
+   * Returns the inputs of the answer about one job. The placement is cached separately, because
+   * acks change the job but not its placement.
+   */
   static Parts detailed(
       ClusterState state, JobState job, Predicate<OperatorNode> shown, JsonCache kept) {
     AttemptState attempt = job.attempt();
@@ -272,7 +285,7 @@ public record JobJson(
     List<Placement> placement = placed.placement();
     HashedMap<Integer, AttemptTask> tasks = placed.tasks();
     if (placement == null || tasks == null || placement.size() != graph.taskCount()) {
-      return views; // also when it is to get another parallelism and waits for its slots
+      return views; // also while a rescaled job waits for its slots
     }
     for (int task = 0; task < placement.size(); task++) {
       AttemptTask reported = tasks.get(task);

@@ -34,14 +34,19 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How all jobs that run get on, in one small answer, and how they did lately. Many pages ask for it
- * every few seconds, so it is made once a second at most. The leader alone knows it; the others ask
- * it now and then, so that the next leader remembers the recent past. Any thread.
+ * Answers {@code GET /movement} with the current and recent progress of all running jobs. Many
+ * dashboards ask for it every few seconds, so the answer is built at most once a second.
+ *
+ * <p>Only the leader knows the progress. The followers fetch it regularly, so that a new leader
+ * still has the recent history. This class is thread-safe.
  */
 public final class JobPaces {
   private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A curve as wide as a thumb has no more points than that: 30. */
+  /**
+   * The number of points that are merged into one. This leaves 30 points, which is enough for a
+   * small chart.
+   */
   private static final int TOGETHER = 2;
 
   private static final Duration LEADER_ANSWERS = Duration.ofSeconds(2);
@@ -56,17 +61,17 @@ public final class JobPaces {
   private final Kept withRecent = new Kept(true);
 
   /**
-   * A job.
+   * The progress of one job.
    *
-   * @param told as in {@link ProgressJson}
-   * @param recordsPerSecond that its sources emit; absent while not known
-   * @param busiest the task that has the least time left, and how busy it is; absent while unknown
-   * @param left of its input, in a unit of the sources' own; absent where they do not say it
-   * @param fallsBehind whether more comes in than it reads
-   * @param behindMillis how far the time of its streams is behind the clock; absent without one
+   * @param told the summary in one line, as in {@link ProgressJson}
+   * @param recordsPerSecond the rate at which its sources emit; absent while unknown
+   * @param busiest the task that is busy for the largest share of its time; absent while unknown
+   * @param left the lag of its sources, in their own unit; absent if they do not report it
+   * @param fallsBehind whether input arrives faster than the job reads it
+   * @param behindMillis how far its watermark is behind the wall clock; absent without a watermark
    * @param aheadMillis how far a watermark is ahead of the clock; absent unless one is
-   * @param delayed whether a trouble delays its output; {@code told} then says which
-   * @param recent only if it was asked for
+   * @param delayed whether a problem delays its output; {@code told} then describes the problem
+   * @param recent the recent history; only if it was requested
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record JobPaceJson(
@@ -83,7 +88,7 @@ public final class JobPaces {
       boolean delayed,
       @Nullable RecentJson recent) {}
 
-  /** An answer, for a second. */
+  /** A reply that is cached for one second. */
   private final class Kept {
     private final boolean curves;
     private @Nullable Reply reply;
@@ -105,7 +110,7 @@ public final class JobPaces {
     }
   }
 
-  /** Who else may lead, and how it is asked. */
+  /** The addresses and the client with which a follower asks the leader. */
   public record Leading(CurrentMembership members, PeerClient peers) {}
 
   public JobPaces(
@@ -128,18 +133,18 @@ public final class JobPaces {
         .start("admin-paces", RecentPaces.EVERY_MILLIS, RecentPaces.EVERY_MILLIS);
   }
 
-  /** {@code GET /movement}. */
+  /** Answers {@code GET /movement}. */
   public CompletableFuture<Reply> all(Call call) {
     Kept kept = call.query().containsKey("recent") ? withRecent : plain;
     return route.onLeader(call, term -> CompletableFuture.completedFuture(kept.get()));
   }
 
-  /** For the curves of one job. */
+  /** Returns the recent history of one job, for its charts. */
   public RecentJson recent(JobId job) {
     return RecentJson.of(recent.of(job), 1, recent.millisAgo());
   }
 
-  /** Adds a point to each job's curve. */
+  /** Adds a point to each job's history. */
   private void note() {
     if (replica.leadership().isReady()) {
       Map<JobId, RecentPaces.Point> now = new HashMap<>();
@@ -150,7 +155,10 @@ public final class JobPaces {
     leader.members().otherLeader(replica.leadership()).ifPresent(this::learn);
   }
 
-  /** An older leader does not know the question; then there is nothing to remember. */
+  /**
+   * Fetches the newest points from the leader. A leader of an older release lacks the route, and
+   * then nothing is recorded.
+   */
   private void learn(ClusterMember from) {
     var unused =
         leader
@@ -176,7 +184,8 @@ public final class JobPaces {
   private RecentPaces.Point point(JobState job) {
     JobProgress movement = movements.of(job);
     TaskCounters.Input input = movement.input();
-    // Of a job that runs nothing may have been heard yet; one that does not run does nothing.
+    // A running job may not have reported yet, so its rate is unknown. Any other job has the rate
+    // 0.
     double otherwise = job.status() == JobStatus.RUNNING ? -1 : 0;
     return new RecentPaces.Point(
         movement.recordsPerSecond().orElse(otherwise),

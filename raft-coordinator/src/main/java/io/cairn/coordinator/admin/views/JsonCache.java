@@ -14,28 +14,36 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the JSON that was made of parts of the replicated state, for whoever asks the same while
- * those parts are the same objects. They are immutable, and a change puts another object in the
- * place of each that it concerns: so what is kept is never older than the state that the asker was
- * given, and there is nothing to expire.
+ * Caches the JSON that was made from objects of the replicated state. An entry is valid as long as
+ * the caller passes the same objects. The state is immutable, and a change replaces every object
+ * that it affects. So a cached entry is never older than the caller's state, and entries need no
+ * timeout.
  *
- * <p>A {@link View} is a constant, and is given nothing but its parts: it can't depend on anything
- * else, as the clock or live progress. Answers are not kept by time, as they could be older than a
- * confirmed write, nor by log index, which changes with each batch of acks.
+ * <p>A {@link View} is a constant function that gets only these objects. It therefore cannot depend
+ * on anything else, such as the clock or heartbeats. Caching by time would not work, because an
+ * answer could be older than a confirmed write. Caching by log index would not help, because the
+ * index changes with each batch of acks.
  *
- * <p>Thread-safe. Bounded: what was not asked for longest goes first. Does not keep the parts.
+ * <p>This class is thread-safe. It is bounded, and evicts the least recently used entry first. It
+ * holds only weak references to the state.
  */
 final class JsonCache {
-  /** Some answers of 10,000 rows, or hundreds of 1,000. Twice that in memory, as text and bytes. */
+  /**
+   * The size limit: a few answers of 10,000 rows, or hundreds of 1,000 rows. The memory used is
+   * twice as much, because an entry is held as text and as bytes.
+   */
   static final long MAX_BYTES = 8L << 20;
 
-  /** For a part that is not there. */
+  /** Stands for an input that is null. */
   private static final Object NONE = new Object();
 
-  /** The components of such a record are parts each for itself; so are the elements of a list. */
+  /**
+   * Marks a record that holds the inputs of a view. Its components are compared one by one, and so
+   * are the elements of a list of such records.
+   */
   interface Parts {}
 
-  /** How a view is made of its parts; always a constant. */
+  /** The function that builds a view from its inputs. It must be a constant. */
   record View<P extends Parts>(Function<P, Object> made) {}
 
   private record Key(View<?> view, String of) {}
@@ -64,20 +72,20 @@ final class JsonCache {
   private final long maxBytes;
   private long bytes;
 
-  /** With nothing in it. */
+  /** Creates an empty cache. */
   JsonCache() {
     this(MAX_BYTES);
   }
 
-  /** With nothing in it; one that is larger than the bound is not kept. */
+  /** Creates an empty cache. An entry that is larger than the limit is not kept. */
   JsonCache(long maxBytes) {
     this.maxBytes = maxBytes;
   }
 
   /**
-   * A view as JSON.
+   * Returns a view as JSON, from the cache if possible.
    *
-   * @param what tells it from the same view of other things
+   * @param what a key that distinguishes this entry from the same view of other objects
    * @param parts a record, whose components are compared by identity
    */
   <P extends Parts> Json of(View<P> view, String what, P parts) {

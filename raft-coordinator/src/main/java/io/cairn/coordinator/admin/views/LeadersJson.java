@@ -7,17 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer of {@code GET /leaders}: who led when, newest first, as the log tells.
+ * The answer of {@code GET /leaders}: the past leaders according to the log, newest first.
  *
- * @param changes how often a leader began, also those that are forgotten
+ * @param changes the number of all leaders so far, including those that are no longer listed
  */
 record LeadersJson(long changes, List<TermJson> leaders) {
   /**
-   * One leader's time.
+   * The term of one leader.
    *
-   * @param number in the order of the log
-   * @param startedAt milliseconds since 1970, by that leader's clock
-   * @param endedAt when the next one began; null while none has
+   * @param number the position among all leaders, in the order of the log
+   * @param startedAt the start, in milliseconds since 1970 by that leader's clock
+   * @param endedAt when the next leader started, or null for the newest leader
    */
   record TermJson(long number, long term, String id, long startedAt, @Nullable Long endedAt) {}
 

@@ -20,21 +20,23 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a job gets on.
+ * The progress of a job, as {@code GET /jobs/{job}/movement} shows it.
  *
- * @param told why it is not faster, how far behind it is, and when it will have caught up, in a
- *     line; empty while that is not known
- * @param slowest the task that the others wait for; absent when the job keeps up
- * @param input of all sources together; absent when none says it
- * @param caughtUpInMillis absent when that is not known, and when it never will have
- * @param time how far the time of the streams has come, and who holds it up, in a line; absent
- *     where they have none
- * @param recordsPerSecond that its sources emit; absent while not known
- * @param flow what its operators do together, and what flows between them
- * @param health what arrives at its stores, and which records it leaves out
- * @param troubles what keeps its output from arriving or from being complete; each is an alarm
- * @param recent for curves
- * @param tasks those that were heard of lately, by their number; only of the operators asked for
+ * @param told one line that names the bottleneck, the lag and the time to catch up; empty while
+ *     these are unknown
+ * @param slowest the task that causes backpressure; absent if the job keeps up
+ * @param input the progress of all sources together; absent if no source reports it
+ * @param caughtUpInMillis the time until the job has caught up; absent if it is unknown or the job
+ *     will never catch up
+ * @param time one line that gives the watermark and the task that holds it back; absent without
+ *     event time
+ * @param recordsPerSecond the rate at which its sources emit; absent while unknown
+ * @param flow the rates of each operator and each edge
+ * @param health the delivery to its stores, and the records that it drops
+ * @param troubles the problems that keep its output from arriving or from being complete; each is
+ *     also an alarm
+ * @param recent the recent history, for charts
+ * @param tasks the tasks of the requested operators that have reported recently, in task order
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ProgressJson(
@@ -51,13 +53,14 @@ record ProgressJson(
     List<TaskJson> tasks) {
 
   /**
-   * A task. The percentages are parts of its time.
+   * The progress of one task. The busy, blocked and idle percentages are shares of its time.
    *
-   * @param readPerSecond records, over the last ten seconds or so, as the next ones
-   * @param stillMillis for how long its thread has read and emitted nothing
-   * @param input of a source that says it; absent for others
-   * @param timeMillis how far the time of its stream has come, since 1970; absent where it has none
-   * @param queuePercent of the buffers that may wait for it, so many do
+   * @param readPerSecond the records read per second; this and the following rates cover about the
+   *     last ten seconds
+   * @param stillMillis how long its thread has neither read nor emitted a record
+   * @param input the progress of a source that reports it; absent for other tasks
+   * @param timeMillis its watermark, in milliseconds since 1970; absent if it has none
+   * @param queuePercent how full its input buffers are
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record TaskJson(

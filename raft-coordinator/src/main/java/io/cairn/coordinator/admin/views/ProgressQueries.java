@@ -27,12 +27,18 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** How jobs get on. The leader alone hears it; the others ask it. Any thread. */
+/**
+ * Answers queries about the progress of jobs. Only the leader receives the agents' reports, so a
+ * follower forwards these queries. This class is thread-safe.
+ */
 public final class ProgressQueries implements HealthMeters.Heard {
-  /** More stand still for one reason, and are one alarm. */
+  /**
+   * The most stalled jobs that are reported. More than that have a common cause, and become one
+   * alarm anyway.
+   */
   private static final int MOST = 100;
 
-  /** Many ask; the agents speak every two seconds. */
+  /** How long a result is reused. Many clients ask, and agents report only every two seconds. */
   private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final ReplicatedState replica;
@@ -52,7 +58,7 @@ public final class ProgressQueries implements HealthMeters.Heard {
     this.lookedAt = nanoClock.getAsLong() - KEPT_NANOS;
   }
 
-  /** {@code GET /jobs/{job}/movement}; {@code recent} knows how a job got on before. */
+  /** Answers {@code GET /jobs/{job}/movement}. {@code recent} supplies the job's recent history. */
   public CompletableFuture<Reply> movement(Call call, Function<JobId, RecentJson> recent) {
     return route.onLeader(
         call,
@@ -80,17 +86,23 @@ public final class ProgressQueries implements HealthMeters.Heard {
   public JobProgress of(JobState job) {
     JobGraph graph = job.spec().graph();
     SortedMap<Integer, TaskPace> tasks = live.of(job.id());
-    tasks.keySet().removeIf(task -> !graph.hasTask(task)); // of before a rescale
+    tasks.keySet().removeIf(task -> !graph.hasTask(task)); // left over from before a rescale
     return new JobProgress(graph, tasks);
   }
 
-  /** Those that stand still, as far as this coordinator hears of tasks: empty where none leads. */
+  /**
+   * Returns the jobs that have work but make no progress. The list is empty unless this coordinator
+   * is the leader.
+   */
   public synchronized List<StandstillJson> standstills() {
     judge();
     return last;
   }
 
-  /** What keeps the output of all jobs from arriving; empty unless this coordinator leads. */
+  /**
+   * Returns the problems that delay the output of all jobs. The list is empty unless this
+   * coordinator is the leader.
+   */
   public synchronized List<JobTroubles.TroubleJson> allTroubles() {
     judge();
     return troubles.all(replica.state(), nowMillis());

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** What is read. Any thread; a view is made on the thread that completes the read. */
+/** Answers the HTTP queries about the replicated state. This class is thread-safe. */
 public final class Reads {
   private static final int DEFAULT_ROWS = 20;
 
@@ -37,7 +37,10 @@ public final class Reads {
   private final Executor readers;
   private final JsonCache kept = new JsonCache();
 
-  /** Makes answers on the executor: whoever answers futures of the log has other work. */
+  /**
+   * Creates the queries. Answers are built on the executor, so that they do not delay the threads
+   * that complete the log's futures.
+   */
   public Reads(Cluster cluster, LiveProgress live, Executor readers) {
     this.replica = cluster.replica();
     this.membership = cluster.members();
@@ -98,7 +101,10 @@ public final class Reads {
         call, state -> Reply.ok(Map.of("overrides", JobLookup.asked(state, call).badRecords())));
   }
 
-  /** Only the leader hears what agents log. */
+  /**
+   * Returns a job's newest log lines. It must run on the leader, which alone receives them from the
+   * agents.
+   */
   public CompletableFuture<Reply> logs(Call call) {
     int limit = limit(call);
     return read(
@@ -150,7 +156,10 @@ public final class Reads {
             : CheckpointJson.of(parts, state.elapsedMillis(), live));
   }
 
-  /** With the index that belongs to the state, so that replicas can be compared. */
+  /**
+   * Returns the cluster's view. The log index matches the state exactly, so that replicas can be
+   * compared.
+   */
   private ClusterJson clusterView() {
     while (true) {
       long index = replica.appliedIndex();

@@ -6,13 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a job got on lately, for a curve; the oldest point first. Three short lists rather than a
- * list of points: an answer may hold it for hundreds of jobs.
+ * The recent progress of a job for a chart, with the oldest point first. It uses three lists of
+ * numbers instead of a list of objects, because one answer may cover hundreds of jobs.
  *
- * @param everyMillis from point to point
- * @param newestAgoMillis how long ago the last one was
- * @param recordsPerSecond that its sources emitted; null while not known
- * @param left of its input, in a unit of the sources' own; null where they do not say it
+ * @param everyMillis the time between two points
+ * @param newestAgoMillis the age of the last point
+ * @param recordsPerSecond the rate at which its sources emitted; an element is null if the rate is
+ *     unknown
+ * @param left the lag of its sources in their own unit; an element is null if they do not report it
  */
 public record RecentJson(
     long everyMillis,
@@ -21,7 +22,10 @@ public record RecentJson(
     List<@Nullable Long> left,
     List<Integer> busyPercent) {
 
-  /** {@code together}: so many points become one, their mean; the oldest may be left out. */
+  /**
+   * Merges every {@code together} points into one. The oldest points are dropped if they do not
+   * fill a group.
+   */
   static RecentJson of(List<RecentPaces.Point> points, int together, long newestAgoMillis) {
     List<@Nullable Long> rates = new ArrayList<>();
     List<@Nullable Long> left = new ArrayList<>();

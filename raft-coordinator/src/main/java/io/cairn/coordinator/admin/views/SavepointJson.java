@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A savepoint that is in progress or kept.
+ * A savepoint that is in progress or completed, as the HTTP API shows it.
  *
- * @param checkpointId under which it is a checkpoint too
+ * @param checkpointId its id as a checkpoint
  * @param kind SAVEPOINT, or FINAL_SAVEPOINT if the job stopped with it
- * @param requestedAt milliseconds since 1970, by the leader's clock
- * @param path of its directory, below the blob store's root
- * @param who asked for it, as they called themselves
+ * @param requestedAt the time of the request, in milliseconds since 1970 by the leader's clock
+ * @param path its directory below the blob store's root
+ * @param who the user who asked for it
  */
 record SavepointJson(
     String name,
@@ -30,7 +30,10 @@ record SavepointJson(
     String path,
     String who) {
 
-  /** The answer of {@code GET /jobs/{job}/savepoints}: newest first; ended jobs have theirs too. */
+  /**
+   * The answer of {@code GET /jobs/{job}/savepoints}, newest first. A job keeps its savepoints
+   * after it has ended.
+   */
   record SavepointListJson(List<SavepointJson> savepoints) {
     static SavepointListJson of(JobState job) {
       List<SavepointJson> views = new ArrayList<>();

@@ -14,11 +14,11 @@ import java.util.SortedMap;
 /**
  * The answer of {@code GET /jobs/{job}/settings}.
  *
- * @param job id
+ * @param job the job's id
  * @param checkpointing ON, OFF or PAUSED
- * @param settings in force
- * @param submitted what the job was submitted with
- * @param history changes of this job, newest first
+ * @param settings the settings in force
+ * @param submitted the settings with which the job was submitted
+ * @param history the changes of this job's settings, newest first
  */
 record SettingsJson(
     long job,
@@ -27,7 +27,9 @@ record SettingsJson(
     Map<String, Object> submitted,
     List<ChangeJson> history) {
 
-  /** A change; {@code at} is in milliseconds since 1970, by the leader's clock. */
+  /**
+   * A change of settings. {@code at} is its time in milliseconds since 1970, by the leader's clock.
+   */
   record ChangeJson(
       long id, long at, String who, String requestId, List<DifferenceJson> differences) {}
 

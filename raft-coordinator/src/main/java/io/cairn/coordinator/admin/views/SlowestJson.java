@@ -8,26 +8,29 @@ import java.util.EnumSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The task that a checkpoint waits for or, when it has all acks, waited for longest.
+ * The task that a checkpoint is waiting for. For a finished checkpoint, it is the task that took
+ * longest.
  *
- * @param agent empty where the placement is not kept
- * @param part what that task does, or what took it longest
- * @param millis how long that took; 0 while it goes on
+ * @param agent the task's agent; empty if the placement is no longer known
+ * @param part the stage that the task is in, or the stage that took longest
+ * @param millis how long that stage took, or 0 while it is still running
  */
 record SlowestJson(int task, String operator, int instance, String agent, Part part, long millis) {
-  /** Of a task's snapshot, in their order. */
+  /** The stages of a task's snapshot, in order. */
   enum Part {
-    /** It goes on, and a barrier has not come. */
+    /** The task is still waiting for a barrier. */
     BARRIER,
-    /** It took long from the first barrier to the last. */
+    /** The task aligns its inputs, from the first barrier to the last. */
     ALIGNMENT,
     /** The snapshot is written to the agent's disk. */
     LOCAL,
-    /** The snapshot goes to the blob store. */
+    /** The snapshot is uploaded to the blob store. */
     UPLOAD
   }
 
-  /** Null when nothing is known of its tasks any more. */
+  /**
+   * Returns the slowest task, or null if nothing is known about the checkpoint's tasks any more.
+   */
   static @Nullable SlowestJson of(CheckpointJson.Parts parts) {
     CheckpointState checkpoint = parts.checkpoint();
     boolean unfinished = checkpoint.status().isUnfinished();
@@ -56,7 +59,7 @@ record SlowestJson(int task, String operator, int instance, String agent, Part p
         unfinished || progress == null ? 0 : millis(progress.stats(), part));
   }
 
-  /** How much is left to do, in parts. */
+  /** Returns how many stages the task has yet to finish. */
   private static long missing(@Nullable TaskProgress progress) {
     return progress == null
         ? Part.values().length

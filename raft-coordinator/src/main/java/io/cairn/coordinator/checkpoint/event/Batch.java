@@ -3,14 +3,15 @@ package io.cairn.coordinator.checkpoint.event;
 import java.util.List;
 
 /**
- * What one log entry holds.
+ * The content of one entry of the Raft log.
  *
- * @param elapsedMillis monotonic time since the leader's batch before (or its readiness), 0 or more
- * @param wallMillis wall clock, for display
- * @param events in order; may be empty (a tick)
+ * @param elapsedMillis the monotonic time since the leader's previous batch, or since it became
+ *     ready; 0 or more
+ * @param wallMillis the leader's wall clock, which is used only for display
+ * @param events the events in order; a batch without events only advances the time
  */
 public record Batch(long elapsedMillis, long wallMillis, List<Event> events) {
-  /** Most events of a batch, where each ack of a run counts as one. */
+  /** The most events of a batch. Each ack of an {@link Event.AckRun} counts as one event. */
   public static final int MAX_EVENTS = 2_048;
 
   /** Checks the ranges. */
@@ -22,7 +23,7 @@ public record Batch(long elapsedMillis, long wallMillis, List<Event> events) {
     }
   }
 
-  /** How many events these count as. */
+  /** Returns how many events the list counts as for {@link #MAX_EVENTS}. */
   public static int count(List<Event> events) {
     int count = 0;
     for (Event event : events) {

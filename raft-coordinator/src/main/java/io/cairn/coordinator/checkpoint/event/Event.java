@@ -35,34 +35,39 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the Raft log holds; {@code Dispatch} names its rule, which allocates new ids. Constructors
- * check bounds and cut reasons. What makes no sense in a state is rejected there. Immutable.
+ * An event in the Raft log. {@code Dispatch} maps each kind of event to its rule, and the rule
+ * allocates any new ids. The constructors check bounds and shorten long reasons. An event that does
+ * not fit the current state is rejected by its rule. Events are immutable.
  */
 @Reserved("19, 21, 24 to 27, 29")
 public sealed interface Event {
-  /** One that is about a job that there is already. */
+  /** An event about a job that already exists. */
   sealed interface OfJob extends Event {
-    /** That job. */
+    /** Returns the job's id. */
     JobId job();
   }
 
-  /** One that a person or a script asks for, and may ask for again until it is answered. */
+  /**
+   * An event that a user or a script requests. The request may be repeated until it is answered.
+   */
   interface Asked {
-    /** The same for each try. */
+    /** Returns the request's id, which is the same for every repetition. */
     String requestId();
   }
 
-  /** Acks of one checkpoint: one task's, or a run of them. */
+  /** An event that carries one or more acks for one checkpoint. */
   sealed interface Acked extends OfJob {
     Attempt attempt();
 
     CheckpointId checkpoint();
 
-    /** Each counts as if it had come alone, in this order. */
+    /**
+     * Returns the acks. They have the same effect as if they had arrived one by one in this order.
+     */
     List<Ack> acks();
   }
 
-  /** The first event of a cluster's life. */
+  /** The first event of a cluster, which gives it its id. */
   @Field(1)
   record Bootstrap(@Field(1) String clusterId) implements Event {
     public Bootstrap {
@@ -70,7 +75,10 @@ public sealed interface Event {
     }
   }
 
-  /** An agent's process asks for an incarnation; the same nonce gets the same one again. */
+  /**
+   * An agent process registers and gets an incarnation. If it repeats the same nonce, it gets the
+   * same incarnation again.
+   */
   @Field(2)
   record RegisterAgent(
       @Field(1) AgentId agent,
@@ -86,7 +94,10 @@ public sealed interface Event {
     }
   }
 
-  /** The lease ran out, or it stopped; its jobs may be salvaged for so long at most. */
+  /**
+   * An agent's lease has expired, or the agent has stopped. {@code salvage} limits how long its
+   * jobs wait for their running checkpoints to be salvaged.
+   */
   @Field(3)
   record AgentLost(
       @Field(1) AgentId agent,
@@ -95,7 +106,10 @@ public sealed interface Event {
       @Field(4) boolean stopped)
       implements Event {}
 
-  /** Someone submits a job, empty or from a savepoint; the id is allocated when applied. */
+  /**
+   * A user submits a job, with or without state to restore. The job gets its id when the event is
+   * applied.
+   */
   @Field(4)
   record SubmitJob(
       @Field(1) String requestId, @Field(2) JobSpec spec, @Field(3) @Nullable RestoreWish restore)
@@ -104,13 +118,13 @@ public sealed interface Event {
       Text.name("request id", requestId);
     }
 
-    /** A job that begins empty. */
+    /** Submits a job that starts without state. */
     public SubmitJob(String requestId, JobSpec spec) {
       this(requestId, spec, null);
     }
   }
 
-  /** Someone wants a job to go on that another cluster ran. */
+  /** A user continues a job from a checkpoint of another cluster. */
   @Field(28)
   record RestoreJob(
       @Field(1) String requestId, @Field(2) JobSpec spec, @Field(3) ForeignCheckpoint from)
@@ -120,7 +134,9 @@ public sealed interface Event {
     }
   }
 
-  /** Creates the next attempt and fixes its restore point. */
+  /**
+   * The leader starts the next attempt of a job, which also fixes the checkpoint that it restores.
+   */
   @Field(5)
   record StartAttempt(
       @Field(1) JobId job,
@@ -134,9 +150,10 @@ public sealed interface Event {
   }
 
   /**
-   * A task reports a phase; the checkpoint is NONE when the phase is about the attempt. With FAILED
-   * the leader says how long the job may be salvaged, and the task whether it will fail again
-   * however often it is tried.
+   * A task reports a phase. The checkpoint is NONE if the phase concerns the attempt.
+   *
+   * <p>With the phase FAILED, the leader sets {@code salvage} to limit the wait for running
+   * checkpoints. The task sets {@code incurable} if every retry would fail too.
    */
   @Field(6)
   record TaskStatusUpdate(
@@ -153,22 +170,24 @@ public sealed interface Event {
       reason = Text.reason(reason);
     }
 
-    /** As the task says it. */
+    /** Creates the event as a task reports it, without a salvage wait. */
     public TaskStatusUpdate(
         JobId job, Attempt attempt, int task, TaskPhase phase, CheckpointId cut, String reason) {
       this(job, attempt, task, phase, cut, reason, SalvageWait.NONE, false);
     }
 
-    /** The same, with the leader's word. */
+    /** Returns a copy with the leader's salvage wait. */
     public TaskStatusUpdate with(SalvageWait wait) {
       return new TaskStatusUpdate(job, attempt, task, phase, checkpoint, reason, wait, incurable);
     }
   }
 
   /**
-   * A checkpoint is wanted; the request id is empty unless it is MANUAL or a SAVEPOINT. A full one,
-   * MANUAL too, has no base: every task uploads all of its state. A SAVEPOINT has a name, or an
-   * empty one, then {@code apply} gives it one, and someone who wants it.
+   * A checkpoint is requested. The request id is empty unless the kind is MANUAL or SAVEPOINT.
+   *
+   * <p>Only a MANUAL checkpoint can be full. A full checkpoint has no base, so every task uploads
+   * all of its state. Only a SAVEPOINT has a name and a requesting user. If its name is empty, the
+   * state machine generates one.
    */
   @Field(7)
   record CheckpointRequest(
@@ -190,13 +209,13 @@ public sealed interface Event {
       }
     }
 
-    /** An incremental one that is no savepoint. */
+    /** Requests an incremental checkpoint that is not a savepoint. */
     public CheckpointRequest(JobId job, CheckpointKind kind, String requestId) {
       this(job, kind, requestId, false, "", "");
     }
   }
 
-  /** A task's ack: its snapshot is durable in the blob store. */
+  /** A task acknowledges that its snapshot is durable in the blob store. */
   @Field(8)
   record CheckpointComplete(
       @Field(1) JobId job,
@@ -212,7 +231,9 @@ public sealed interface Event {
     }
   }
 
-  /** The acks that an agent has for a checkpoint at one time. See {@code AckRunCodec}. */
+  /**
+   * Several acks of one agent for one checkpoint, sent together. {@code AckRunCodec} encodes them.
+   */
   @Field(20)
   record AckRun(JobId job, Attempt attempt, CheckpointId checkpoint, List<Ack> acks)
       implements Acked {
@@ -231,8 +252,8 @@ public sealed interface Event {
       implements OfJob {}
 
   /**
-   * The leader or a person gives a checkpoint up. A person says who and has a request id; the
-   * leader names the task whose ack is missing, or {@link AbortCause#NO_TASK}.
+   * The leader or a user aborts a checkpoint. A user's abort has a request id and the user's name.
+   * The leader's abort names the task whose ack is missing, or has {@link AbortCause#NO_TASK}.
    */
   @Field(10)
   record AbortCheckpoint(
@@ -250,13 +271,13 @@ public sealed interface Event {
       Text.asked(requestId, who);
     }
 
-    /** The leader's. */
+    /** Creates an abort by the leader. */
     public AbortCheckpoint(
         JobId job, CheckpointId checkpoint, AbortReason reason, String detail, int task) {
       this(job, checkpoint, reason, detail, task, "", "");
     }
 
-    /** The leader's, when no task is to blame. */
+    /** Creates an abort by the leader that no single task caused. */
     public AbortCheckpoint(JobId job, CheckpointId checkpoint, AbortReason reason, String detail) {
       this(job, checkpoint, reason, detail, AbortCause.NO_TASK);
     }
@@ -271,10 +292,15 @@ public sealed interface Event {
       @Field(4) CheckpointId checkpoint)
       implements OfJob {}
 
-  /** These segments, which checkpoints hold, are lost or damaged; none: all is there again. */
+  /**
+   * The leader has found that these segments are lost or damaged, although checkpoints need them.
+   * An empty list means that all segments are intact again.
+   */
   @Field(value = 32, level = 5)
   record FilesMissing(@Field(1) JobId job, @Field(2) List<SegmentPath> segments) implements OfJob {
-    /** More are told when these are healed. */
+    /**
+     * The most segments in one event. Further ones are reported once these are no longer missing.
+     */
     public static final int MAX_SEGMENTS = 256;
 
     public FilesMissing {
@@ -285,7 +311,7 @@ public sealed interface Event {
     }
   }
 
-  /** Condemned segments, and the metadata of these checkpoints, are gone. */
+  /** The leader has deleted these condemned segments and the metadata of these checkpoints. */
   @Field(12)
   record FilesDeleted(
       @Field(1) JobId job,
@@ -298,7 +324,10 @@ public sealed interface Event {
     }
   }
 
-  /** Someone wants the job to stop; with a SAVEPOINT, it may have a name, and who is told. */
+  /**
+   * A user stops a job. With the mode SAVEPOINT, the event also has the savepoint's name, which may
+   * be empty, and the user's name.
+   */
   @Field(13)
   record StopJob(
       @Field(1) String requestId,
@@ -312,18 +341,20 @@ public sealed interface Event {
       SavepointName.check(name);
     }
 
-    /** Without a savepoint. */
+    /** Creates a stop without a savepoint. */
     public StopJob(String requestId, JobId job, StopMode mode) {
       this(requestId, job, mode, "", "");
     }
   }
 
   /**
-   * Someone wants a job to have another parallelism. One of the two says which.
+   * A user changes the parallelism of a job. At least one of {@code parallelism} and {@code
+   * operators} must be given.
    *
-   * @param parallelism of every operator that is not named; 0: those stay as they are
-   * @param operators those that are named, with theirs
-   * @param who wants it, as they call themselves
+   * @param parallelism the new parallelism of all operators that are not in {@code operators}, or 0
+   *     to leave them unchanged
+   * @param operators the new parallelism of single operators, by id
+   * @param who the user's name
    */
   @Field(22)
   record RescaleJob(
@@ -351,11 +382,11 @@ public sealed interface Event {
   }
 
   /**
-   * Someone wants a job to begin again, at once, from its newest completed checkpoint, or a HELD
-   * one from an older one.
+   * A user restarts a job at once from its newest completed checkpoint. A HELD job may also restart
+   * from an older checkpoint.
    *
-   * @param who wants it, as they call themselves
-   * @param from the older checkpoint; NONE: the newest
+   * @param who the user's name
+   * @param from the older checkpoint, or NONE for the newest
    */
   @Field(23)
   record RestartJob(
@@ -368,13 +399,13 @@ public sealed interface Event {
       Text.asked(requestId, who);
     }
 
-    /** From the newest. */
+    /** Creates a restart from the newest checkpoint. */
     public RestartJob(String requestId, JobId job, String who) {
       this(requestId, job, who, CheckpointId.NONE);
     }
   }
 
-  /** Someone overrides what an operator does with bad records, from the next attempt on. */
+  /** A user overrides what an operator does with bad records, from the next attempt on. */
   @Field(value = 34, level = 7, feature = "a policy for bad records")
   record BadRecordsOverridden(
       @Field(1) String requestId, @Field(2) JobId job, @Field(3) BadRecordOverride override)
@@ -384,7 +415,10 @@ public sealed interface Event {
     }
   }
 
-  /** Someone changes settings of a job's checkpoints; those that are not named stay. */
+  /**
+   * A user changes checkpoint settings of a job. The settings that are not listed keep their
+   * values.
+   */
   @Field(14)
   record SettingsChanged(
       @Field(1) String requestId,
@@ -393,7 +427,7 @@ public sealed interface Event {
       @Field(4) long wallMillis,
       @Field(5) SortedMap<Setting, Long> values)
       implements OfJob, Asked {
-    /** Checks the bounds; the values are checked when applied. */
+    /** Checks the bounds. The values are checked when the event is applied. */
     public SettingsChanged {
       Text.asked(requestId, who);
       wallMillis = Math.max(0, wallMillis);
@@ -401,7 +435,7 @@ public sealed interface Event {
     }
   }
 
-  /** Someone does not want a savepoint any more. */
+  /** A user deletes a savepoint. */
   @Field(15)
   record SavepointDeleted(
       @Field(1) String requestId, @Field(2) JobId job, @Field(3) String name, @Field(4) String who)
@@ -412,7 +446,7 @@ public sealed interface Event {
     }
   }
 
-  /** Someone wants an agent to have no tasks, or not any more. */
+  /** A user starts or ends the draining of an agent. */
   @Field(16)
   record AgentDraining(
       @Field(1) String requestId,
@@ -427,7 +461,7 @@ public sealed interface Event {
     }
   }
 
-  /** Someone does not expect a lost agent to come back. */
+  /** A user removes a lost agent that is not expected to come back. */
   @Field(value = 33, level = 6, feature = "removing an agent")
   record AgentRemoved(@Field(1) String requestId, @Field(2) AgentId agent, @Field(3) String who)
       implements Event, Asked {
@@ -437,9 +471,10 @@ public sealed interface Event {
   }
 
   /**
-   * Where a coordinator is reached; before Raft's own configuration gets it.
+   * Records a coordinator's addresses. This happens before the coordinator is added to Raft's
+   * configuration.
    *
-   * @param who added or corrected it; empty for those of the configuration files
+   * @param who the user who added or corrected it; empty for a member from the configuration files
    */
   @Field(17)
   record MemberDescribed(@Field({1, 2, 3, 4}) MemberState member, @Field(5) String who)
@@ -450,11 +485,11 @@ public sealed interface Event {
   }
 
   /**
-   * A coordinator has left Raft's configuration, or never got into it.
+   * A coordinator has left Raft's configuration, or could not be added to it.
    *
-   * @param raft of the one that is meant: its id may be in use again
-   * @param neverVoted its addition failed, and nothing of it needs to be remembered
-   * @param who removed it, or tried to add it
+   * @param raft its Raft address, which is needed because a newer coordinator may reuse the id
+   * @param neverVoted whether adding it failed, so that it need not be remembered as removed
+   * @param who the user who removed it or tried to add it
    */
   @Field(18)
   record MemberRemoved(
@@ -471,8 +506,8 @@ public sealed interface Event {
   }
 
   /**
-   * A coordinator leads from here on. An event of its own, since Raft keeps the term of an entry
-   * but not who led, and a snapshot replaces the entries.
+   * A coordinator has become the leader. This needs its own event, because Raft stores only the
+   * term of an entry and not its leader, and a snapshot replaces the entries.
    */
   @Field(30)
   record LeaderStarted(@Field(1) long term, @Field(2) String leader) implements Event {
@@ -482,9 +517,10 @@ public sealed interface Event {
   }
 
   /**
-   * From here on the cluster may use a higher format level: every member and agent knows it.
+   * The cluster uses a higher format level from here on, because every coordinator and agent knows
+   * it.
    *
-   * @param level only grows
+   * @param level the new level; the level never decreases
    */
   @Field(value = 31, level = 2)
   record FormatRaised(@Field(1) int level) implements Event {

@@ -25,13 +25,13 @@ public record Edge(
         boolean unchained,
     @Field(value = 5, level = OperatorChains.FORMAT_LEVEL, feature = "the name of a side output")
         String side) {
-  /** Which task of the next operator gets a record. */
+  /** How the receiving task of a record is chosen. */
   public enum Partitioning implements Coded {
-    /** Task i to task i; both parallelisms are equal. */
+    /** Task i sends to task i. Both operators have the same parallelism. */
     FORWARD,
-    /** By the key group of the record's key. */
+    /** The key group of the record's key decides. */
     HASH,
-    /** Round robin. */
+    /** Records are distributed round robin. */
     REBALANCE
   }
 

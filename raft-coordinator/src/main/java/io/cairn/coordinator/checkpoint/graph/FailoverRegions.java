@@ -3,21 +3,24 @@ package io.cairn.coordinator.checkpoint.graph;
 import java.util.List;
 
 /**
- * The parts of a job: tasks that exchange records, directly or through others. What happens in one
- * does not concern the others, but that all take part in the same checkpoints. A part has the
- * number of its lowest task.
+ * The failover regions of a job. A region is a set of tasks that exchange records, directly or
+ * through other tasks. A failure in one region does not affect the others, although all regions
+ * take part in the same checkpoints. A region is identified by the number of its lowest task.
  */
 public final class FailoverRegions {
   /** The first task of each operator. */
   private final int[] first;
 
-  /** The first task of the lowest operator that it is connected with. */
+  /** For each operator, the first task of the lowest operator that it is connected to. */
   private final int[] lowest;
 
-  /** Whether an edge between them is more than instance by instance: then all of them are one. */
+  /**
+   * For each operator, whether any edge among its connected operators is not a forward edge. If so,
+   * all their tasks form one region.
+   */
   private final boolean[] whole;
 
-  /** Looks at operators and edges only: no walk over tasks. */
+  /** Computes the regions from the operators and edges, without iterating over tasks. */
   public FailoverRegions(JobGraph graph) {
     List<OperatorNode> operators = graph.operators();
     int count = operators.size();
@@ -55,7 +58,7 @@ public final class FailoverRegions {
     return index;
   }
 
-  /** The part of a task that the graph has. */
+  /** Returns the region of a task, which must exist in the graph. */
   public int of(int task) {
     int operator = first.length - 1;
     while (first[operator] > task) {

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a graph must obey. Each message names the operator or edge and what to do. */
+/** Validates a job's graph. Each error message names the operator or edge that is wrong. */
 final class GraphRules {
   private static final int MAX_KEY_GROUPS = 32_768;
 

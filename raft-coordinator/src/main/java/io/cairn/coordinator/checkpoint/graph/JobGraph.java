@@ -9,20 +9,20 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Operators and edges of a job. Tasks have a dense index: operators in list order, instances in
- * order. The constructor checks all that can be checked without the code; see {@link GraphRules}.
- * Immutable.
+ * The operators and edges of a job. Tasks are numbered from 0 without gaps: first by the operator's
+ * position in the list, and then by instance. The constructor checks everything that can be checked
+ * without the job's code; see {@link GraphRules}. This class is immutable.
  *
- * @param operators at least one source, at most {@link #MAX_OPERATORS}
- * @param edges without a cycle
- * @param keyGroups 1 to 32,768
+ * @param operators at most {@link #MAX_OPERATORS} operators, including at least one source
+ * @param edges the edges, which must not form a cycle
+ * @param keyGroups the number of key groups, from 1 to 32,768
  */
 public record JobGraph(
     @Field(1) List<OperatorNode> operators, @Field(2) List<Edge> edges, @Field(3) int keyGroups) {
-  /** Most operators of a graph: look-ups scan the list. */
+  /** The most operators of a graph. The limit is low because look-ups scan the list. */
   public static final int MAX_OPERATORS = 256;
 
-  /** Most tasks of a job. An attempt's placement of so many fits one log entry of 1 MiB. */
+  /** The most tasks of a job. The placement of that many tasks fits into one log entry of 1 MiB. */
   public static final int MAX_TASKS = 10_000;
 
   /** Checks the graph. */
@@ -32,7 +32,7 @@ public record JobGraph(
     GraphRules.check(operators, edges, keyGroups);
   }
 
-  /** Number of tasks. */
+  /** Returns the number of tasks. */
   public int taskCount() {
     int count = 0;
     for (OperatorNode operator : operators) {
@@ -41,16 +41,16 @@ public record JobGraph(
     return count;
   }
 
-  /** The parallelism of each operator, in list order. */
+  /** Returns the parallelism of each operator, in list order. */
   public List<Integer> parallelism() {
     return operators.stream().map(OperatorNode::parallelism).toList();
   }
 
   /**
-   * The same graph at another parallelism.
+   * Returns the same graph with another parallelism.
    *
-   * @param wanted for each operator, in list order
-   * @throws IllegalArgumentException when such a graph cannot be
+   * @param wanted the parallelism of each operator, in list order
+   * @throws IllegalArgumentException if the resulting graph is not valid
    */
   public JobGraph withParallelism(List<Integer> wanted) {
     if (wanted.size() != operators.size()) {
@@ -65,15 +65,18 @@ public record JobGraph(
   }
 
   /**
-   * The operators that a rescale leaves as they are: those that say so, and whoever is fed by one,
-   * or feeds it, instance by instance.
+   * Returns the operators whose parallelism a rescale must keep. These are the operators marked as
+   * fixed, and all operators that forward edges connect to them.
    */
   public Set<String> fixedOperators() {
     return inStepWith(
         operators.stream().filter(OperatorNode::fixed).map(OperatorNode::id).toList());
   }
 
-  /** These operators, and whoever has their parallelism as it feeds them or is fed by them. */
+  /**
+   * Returns these operators and all operators that forward edges connect to them. Operators that
+   * are connected in this way always have the same parallelism.
+   */
   public Set<String> inStepWith(List<String> ids) {
     Set<String> found = new HashSet<>(ids);
     for (int before = 0; before < found.size(); ) {
@@ -88,12 +91,12 @@ public record JobGraph(
     return found;
   }
 
-  /** Whether the index names a task. */
+  /** Returns whether the graph has a task with this number. */
   public boolean hasTask(int task) {
     return task >= 0 && task < taskCount();
   }
 
-  /** The operator of this id, or null. */
+  /** Returns the operator with this id, or null if there is none. */
   public @Nullable OperatorNode operator(String id) {
     for (OperatorNode operator : operators) {
       if (operator.id().equals(id)) {
@@ -103,7 +106,7 @@ public record JobGraph(
     return null;
   }
 
-  /** The operator of a task. */
+  /** Returns the operator of a task. */
   public OperatorNode operatorOf(int task) {
     int first = 0;
     for (OperatorNode operator : operators) {
@@ -115,17 +118,17 @@ public record JobGraph(
     throw new IndexOutOfBoundsException("task " + task + " of " + first);
   }
 
-  /** The task's place among those of its operator, from 0. */
+  /** Returns the task's position among the tasks of its operator, counted from 0. */
   public int instanceOf(int task) {
     return task - firstTask(operatorOf(task).id());
   }
 
-  /** Shown name of a task: {@code operator/instance}. */
+  /** Returns the name under which users see a task: {@code operator/instance}. */
   public String taskName(int task) {
     return operatorOf(task).id() + "/" + instanceOf(task);
   }
 
-  /** Index of the operator's first task. */
+  /** Returns the number of the operator's first task. */
   public int firstTask(String operatorId) {
     int first = 0;
     for (OperatorNode operator : operators) {
@@ -137,27 +140,27 @@ public record JobGraph(
     throw new IllegalArgumentException("no operator " + operatorId);
   }
 
-  /** Whether the task belongs to a source. */
+  /** Returns whether the task belongs to a source. */
   public boolean isSource(int task) {
     return operatorOf(task).kind() == OperatorNode.Kind.SOURCE;
   }
 
-  /** Whether the task belongs to a sink. */
+  /** Returns whether the task belongs to a sink. */
   public boolean isSink(int task) {
     return operatorOf(task).kind() == OperatorNode.Kind.SINK;
   }
 
-  /** Indexes of all source tasks, ascending. */
+  /** Returns the numbers of all source tasks, ascending. */
   public int[] sources() {
     return tasksOf(OperatorNode.Kind.SOURCE);
   }
 
-  /** Indexes of all sink tasks, ascending. */
+  /** Returns the numbers of all sink tasks, ascending. */
   public int[] sinks() {
     return tasksOf(OperatorNode.Kind.SINK);
   }
 
-  /** Number of tasks of operators of a kind. */
+  /** Returns the number of tasks whose operator is of this kind. */
   public int countOf(OperatorNode.Kind kind) {
     int count = 0;
     for (OperatorNode operator : operators) {

@@ -9,10 +9,11 @@ import java.util.regex.Pattern;
 /**
  * One operator of a job's graph.
  *
- * @param id stable over submissions: {@code [a-z0-9][a-z0-9_-]{0,63}}
- * @param kind what it does
- * @param parallelism number of its tasks, at least 1
- * @param fixed whether a rescale leaves it at that
+ * @param id an id that stays the same across submissions; it matches {@code
+ *     [a-z0-9][a-z0-9_-]{0,63}}
+ * @param kind whether it is a source, a transformation or a sink
+ * @param parallelism the number of its tasks, at least 1
+ * @param fixed whether a rescale must keep its parallelism
  */
 @Editable
 public record OperatorNode(
@@ -23,17 +24,17 @@ public record OperatorNode(
     implements OperatorNodeEdit.With {
   public static final Pattern SYNTAX = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
 
-  /** What an operator does. */
+  /** The kinds of operators. */
   public enum Kind implements Coded {
-    /** Reads from outside. */
+    /** The operator reads from an external system. */
     SOURCE,
-    /** Records in, records out. */
+    /** The operator receives records and emits records. */
     TRANSFORM,
-    /** Writes to outside in transactions. */
+    /** The operator writes to an external system in transactions. */
     SINK
   }
 
-  /** Checks id and range. */
+  /** Checks the id and the parallelism. */
   public OperatorNode {
     if (!SYNTAX.matcher(id).matches()) {
       throw new IllegalArgumentException(
@@ -42,7 +43,7 @@ public record OperatorNode(
     checkParallelism(id, parallelism);
   }
 
-  /** One of which nothing else is said. */
+  /** Creates an operator that can be rescaled. */
   public static OperatorNode of(String id, Kind kind, int parallelism) {
     return OperatorNodeEdit.builder().id(id).kind(kind).parallelism(parallelism).done();
   }

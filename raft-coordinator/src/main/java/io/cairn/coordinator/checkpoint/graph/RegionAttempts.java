@@ -5,49 +5,50 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
 import org.pcollections.TreePMap;
 
 /**
- * With which attempt the tasks of each {@link FailoverRegions part} of a job have begun. A task
- * failure ends the part that it is in; the others go on, with the number that they have.
+ * Records the attempt with which each {@linkplain FailoverRegions failover region} of a job
+ * started. A task failure stops only its own region. The other regions keep running under their old
+ * attempt number.
  *
- * @param whole with which all parts began that are not in {@code apart}
- * @param apart those that began anew since, or do not run while others do, by their numbers
+ * @param whole the attempt of all regions that are not listed in {@code apart}
+ * @param apart the regions that have restarted since that attempt or are down, by region number
  */
 public record RegionAttempts(Attempt whole, TreePMap<Integer, Part> apart) {
   /**
-   * One part.
+   * The state of one region.
    *
-   * @param attempt with which it began last
-   * @param down whether its tasks do not run, while those of others do
+   * @param attempt the attempt with which it last started
+   * @param down whether its tasks are stopped while other regions run
    */
   public record Part(Attempt attempt, boolean down) {}
 
-  /** All began together. */
+  /** Returns the state in which all regions started with this attempt. */
   public static RegionAttempts of(Attempt number) {
     return new RegionAttempts(number, TreePMap.empty());
   }
 
-  /** Whether all began together, and share their fate. */
+  /** Returns whether all regions started together and none is down by itself. */
   public boolean isWhole() {
     return apart.isEmpty();
   }
 
-  /** With which attempt a part began. */
+  /** Returns the attempt with which a region started. */
   public Attempt attempt(int part) {
     Part one = apart.get(part);
     return one == null ? whole : one.attempt();
   }
 
-  /** Whether a part does not run while others do. */
+  /** Returns whether a region is stopped while others run. */
   public boolean isDown(int part) {
     Part one = apart.get(part);
     return one != null && one.down();
   }
 
-  /** Whether there is such a part. */
+  /** Returns whether any region is stopped while others run. */
   public boolean isAnyDown() {
     return apart.values().stream().anyMatch(Part::down);
   }
 
-  /** These too are down. */
+  /** Returns a copy in which these regions are down too. */
   public RegionAttempts down(Iterable<Integer> parts) {
     TreePMap<Integer, Part> next = apart;
     for (int part : parts) {
@@ -56,7 +57,7 @@ public record RegionAttempts(Attempt whole, TreePMap<Integer, Part> apart) {
     return new RegionAttempts(whole, next);
   }
 
-  /** Those that are down begin with this attempt. */
+  /** Returns a copy in which the regions that were down have started with this attempt. */
   public RegionAttempts begun(Attempt number) {
     TreePMap<Integer, Part> next = apart;
     for (var entry : apart.entrySet()) {
@@ -67,7 +68,9 @@ public record RegionAttempts(Attempt whole, TreePMap<Integer, Part> apart) {
     return new RegionAttempts(whole, next);
   }
 
-  /** None runs any more. */
+  /**
+   * Returns a copy for an attempt that has ended as a whole, in which no region is marked as down.
+   */
   public RegionAttempts over() {
     TreePMap<Integer, Part> next = apart;
     for (var entry : apart.entrySet()) {
@@ -76,7 +79,7 @@ public record RegionAttempts(Attempt whole, TreePMap<Integer, Part> apart) {
     return new RegionAttempts(whole, next);
   }
 
-  /** Adds nothing while all share their fate. */
+  /** Adds the regions to a hash. It adds nothing if {@link #isWhole} is true. */
   public void addTo(Hash64 hash) {
     if (!isWhole()) {
       hash.add("parts").add(whole.value());

@@ -1,6 +1,6 @@
 /**
- * The graph of a job: its operators, the edges between them, and the parts that fail apart from one
- * another. Begin with {@link io.cairn.coordinator.checkpoint.graph.JobGraph}.
+ * The graph of a job: its operators, edges, operator chains and failover regions. Begin with {@link
+ * io.cairn.coordinator.checkpoint.graph.JobGraph}.
  */
 @NullMarked
 package io.cairn.coordinator.checkpoint.graph;

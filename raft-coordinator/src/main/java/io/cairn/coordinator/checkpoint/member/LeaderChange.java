@@ -6,12 +6,12 @@ import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.Text;
 
 /**
- * A coordinator began to lead.
+ * Records that a coordinator became the leader.
  *
- * @param number in the order of the log, from 1: how often the leader has changed
- * @param term of Raft; only grows
- * @param leader its configured id
- * @param startedWallMillis wall clock at the beginning, for display
+ * @param number the position among all leaders, counted from 1
+ * @param term the Raft term, which only increases
+ * @param leader the coordinator's configured id
+ * @param startedWallMillis the wall-clock time of the start, for display
  */
 @Field(30)
 public record LeaderChange(

@@ -7,14 +7,14 @@ import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.Text;
 
 /**
- * Somebody has changed the coordinators.
+ * Records that a user changed the set of coordinators.
  *
- * @param number in the order of changes
- * @param what was done
- * @param id of the coordinator
- * @param raft its address
- * @param who did it, as they called themselves
- * @param wallMillis when, for display
+ * @param number the position among all such changes
+ * @param what the kind of change
+ * @param id the coordinator's id
+ * @param raft the coordinator's Raft address
+ * @param who the user's name
+ * @param wallMillis the time of the change, for display
  */
 @Field(19)
 public record MemberChange(
@@ -25,15 +25,17 @@ public record MemberChange(
     @Field(5) String who,
     @Field(6) long wallMillis)
     implements Hashed {
-  /** What can be done. */
+  /** The kinds of change. */
   public enum Kind implements Coded {
-    /** Described, so that Raft's configuration can get it. */
+    /**
+     * The coordinator's addresses were recorded, so that it can be added to Raft's configuration.
+     */
     ADDED,
-    /** It has another session or admin address. */
+    /** The coordinator got another session address or admin address. */
     CORRECTED,
-    /** It is in Raft's configuration no more. */
+    /** The coordinator was removed from Raft's configuration. */
     REMOVED,
-    /** It did not answer, and was never in Raft's configuration. */
+    /** The coordinator did not answer, and was never added to Raft's configuration. */
     NOT_ADDED
   }
 

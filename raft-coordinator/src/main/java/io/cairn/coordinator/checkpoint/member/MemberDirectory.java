@@ -6,14 +6,16 @@ import io.cairn.coordinator.checkpoint.value.HashedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the coordinators are reached, and who has led. Nobody is described until their set is
- * changed for the first time: until then their configuration files say it. Immutable.
+ * The addresses of the coordinators, their past leaders, and the cluster's format level. No
+ * coordinator is listed until the membership is changed for the first time. Until then, the
+ * configuration files define the members. This class is immutable.
  *
- * @param present by id
- * @param removed the last ones that were removed, by number
- * @param leaders the last ones that have led, by number
- * @param changes the last ones of which it is known who made them, by number
- * @param format the level that all of them know; see {@code Event.FormatRaised}
+ * @param present the current coordinators, by id
+ * @param removed the most recently removed coordinators, by number
+ * @param leaders the most recent leaders, by number
+ * @param changes the most recent changes that users made, by number
+ * @param format the format level that all coordinators and agents know; see {@code
+ *     Event.FormatRaised}
  */
 @Editable
 public record MemberDirectory(
@@ -23,24 +25,33 @@ public record MemberDirectory(
     HashedMap<Long, MemberChange> changes,
     int format)
     implements MemberDirectoryEdit.With {
-  /** Most coordinators: seven survive the loss of three, and more make every write slower. */
+  /**
+   * The most coordinators. Seven already survive the loss of three, and each further one makes
+   * writes slower.
+   */
   public static final int MAX_MEMBERS = 15;
 
-  /** How many removed ones are remembered: more than anybody forgets to stop. */
+  /**
+   * The number of removed coordinators that are remembered, in case their processes are still
+   * running.
+   */
   public static final int MAX_REMOVED = 64;
 
-  /** How many changes of the leader are remembered: 100 bytes each, and enough for a bad night. */
+  /**
+   * The number of leaders that are remembered. Each takes 100 bytes, and this many cover a night of
+   * instability.
+   */
   public static final int MAX_LEADERS = 256;
 
-  /** How many changes are remembered. */
+  /** The number of membership changes that are remembered. */
   public static final int MAX_CHANGES = 256;
 
-  /** Nobody was described. */
+  /** The directory of a new cluster. */
   public static final MemberDirectory EMPTY =
       new MemberDirectory(
           HashedMap.empty(), HashedMap.empty(), HashedMap.empty(), HashedMap.empty(), 1);
 
-  /** With a member; one that was removed from this Raft address is forgotten. */
+  /** Adds or updates a member. A removed member with the same Raft address is forgotten. */
   public MemberDirectory plus(MemberState member) {
     HashedMap<Long, RemovedMember> kept = removed;
     for (RemovedMember old : removed.values()) {
@@ -49,27 +60,27 @@ public record MemberDirectory(
     return with().present(present.plus(member.id(), member)).removed(kept).done();
   }
 
-  /** With one that was removed; the oldest goes when there are too many. */
+  /** Adds a removed member, and drops the oldest one if there are too many. */
   public MemberDirectory plus(RemovedMember member) {
     return withRemoved(removed.plus(member.number(), member, MAX_REMOVED));
   }
 
-  /** With one that leads; the oldest goes when there are too many. */
+  /** Adds a leader, and drops the oldest one if there are too many. */
   public MemberDirectory plus(LeaderChange leader) {
     return withLeaders(leaders.plus(leader.number(), leader, MAX_LEADERS));
   }
 
-  /** The one that began to lead last, or null when the log tells of none. */
+  /** Returns the newest leader, or null if the log has none. */
   public @Nullable LeaderChange lastLeader() {
     return leaders.size() == 0 ? null : leaders.get(leaders.entries().lastKey());
   }
 
-  /** With a change that somebody has made; the oldest goes when there are too many. */
+  /** Adds a change, and drops the oldest one if there are too many. */
   public MemberDirectory plus(MemberChange change) {
     return withChanges(changes.plus(change.number(), change, MAX_CHANGES));
   }
 
-  /** The number of the next change. */
+  /** Returns the number for the next change. */
   public long nextChange() {
     return changes.size() == 0 ? 1 : changes.entries().lastKey() + 1;
   }
@@ -78,12 +89,12 @@ public record MemberDirectory(
     return with().present(present.minus(id)).done();
   }
 
-  /** The number of the next one that is removed. */
+  /** Returns the number for the next removed member. */
   public long nextNumber() {
     return removed.size() == 0 ? 1 : removed.entries().lastKey() + 1;
   }
 
-  /** The member of that Raft address, or null. */
+  /** Returns the member with this Raft address, or null if there is none. */
   public @Nullable MemberState at(String raft) {
     for (MemberState member : present.values()) {
       if (member.raft().equals(raft)) {
@@ -93,7 +104,7 @@ public record MemberDirectory(
     return null;
   }
 
-  /** Whether a member of that id, at that address, was removed. */
+  /** Returns whether a member with this id and address was removed. */
   public boolean wasRemoved(String id, String raft) {
     for (RemovedMember member : removed.values()) {
       if (member.id().equals(id) && member.raft().equals(raft)) {
@@ -103,7 +114,7 @@ public record MemberDirectory(
     return false;
   }
 
-  /** Adds nothing for what is not there. */
+  /** Adds the fields that are not empty to a hash. */
   public void addTo(Hash64 hash) {
     if (present.size() > 0 || removed.size() > 0) {
       hash.add("members").add(present.sum()).add(removed.sum());

@@ -6,12 +6,14 @@ import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.Text;
 
 /**
- * A coordinator, as the log describes it. Addresses are {@code host:port}, as others reach it.
+ * A coordinator as the log describes it. Each address is the {@code host:port} at which others
+ * reach it.
  *
  * @param id its configured id
- * @param raft for the other coordinators; names it in Raft's own configuration
- * @param session for agents
- * @param admin for HTTP
+ * @param raft the address for the other coordinators, which also identifies it in Raft's
+ *     configuration
+ * @param session the address for agents
+ * @param admin the address of its HTTP server
  */
 @Field(17)
 public record MemberState(

@@ -6,11 +6,12 @@ import io.cairn.coordinator.checkpoint.value.Hashed;
 import io.cairn.coordinator.checkpoint.value.Text;
 
 /**
- * A coordinator that was removed: its process may still run, or come back, and has to be told.
+ * A coordinator that was removed. It is remembered because its process may still run or come back,
+ * and must then learn of its removal.
  *
- * @param number in the order of removal
- * @param id its configured id, which another may have by now
- * @param raft the address that is no longer Raft's
+ * @param number the position among all removed coordinators
+ * @param id its configured id, which another coordinator may have by now
+ * @param raft its former Raft address
  */
 @Field(18)
 public record RemovedMember(@Field(1) long number, @Field(2) String id, @Field(3) String raft)

@@ -1,5 +1,5 @@
 /**
- * Who the coordinators are. Begin with {@link
+ * The coordinators of the cluster, as the log records them. Begin with {@link
  * io.cairn.coordinator.checkpoint.member.MemberDirectory}.
  */
 @NullMarked

@@ -10,7 +10,10 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import org.jspecify.annotations.Nullable;
 
-/** The leader or a person gives a checkpoint up; budgets are checked by the cluster's time. */
+/**
+ * The rules for aborting a checkpoint at the request of the leader or a user. Timeouts are checked
+ * against the cluster's elapsed time.
+ */
 final class AbortRules {
   private AbortRules() {}
 
@@ -28,7 +31,10 @@ final class AbortRules {
     return Verdict.accepted(abort(state, job.id(), open, cause));
   }
 
-  /** Gives up a checkpoint in progress of a job that goes on, with all that follows from it. */
+  /**
+   * Aborts an unfinished checkpoint of a job that has not ended, and applies all consequences for
+   * the job.
+   */
   static ClusterState abort(ClusterState state, JobId id, CheckpointState open, AbortCause cause) {
     ClusterState aborted = Ending.abort(state, id, open.id(), cause);
     ClusterState counted = FailureRules.count(aborted, id, open, cause);
@@ -37,7 +43,10 @@ final class AbortRules {
     return JobRules.giveUpIfExhausted(SalvageRules.settle(on, id), id);
   }
 
-  /** A leader's late word is nothing to complain about; a person should know. */
+  /**
+   * Answers an abort of a checkpoint that has already ended. The leader's abort is ignored, but a
+   * user gets an error.
+   */
   private static Verdict tooLate(
       ClusterState state, Event.AbortCheckpoint event, @Nullable CheckpointState ended) {
     if (event.requestId().isEmpty()) {
@@ -50,7 +59,10 @@ final class AbortRules {
             state, "checkpoint " + ended.id() + " is not in progress, it is " + ended.status());
   }
 
-  /** A task is to blame for a timeout only if it lacks its ack; the proposer may be late. */
+  /**
+   * Returns the cause of the abort. A task is blamed for a timeout only if its ack is still
+   * missing, because the ack may have arrived after the leader proposed the abort.
+   */
   private static AbortCause cause(Event.AbortCheckpoint event, CheckpointState open) {
     boolean blamed =
         event.reason() == AbortReason.TIMEOUT

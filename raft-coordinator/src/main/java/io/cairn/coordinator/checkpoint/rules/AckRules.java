@@ -19,9 +19,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tasks acknowledge a checkpoint. After a run of acks the state is as after one ack after the
- * other, but the checkpoint, its job and the cluster are made anew only once. No walk over tasks.
- * An object is of one call, on one thread.
+ * The rules for the acks of a checkpoint. Several acks in one event give the same state as the same
+ * acks one by one, but the checkpoint, its job and the cluster are copied only once. The cost does
+ * not depend on the job's number of tasks. An instance serves a single call on one thread.
  */
 final class AckRules {
   private final ClusterState state;
@@ -45,7 +45,10 @@ final class AckRules {
     this.files = job.files();
   }
 
-  /** Accepted if any of the acks is; else it says why the last one is not. */
+  /**
+   * Applies the acks. The event is accepted if at least one ack is. Otherwise the outcome says why
+   * the last ack was refused.
+   */
   static Verdict acknowledge(ClusterState state, Event.Acked event) {
     JobState job = state.job(event.job());
     CheckpointState open = job == null ? null : job.checkpoint(event.checkpoint());
@@ -61,8 +64,9 @@ final class AckRules {
     return rules.accepted == 0 ? last : Verdict.accepted(rules.next());
   }
 
-  /** Why it does not count; null when it does. */
-  @SuppressWarnings("ReferenceEquality") // an equal list that is another object is just looked at
+  /** Applies one ack. Returns why it was refused, or null if it was accepted. */
+  // an equal list that is another object is only checked again
+  @SuppressWarnings("ReferenceEquality")
   private @Nullable Verdict take(Attempt attempt, Ack ack) {
     Attempt taking = CheckpointRules.taking(job, open, attempt, ack.task());
     String foreign = CheckpointRules.foreign(open, taking, ack.task());
@@ -88,7 +92,7 @@ final class AckRules {
     return null;
   }
 
-  /** Whether the task has acknowledged before; then it does not count again. */
+  /** Returns whether the task has already acknowledged, so that a second ack must not count. */
   private static boolean isKnown(@Nullable TaskProgress known) {
     return known != null && known.isAcked();
   }
@@ -102,7 +106,10 @@ final class AckRules {
         ack.stats());
   }
 
-  /** A segment that neither lives nor was written for this checkpoint may be gone at any moment. */
+  /**
+   * Returns why the ack names an unacceptable segment, or null if it names none. A segment must be
+   * live or written for this checkpoint, because any other may be deleted at any moment.
+   */
   private @Nullable String strangeSegment(Attempt attempt, Ack ack) {
     for (SegmentPath path : ack.handle().segments()) {
       boolean own = path.isWrittenFor(open.id(), attempt);
@@ -120,8 +127,9 @@ final class AckRules {
   }
 
   /**
-   * Lists of the same batch are often the very same object. A savepoint holds none: its directory
-   * lives and dies as a whole.
+   * Protects the segments from deletion. The list is remembered, because the acks of a batch often
+   * share the same list object. A savepoint's segments are not tracked, because its directory is
+   * deleted as a whole.
    */
   private void hold(List<SegmentPath> paths) {
     for (SegmentPath path : paths) {

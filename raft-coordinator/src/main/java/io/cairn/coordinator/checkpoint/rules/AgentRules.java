@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Agents register and get lost. */
+/** The rules for the registration, loss and removal of agents. */
 final class AgentRules {
-  /** Most agents in the state. */
+  /** The most agents in the cluster. */
   static final int MAX_AGENTS = 1_000;
 
-  /** Most slots of an agent. */
+  /** The most slots of one agent. */
   static final int MAX_SLOTS = 10_000;
 
   private static final int MAX_PORT = 65_535;
@@ -112,7 +112,10 @@ final class AgentRules {
     return Verdict.accepted(failJobsOn(marked, known, reason, event.salvage()));
   }
 
-  /** Its jobs were told when it was lost. Should it come back, it registers as a new one. */
+  /**
+   * Removes a lost agent. Its jobs were already restarted when it was lost. If it comes back, it
+   * registers as a new agent.
+   */
   static Verdict remove(ClusterState state, Event.AgentRemoved event) {
     AgentState known = state.agent(event.agent());
     if (known == null) {

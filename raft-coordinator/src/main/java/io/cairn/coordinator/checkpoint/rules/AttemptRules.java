@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** An attempt begins. */
+/** The rules for starting an attempt of a job. */
 public final class AttemptRules {
   private AttemptRules() {}
 
@@ -33,7 +33,7 @@ public final class AttemptRules {
     if (refusal != null) {
       return refusal;
     }
-    // A COMMITTING SAVEPOINT is durable already, and goes on beside the attempt.
+    // A COMMITTING savepoint is already durable, so it may complete during the new attempt.
     AbortCause cause = AbortCause.of(AbortReason.NEWER_ATTEMPT, "");
     Predicate<CheckpointState> over = old -> old.kind().isProgress() || old.status().wantsAcks();
     ClusterState cleared = Ending.abortAll(state, job, over, cause);
@@ -57,7 +57,10 @@ public final class AttemptRules {
     return Verdict.accepted(cleared.with(next), number.value());
   }
 
-  /** When the job has stopped with a savepoint, only its sinks' confirmations are awaited. */
+  /**
+   * Creates the attempt. If the job has already taken its final savepoint, the attempt only waits
+   * for the sinks to commit.
+   */
   private static AttemptState deploying(JobState job, Attempt number, List<Placement> placement) {
     AttemptState before = job.attempt();
     if (before != null && before.isPartlyDown()) {
@@ -123,7 +126,7 @@ public final class AttemptRules {
       Placement place = placement.get(task);
       Placement now = running.isEmpty() ? Placement.NOWHERE : running.get(task);
       if (now.equals(place)) {
-        continue; // also on an agent that is to have no more tasks
+        continue; // a running task may stay even on an agent that is being drained
       }
       if (!now.equals(Placement.NOWHERE)) {
         return "task " + task + " runs on " + now.agent() + ", and is to go on there";

@@ -11,12 +11,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A person overrides what an operator does with bad records.
+ * The rules for a user's override of what an operator does with bad records.
  *
- * <p>A job that is stuck on a bad record has often FAILED by the time somebody looks, and a restart
- * gives it a new id. So a job that has ended badly takes an override too, and passes its overrides
- * on to the next job of its name if that has the same code and arguments. Other code decides for
- * itself, so that an old override cannot skip records which it would keep.
+ * <p>A job that is stuck on a bad record has often FAILED before a user looks at it, and restarting
+ * it creates a job with a new id. So a failed or cancelled job also accepts an override. It passes
+ * its overrides on to the next job with the same name, if that job has the same code and arguments.
+ * Different code inherits nothing, so that an old override cannot skip records which the new code
+ * would keep.
  */
 final class BadRecordRules {
   private BadRecordRules() {}
@@ -41,7 +42,10 @@ final class BadRecordRules {
     return Verdict.accepted(state.with(job.withBadRecords(List.copyOf(all))));
   }
 
-  /** The new job, with the overrides of the job that it repeats, if there is one. */
+  /**
+   * Returns the new job with the overrides of the failed or cancelled job that it repeats, if there
+   * is one.
+   */
   static JobState inheriting(ClusterState before, JobState submitted) {
     JobState former = before.jobNamed(submitted.spec().name());
     return former != null && endedBadly(former) && former.spec().equals(submitted.spec())

@@ -10,11 +10,15 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import org.jspecify.annotations.Nullable;
 
-/** What one event of a batch changed. It takes no checkpoint further than to its next state. */
+/**
+ * One event of a batch, with its outcome and the states before and after it. A checkpoint advances
+ * by at most one status in a change.
+ */
 public record Change(Event event, Outcome outcome, ClusterState before, ClusterState after) {
   /**
-   * Whether it is nothing but tasks' words on a checkpoint, and neither that nor its job changed
-   * its status: then nobody has anything to do that was not to be done before.
+   * Returns whether the event only reports the progress of tasks in a checkpoint, and changes the
+   * status of neither the checkpoint nor its job. Such an event gives the leader and the agents
+   * nothing new to do.
    */
   public boolean isProgress() {
     if (event instanceof Event.Acked ack) {

@@ -27,11 +27,11 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import org.jspecify.annotations.Nullable;
 
-/** A checkpoint is requested or reported on. */
+/** The rules for requesting a checkpoint, and for the progress reports of its tasks. */
 public final class CheckpointRules {
   /**
-   * Most undecided checkpoints of a job: the most of {@link Setting#MAX_CONCURRENT}, a MANUAL and a
-   * FINAL one; besides them one SAVEPOINT.
+   * The most unfinished checkpoints of a job: the maximum of {@link Setting#MAX_CONCURRENT}, plus a
+   * MANUAL and a FINAL one. One SAVEPOINT may run in addition.
    */
   static final int MAX_UNFINISHED = 4 + 2;
 
@@ -81,8 +81,9 @@ public final class CheckpointRules {
   }
 
   /**
-   * A savepoint's files are its own: they are deleted when a person says so. And what lacks files
-   * is no base: then all is uploaded again.
+   * Returns the base of a new checkpoint, or NONE if everything must be uploaded again. A savepoint
+   * cannot be a base, because a user may delete its files at any time. A checkpoint with missing
+   * files cannot be one either.
    */
   private static CheckpointId base(JobState job) {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
@@ -138,7 +139,7 @@ public final class CheckpointRules {
     return open + (open == 1 ? " checkpoint is" : " checkpoints are") + " in progress";
   }
 
-  /** STARTED, LOCAL or DECLINED of a task. */
+  /** Applies a task's report of the phase STARTED, LOCAL or DECLINED. */
   static Verdict report(ClusterState state, Event.TaskStatusUpdate event) {
     JobState job = state.job(event.job());
     CheckpointState open = job == null ? null : job.checkpoint(event.checkpoint());
@@ -175,8 +176,9 @@ public final class CheckpointRules {
   }
 
   /**
-   * The attempt that takes the checkpoint, if a task belongs to it that began with this one, which
-   * may be older; else another.
+   * Returns the attempt under which a task's report counts. A task in a failover region that kept
+   * running reports an older attempt, {@code began}. If that is its region's current attempt, the
+   * checkpoint's attempt is returned.
    */
   static Attempt taking(JobState job, CheckpointState checkpoint, Attempt began, int task) {
     AttemptState attempt = job.attempt();
@@ -191,7 +193,7 @@ public final class CheckpointRules {
     return attempt.parts().attempt(part).equals(began) ? checkpoint.attempt() : Attempt.NONE;
   }
 
-  /** Why a task's word on a checkpoint does not count; null when it does. */
+  /** Returns why a task's report about a checkpoint is ignored, or null if it counts. */
   public static @Nullable String foreign(CheckpointState checkpoint, Attempt attempt, int task) {
     if (!checkpoint.attempt().equals(attempt)) {
       return "checkpoint " + checkpoint.id() + " belongs to attempt " + checkpoint.attempt();

@@ -2,11 +2,11 @@ package io.cairn.coordinator.checkpoint.rules;
 
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 
-/** How time enters the state. */
+/** Advances the two clocks of the replicated state. */
 public final class Clocks {
   private Clocks() {}
 
-  /** Elapsed time adds up, saturating; the wall clock never runs backwards. */
+  /** Adds the elapsed time, without overflowing. The wall clock never runs backwards. */
   public static ClusterState advance(ClusterState state, long elapsedMillis, long wallMillis) {
     long elapsed = state.elapsedMillis() + elapsedMillis;
     return state

@@ -11,7 +11,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.RestartBudget;
 import java.util.function.Predicate;
 
-/** The metadata of a checkpoint is durable: it is decided. */
+/** The rules for completing a checkpoint once its metadata is durable. */
 final class CompletionRules {
   private CompletionRules() {}
 
@@ -24,8 +24,8 @@ final class CompletionRules {
     if (event.length() <= 0) {
       return Verdict.invalid(state, "the metadata is empty");
     }
-    // COMMIT POINT: from the entry with this event on, it is decided, and unless it is a SAVEPOINT
-    // sinks commit up to it.
+    // COMMIT POINT: the log entry with this event completes the checkpoint. Unless it is a
+    // SAVEPOINT, sinks then commit up to it.
     CheckpointState completed =
         open.completed(state.elapsedMillis(), new MetadataStamp(event.length(), event.crc32c()));
     if (!completed.kind().isProgress()) {

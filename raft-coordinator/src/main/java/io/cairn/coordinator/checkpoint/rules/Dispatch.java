@@ -6,7 +6,10 @@ import io.cairn.coordinator.checkpoint.state.Outcome;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The rule for each kind of event; before Bootstrap there is only that one. */
+/**
+ * Maps each kind of event to its rule. Until Bootstrap has been applied, all other events are
+ * rejected.
+ */
 public final class Dispatch {
   private interface Rule<E> {
     Verdict apply(ClusterState state, E event);
@@ -65,7 +68,10 @@ public final class Dispatch {
     RULES.put(kind, (state, event) -> rule.apply(state, kind.cast(event)));
   }
 
-  /** A request that comes again has the same answer, and no effect. */
+  /**
+   * Registers a rule for a user's request. A repeated request gets the first outcome and has no
+   * further effect.
+   */
   private static <E extends Event & Event.Asked> void once(
       Class<E> kind, String name, Rule<E> rule) {
     on(
@@ -74,7 +80,7 @@ public final class Dispatch {
             Requests.once(state, name, event.requestId(), () -> rule.apply(state, event)));
   }
 
-  /** For a rule that needs the event's job to be there. */
+  /** Wraps a rule that needs the event's job to exist. */
   private static <E extends Event.OfJob> Rule<E> ofJob(Rule<E> rule) {
     return (state, event) ->
         state.job(event.job()) == null

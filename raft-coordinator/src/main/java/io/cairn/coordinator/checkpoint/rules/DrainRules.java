@@ -16,10 +16,12 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent is drained: it gets no new tasks, and those it has move off. For that a running job
- * takes a RELOCATION: a checkpoint after whose barrier its sources emit nothing, so that no record
- * is processed twice. When it is COMPLETED the attempt is over, and the next one restores it
- * elsewhere.
+ * The rules for draining an agent. A draining agent gets no new tasks, and its tasks are moved to
+ * other agents.
+ *
+ * <p>To move, a running job takes a RELOCATION checkpoint. Its sources emit nothing after the
+ * barrier, so no record is processed twice. When the checkpoint has completed, the attempt ends,
+ * and the next attempt restores the checkpoint on other agents.
  */
 public final class DrainRules {
   private DrainRules() {}
@@ -39,7 +41,10 @@ public final class DrainRules {
     return Verdict.accepted(state.withAgent(agent.withDrain(drain)));
   }
 
-  /** Whether the job's live attempt has a task on an agent that is to have none. */
+  /**
+   * Returns whether the job's live attempt has a task on a draining agent, or has already begun to
+   * move.
+   */
   public static boolean isToMove(ClusterState state, JobState job) {
     AttemptState attempt = job.attempt();
     if (attempt == null || !attempt.status().isLive()) {
@@ -56,7 +61,7 @@ public final class DrainRules {
     return false;
   }
 
-  /** Why no such checkpoint may be requested now; null when it may. */
+  /** Returns why draining forbids a checkpoint of this kind now, or null if it does not. */
   static @Nullable String obstacle(ClusterState state, JobState job, CheckpointKind kind) {
     AttemptState attempt = job.attempt();
     if (kind == CheckpointKind.RELOCATION) {
@@ -67,7 +72,10 @@ public final class DrainRules {
         : null;
   }
 
-  /** The sources of the live attempt stop where they are from now on. */
+  /**
+   * Marks the attempt as relocating if the requested checkpoint is a RELOCATION. Its sources then
+   * stop.
+   */
   static JobState requested(JobState job, CheckpointKind kind) {
     AttemptState attempt = job.attempt();
     return kind == CheckpointKind.RELOCATION && attempt != null
@@ -75,7 +83,10 @@ public final class DrainRules {
         : job;
   }
 
-  /** The cut is durable: the attempt has nothing left to do, and the next one is due at once. */
+  /**
+   * Ends the attempt if the completed checkpoint is its RELOCATION. The next attempt is due at
+   * once.
+   */
   static ClusterState completed(ClusterState state, JobId id, CheckpointState completed) {
     JobState job = state.existing(id);
     AttemptState attempt = job.attempt();

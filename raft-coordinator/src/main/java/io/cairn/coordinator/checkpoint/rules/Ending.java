@@ -9,11 +9,11 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.function.Predicate;
 
-/** What happens to files and history when a checkpoint is decided. */
+/** Updates a job's files and the history when a checkpoint ends. */
 public final class Ending {
   private Ending() {}
 
-  /** An unfinished checkpoint becomes ABORTED; segments that only its acks name are condemned. */
+  /** Aborts an unfinished checkpoint. The segments that only its acks refer to are condemned. */
   public static ClusterState abort(
       ClusterState state, JobId jobId, CheckpointId id, AbortCause cause) {
     JobState job = state.existing(jobId);
@@ -28,7 +28,7 @@ public final class Ending {
     return remember(state.with(next), jobId, aborted);
   }
 
-  /** The same for each of the job's unfinished checkpoints that is meant. */
+  /** Aborts each unfinished checkpoint of the job that matches the predicate. */
   static ClusterState abortAll(
       ClusterState state, JobState job, Predicate<CheckpointState> meant, AbortCause cause) {
     ClusterState next = state;
@@ -38,7 +38,7 @@ public final class Ending {
     return next;
   }
 
-  /** A checkpoint became terminal: it enters the history, which is kept within its bounds. */
+  /** Adds an ended checkpoint to the history, and trims the history to its limits. */
   public static ClusterState remember(ClusterState state, JobId job, CheckpointState terminal) {
     return HistoryRules.trim(
         state.withHistory(state.history().plus(state.existing(job), terminal)));

@@ -11,14 +11,17 @@ import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.JobId;
 
 /**
- * A job whose checkpoints fail again and again makes no durable progress: beyond the number in a
- * row that its policy tolerates, its attempt fails. Counted per attempt, and only while there is a
- * limit; a COMPLETED checkpoint sets the count to 0. A SAVEPOINT does neither.
+ * Fails an attempt when more checkpoints fail in a row than the policy tolerates, because such a
+ * job makes no durable progress. Failures are counted per attempt, and only while the policy has a
+ * limit. A completed checkpoint resets the count. Savepoints neither count nor reset the count.
  */
 final class FailureRules {
   private FailureRules() {}
 
-  /** A checkpoint of this attempt was aborted for this cause. */
+  /**
+   * Counts an aborted checkpoint if its cause is a failure, and fails the attempt when the limit is
+   * exceeded.
+   */
   static ClusterState count(ClusterState state, JobId id, CheckpointState ended, AbortCause cause) {
     JobState job = state.existing(id);
     AttemptState attempt = job.attempt();
@@ -49,7 +52,7 @@ final class FailureRules {
     return JobRules.failAttempt(next, counted, AbortCause.of(AbortReason.TASK_LOST, reason));
   }
 
-  /** A checkpoint of the job is COMPLETED. */
+  /** Resets the count, because a checkpoint of the job has completed. */
   static JobState forget(JobState job) {
     AttemptState attempt = job.attempt();
     return attempt == null || attempt.checkpointFailures() == 0

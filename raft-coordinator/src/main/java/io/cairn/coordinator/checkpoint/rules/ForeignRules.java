@@ -8,13 +8,14 @@ import io.cairn.coordinator.checkpoint.state.JobScale;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.value.JobId;
 
-/** A job goes on from a checkpoint of another cluster. */
+/** The rules for continuing a job from a checkpoint of another cluster. */
 final class ForeignRules {
   private ForeignRules() {}
 
   /**
-   * The job's id, and those of its checkpoints and attempts, are above all that the checkpoint
-   * knows of the other cluster: nothing that is left of it can be taken for this job's.
+   * Creates the job. Its job, checkpoint and attempt ids start above all ids of the other cluster
+   * that the checkpoint records. So nothing that the other cluster left behind can be mistaken for
+   * this job's data.
    */
   static Verdict restore(ClusterState state, Event.RestoreJob event) {
     ForeignCheckpoint from = event.from();

@@ -7,7 +7,9 @@ import io.cairn.coordinator.checkpoint.state.History;
 import io.cairn.coordinator.checkpoint.state.JobState;
 import java.util.Map;
 
-/** Keeps {@link History} within its bounds: the oldest per-task rows and summaries go first. */
+/**
+ * Keeps the {@link History} within its limits, by dropping the oldest per-task rows and summaries.
+ */
 final class HistoryRules {
   private HistoryRules() {}
 
@@ -19,7 +21,10 @@ final class HistoryRules {
     return next.history().others().size() > History.MAX_OTHERS ? dropOldest(next) : next;
   }
 
-  /** What the jobs keep depends on the format level, which was raised. */
+  /**
+   * Rebuilds the history after the format level was raised, because the level decides what each job
+   * keeps.
+   */
   static ClusterState renew(ClusterState state) {
     History history = History.empty(state.members().format());
     for (JobState job : state.jobs().values()) {
@@ -38,9 +43,9 @@ final class HistoryRules {
   }
 
   /**
-   * A pinned base still holds segments and is passed over; at most a few are per job. So is a
-   * savepoint that has files: it may have been deleted long after it ended, and would be forgotten
-   * before its files are gone.
+   * Drops the oldest summary whose files are gone. It skips a base that still holds segments; a job
+   * has at most a few of those. It also skips a savepoint that still has files. A savepoint may be
+   * deleted long after it ended, and would otherwise be forgotten before its files are removed.
    */
   private static ClusterState dropOldest(ClusterState state) {
     for (Map.Entry<History.Entry, History.Entry> each : state.history().others().entrySet()) {

@@ -15,24 +15,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the attempt of a job restores is damaged. To go back to an older checkpoint would commit
- * again what sinks have committed since then, so the job is HELD until a person has repaired the
- * files or decides. A job without sinks commits nothing: it goes back by itself.
+ * The rules for a job whose checkpoint turns out to be damaged during a restore. Going back to an
+ * older checkpoint would make the sinks commit the same output again. So the job is HELD until a
+ * user repairs the files or decides to go back. A job without sinks commits nothing, and goes back
+ * automatically.
  */
 public final class HoldRules {
   private HoldRules() {}
 
-  /** Whether a task says that it found this. */
+  /**
+   * Returns whether a task's failure reports damage in the checkpoint that the attempt restores.
+   */
   static boolean isDamage(AttemptState attempt, Event.TaskStatusUpdate failed) {
     CheckpointId named = failed.checkpoint();
     CheckpointId restored = attempt.restoreFrom();
-    // A job that begins from a savepoint, or from another cluster's checkpoint, restores NONE.
+    // A job that starts from a savepoint or from another cluster has NONE as its restore point.
     return attempt.status() == AttemptStatus.DEPLOYING
         && !named.isNone()
         && (restored.isNone() || restored.equals(named));
   }
 
-  /** The live attempt is over. */
+  /** Ends the attempt. The job either goes back to an older checkpoint or becomes HELD. */
   static ClusterState damaged(ClusterState state, JobState job, AbortCause cause) {
     List<CheckpointId> older = older(job);
     if (job.spec().graph().sinks().length == 0 && !older.isEmpty()) {
@@ -45,7 +48,10 @@ public final class HoldRules {
     return RescaleRules.attemptFailed(held, job.id());
   }
 
-  /** What a job could go back to, ascending; nothing, if it has stopped with a savepoint. */
+  /**
+   * Returns the checkpoints that the job could go back to, oldest first. There are none if it has
+   * stopped with a savepoint.
+   */
   private static List<CheckpointId> older(JobState job) {
     if (hasStopped(job)) {
       return List.of();
@@ -61,7 +67,7 @@ public final class HoldRules {
     return newest != null && newest.kind().isSavepoint();
   }
 
-  /** What a person can do for a job that is HELD. */
+  /** Returns the advice for a user whose job is HELD. */
   public static String wayOut(JobState job) {
     List<CheckpointId> older = older(job);
     String repair = "repair what is damaged, then 'cairn job restart " + job.spec().name() + "'";
@@ -78,9 +84,9 @@ public final class HoldRules {
   }
 
   /**
-   * Why a job cannot begin again from this checkpoint; null if it can.
+   * Returns why a job cannot restart from this checkpoint, or null if it can.
    *
-   * @param from not NONE
+   * @param from the checkpoint, which must not be NONE
    */
   static Outcome.@Nullable Rejected obstacle(JobState job, CheckpointId from) {
     if (job.status() != JobStatus.HELD) {
@@ -110,7 +116,7 @@ public final class HoldRules {
                 + (older.isEmpty() ? "none older is retained" : "there are " + older));
   }
 
-  /** The newer ones are given up, with their files. */
+  /** Makes an older checkpoint the job's newest. The newer ones and their files are given up. */
   static ClusterState backTo(ClusterState state, JobState job, CheckpointId to) {
     ClusterState next = state.with(job.withNewestCompleted(to));
     for (CheckpointState newer : job.retained()) {

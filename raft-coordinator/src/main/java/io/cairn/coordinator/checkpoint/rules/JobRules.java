@@ -16,22 +16,26 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.Set;
 
-/** A job's attempt fails, the job gives up, or a person stops it. */
+/**
+ * The rules for a failed attempt, for a job that gives up, and for a user's request to stop a job.
+ */
 final class JobRules {
   /**
-   * From this format level on a person can cancel a job that FAILED: they have seen it, and its
-   * alarm ends.
+   * The format level from which a user can cancel a FAILED job. That acknowledges the failure and
+   * ends its alarm.
    */
   private static final int SEEN_LEVEL = 3;
 
   private JobRules() {}
 
-  /** The live attempt is over; checkpoints that still want acks cannot complete: TASK_LOST. */
+  /**
+   * Fails the live attempt. Checkpoints that still wait for acks cannot complete, and are aborted.
+   */
   static ClusterState failAttempt(ClusterState state, JobState job, AbortCause cause) {
     return failAttempt(state, job, cause, Set.of());
   }
 
-  /** Only in these parts of the job; none: in all. */
+  /** Fails the attempt in these failover regions only, or in all regions if the set is empty. */
   static ClusterState failAttempt(
       ClusterState state, JobState job, AbortCause cause, Set<Integer> down) {
     ClusterState next = Ending.abortAll(state, job, open -> open.status().wantsAcks(), cause);
@@ -46,7 +50,7 @@ final class JobRules {
     return giveUpIfExhausted(RescaleRules.attemptFailed(failed, job.id()), job.id());
   }
 
-  /** The attempt counts as failed, and what is next is due after so long. */
+  /** Marks the attempt as failed, and makes the job's next step due after {@code waitMillis}. */
   static ClusterState failed(
       ClusterState state,
       JobId id,
@@ -74,8 +78,9 @@ final class JobRules {
   }
 
   /**
-   * Whether the failures before this one are forgotten. A COMPLETED checkpoint does that; a job
-   * that takes none by itself would otherwise end with the eleventh agent that it loses in years.
+   * Returns whether the earlier failures no longer count. Normally a completed checkpoint resets
+   * the count. Without this rule, a job that takes no periodic checkpoints would fail for good when
+   * it loses its eleventh agent, even over years.
    */
   private static boolean isForgiven(ClusterState state, JobState job) {
     boolean takesNone = job.schedule().mode() != CheckpointSchedule.Mode.ON;
@@ -84,7 +89,8 @@ final class JobRules {
   }
 
   /**
-   * FAILED when too many attempts failed in a row, unless a COMMITTING checkpoint may still count.
+   * Ends the job as FAILED if too many attempts have failed in a row. It waits for unfinished
+   * checkpoints, because one that completes resets the count.
    */
   static ClusterState giveUpIfExhausted(ClusterState state, JobId id) {
     JobState job = state.existing(id);
@@ -95,7 +101,7 @@ final class JobRules {
     return end(state, job, JobStatus.FAILED, job.reason());
   }
 
-  /** The live attempt failed, and another would as well. */
+  /** Fails the attempt and then the job, because another attempt would fail in the same way. */
   static ClusterState failForGood(ClusterState state, JobState job, AbortCause cause) {
     ClusterState failed = failAttempt(state, job, cause);
     JobState now = failed.existing(job.id());
@@ -104,7 +110,7 @@ final class JobRules {
         : failed;
   }
 
-  /** The job ends for good; whatever is undecided is aborted. */
+  /** Ends the job for good, and aborts all its unfinished checkpoints. */
   static ClusterState end(ClusterState state, JobState job, JobStatus how, String reason) {
     AbortCause cause = AbortCause.of(AbortReason.JOB_ENDED, reason);
     ClusterState next = Ending.abortAll(state, job, any -> true, cause);

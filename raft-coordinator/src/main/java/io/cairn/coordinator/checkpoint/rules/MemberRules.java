@@ -9,7 +9,10 @@ import io.cairn.coordinator.checkpoint.member.RemovedMember;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 
-/** Coordinators are described and removed, and lead. Raft decides who does; here it is noted. */
+/**
+ * The rules that record the coordinators, their leaders and the format level. Raft decides on
+ * membership and leadership, and these rules only record its decisions.
+ */
 final class MemberRules {
   private MemberRules() {}
 
@@ -51,7 +54,7 @@ final class MemberRules {
         state.withMembers(noted(state, members.plus(member), what, member, event.who())));
   }
 
-  /** The wall clock is that of the batch: the state's, which never runs backwards. */
+  /** Records a new leader. Its start time is the state's wall clock, which never runs backwards. */
   static Verdict lead(ClusterState state, Event.LeaderStarted event) {
     LeaderChange last = state.members().lastLeader();
     if (last != null && event.term() <= last.term()) {
@@ -85,7 +88,10 @@ final class MemberRules {
     return Verdict.accepted(state.withMembers(noted(state, told, what, known, event.who())));
   }
 
-  /** Of coordinators in the configuration files it is not said who added them: nothing is noted. */
+  /**
+   * Records a change of membership. Nothing is recorded for members from the configuration files,
+   * because no user added them.
+   */
   private static MemberDirectory noted(
       ClusterState state,
       MemberDirectory members,

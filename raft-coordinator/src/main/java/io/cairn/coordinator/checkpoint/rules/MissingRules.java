@@ -10,8 +10,8 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.JobState;
 
 /**
- * Segments that checkpoints hold are gone from the blob store: somebody else has deleted or damaged
- * them. No checkpoint completes on them any more, and the next one uploads everything again.
+ * The rules for segments that checkpoints need but that were deleted or damaged outside Cairn. No
+ * checkpoint that refers to them can complete, and the next checkpoint uploads everything again.
  */
 final class MissingRules {
   private MissingRules() {}
@@ -31,14 +31,17 @@ final class MissingRules {
     ClusterState next = state.with(job.withFiles(job.files().withMissing(missing)));
     for (CheckpointState open : job.unfinished()) {
       JobState now = next.existing(job.id());
-      if (now.unfinished().contains(open)) { // or the end of another has ended it
+      if (now.unfinished().contains(open)) { // aborting another checkpoint may have ended it
         next = abortIfItLacks(next, now, open);
       }
     }
     return Verdict.accepted(next);
   }
 
-  /** Also one whose base does: its tasks refer to files of that. */
+  /**
+   * Aborts the checkpoint if it or its base has missing files, because its tasks refer to the
+   * base's files.
+   */
   private static ClusterState abortIfItLacks(
       ClusterState state, JobState job, CheckpointState open) {
     CheckpointState base = job.checkpoint(open.base());

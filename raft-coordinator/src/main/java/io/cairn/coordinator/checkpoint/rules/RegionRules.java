@@ -14,28 +14,29 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 
 /**
- * Tasks of a job have failed. Only the parts of the job that they are in begin anew; the others go
- * on, as nothing comes to them from there. A job that is ending, moving or getting another
- * parallelism begins anew as a whole: there, all tasks depend on the same cut.
+ * Decides which failover regions restart when tasks fail. Only the regions of the failed tasks
+ * restart. The others keep running, because they get no records from those regions. A job that is
+ * stopping, relocating or rescaling restarts as a whole, because all its tasks then depend on the
+ * same checkpoint.
  */
 public final class RegionRules {
-  /** The format level from which on parts begin anew alone. */
+  /** The format level from which a failover region can restart by itself. */
   static final int LEVEL = 5;
 
   private RegionRules() {}
 
   /**
-   * The live attempt cannot go on as it is.
+   * Fails the live attempt in the regions of the failed tasks.
    *
-   * @param failed which tasks have failed
-   * @param wait for checkpoints in flight
+   * @param failed tells which tasks have failed
+   * @param wait how long to wait for running checkpoints to be salvaged
    */
   static ClusterState fail(
       ClusterState state, JobState job, IntPredicate failed, AbortCause cause, SalvageWait wait) {
     return SalvageRules.failAttempt(state, job, cause, wait, down(state, job, failed));
   }
 
-  /** Some parts of the job wait for the next attempt already; more tasks have failed. */
+  /** Handles more failed tasks while some regions are already waiting for the next attempt. */
   static ClusterState failMore(ClusterState state, JobState job, IntPredicate failed) {
     AttemptState attempt = job.attempt();
     if (attempt == null) {
@@ -49,7 +50,7 @@ public final class RegionRules {
                 : attempt.partlyDown(down, job.spec().graph())));
   }
 
-  /** The parts that do not run any more; none: no part goes on. */
+  /** Returns the regions that are down, or an empty set if the whole job must restart. */
   private static Set<Integer> down(ClusterState state, JobState job, IntPredicate failed) {
     AttemptState attempt = job.attempt();
     if (attempt == null || !mayGoOn(state, job, attempt)) {

@@ -4,7 +4,10 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import java.util.function.Supplier;
 
-/** People's requests have an id, and a repeated one gets the first one's outcome. */
+/**
+ * Deduplicates the requests of users. Each request has an id, and a repeated request gets the
+ * outcome of the first.
+ */
 public final class Requests {
   private Requests() {}
 

@@ -24,10 +24,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job gets another parallelism. One that runs is cut first: after a RESCALE checkpoint its
- * sources emit nothing, and the next attempt, with the new graph, goes on from exactly there. One
- * that does not run needs no cut. Until every task of the new attempt runs, the former graph is
- * kept: nothing can complete before, so that it can be taken back.
+ * The rules for rescaling and restarting a job.
+ *
+ * <p>A running job first takes a RESCALE checkpoint. Its sources emit nothing after the barrier,
+ * and the next attempt continues from exactly there with the new parallelism. A job that is not
+ * running needs no such checkpoint.
+ *
+ * <p>The previous parallelism is remembered until every task of the new attempt runs. No checkpoint
+ * can complete before that, so a rescale that fails can be undone.
  */
 final class RescaleRules {
   private static final AbortCause REPLACED =
@@ -57,13 +61,16 @@ final class RescaleRules {
     }
     JobState wishing =
         job.withScale(job.scale().withWish(new JobScale.Wish(graph.parallelism(), event.who())));
-    // While a checkpoint is salvaged, its tasks are those of the present graph.
+    // A checkpoint that is being salvaged still refers to the tasks of the current graph.
     boolean later =
         job.status().hasLiveAttempt() || job.status() == JobStatus.SALVAGING || needsForeign(job);
     return Verdict.accepted(state.with(later ? wishing : switched(wishing)), attempt);
   }
 
-  /** What another cluster left is restored by the same graph only: the cut comes after that. */
+  /**
+   * Returns whether the job has yet to restore another cluster's checkpoint. That needs the
+   * original graph, so the rescale must wait.
+   */
   private static boolean needsForeign(JobState job) {
     return job.savepoints().foreign() != null && job.newestCompleted().isNone();
   }
@@ -116,7 +123,7 @@ final class RescaleRules {
     return now.withParallelism(parallelism);
   }
 
-  /** What a person wants becomes the job's graph; nothing of it may be running. */
+  /** Applies the requested parallelism to the job's graph. The caller has ended the attempt. */
   private static JobState switched(JobState job) {
     JobScale.Wish wish = job.scale().wish();
     if (wish == null) {
@@ -124,7 +131,7 @@ final class RescaleRules {
     }
     JobGraph before = job.spec().graph();
     AttemptState attempt = job.attempt();
-    // No part of it goes on in another graph.
+    // No failover region can keep running under another graph.
     JobState still =
         attempt != null && attempt.isPartlyDown()
             ? job.withAttempt(attempt.withStatus(AttemptStatus.FAILED))
@@ -136,7 +143,10 @@ final class RescaleRules {
                 .switched(before.parallelism(), job.attemptNumber(), job.checkpoints().values()));
   }
 
-  /** The cut is COMPLETED: the attempt is over, the next one goes on from here. */
+  /**
+   * Handles a completed checkpoint. If it is the awaited RESCALE, the attempt ends and the new
+   * parallelism takes effect.
+   */
   static ClusterState cut(ClusterState state, JobId id, CheckpointState completed) {
     JobState job = state.existing(id);
     if (completed.kind() != CheckpointKind.RESCALE || !isWaiting(job)) {
@@ -146,7 +156,10 @@ final class RescaleRules {
     return over.with(switched(over.existing(id)));
   }
 
-  /** The cut was aborted: its sources may have stopped, so the attempt is over all the same. */
+  /**
+   * Handles an aborted checkpoint. If it is the awaited RESCALE, the rescale is dropped. The
+   * attempt still ends, because its sources may have stopped.
+   */
   static ClusterState uncut(
       ClusterState state, JobId id, CheckpointState aborted, AbortCause cause) {
     JobState job = state.existing(id);
@@ -168,8 +181,8 @@ final class RescaleRules {
   }
 
   /**
-   * No failure: the next attempt is due at once, and it counts for nothing. Checkpoints that still
-   * want acks cannot complete.
+   * Ends the attempt without counting a failure, so that the next one is due at once. Checkpoints
+   * that still wait for acks are aborted.
    */
   static ClusterState over(ClusterState state, JobState job, String reason, AbortCause cause) {
     JobState explained = job.withReasonAt(Text.reason(reason), state.wallMillis());
@@ -188,7 +201,10 @@ final class RescaleRules {
         attempt == null ? held : held.withAttempt(attempt.withStatus(AttemptStatus.FAILED)));
   }
 
-  /** The attempt failed on its way to the cut: nothing runs, so none is needed any more. */
+  /**
+   * Applies a pending rescale after the attempt has failed. No task runs, so no RESCALE checkpoint
+   * is needed. If slots are lacking, the rescale is dropped.
+   */
   static ClusterState attemptFailed(ClusterState state, JobId id) {
     JobState job = state.existing(id);
     JobScale.Wish wish = job.scale().wish();
@@ -204,7 +220,9 @@ final class RescaleRules {
                 .withScale(job.scale().withWish(null)));
   }
 
-  /** A task failed: a parallelism with which the job has never run is taken back. */
+  /**
+   * Undoes a rescale after a task has failed, if the job has never run with the new parallelism.
+   */
   static JobState takenBack(JobState job) {
     JobScale scale = job.scale();
     if (!scale.unproven()) {

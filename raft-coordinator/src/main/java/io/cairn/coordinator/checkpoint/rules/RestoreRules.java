@@ -19,15 +19,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job is submitted from a cut, a savepoint or what the last job of its name left: which one it
- * is, and whether its state fits the graph.
+ * Finds the savepoint or checkpoint from which a submitted job starts, and checks that its state
+ * fits the job's graph.
  */
 final class RestoreRules {
   private RestoreRules() {}
 
-  /** What the job begins from, or why it cannot; neither when there is nothing to begin from. */
+  /**
+   * The job's origin, or the reason for refusing the job. It has neither if the job starts without
+   * state.
+   */
   record Resolved(@Nullable RestoreOrigin origin, Outcome.Code code, String why) {
-    /** The job begins empty. */
+    /** The result for a job that starts without state. */
     static final Resolved EMPTY = new Resolved(null, Outcome.Code.INVALID, "");
 
     static Resolved refused(Outcome.Code code, String why) {
@@ -61,7 +64,10 @@ final class RestoreRules {
     return from("the savepoint", source, savepoint, spec.graph(), wish);
   }
 
-  /** The newest cut of the last job of the name, else what that one had begun from. */
+  /**
+   * Resolves to the newest checkpoint of the last job with the same name, or else to that job's own
+   * origin.
+   */
   private static Resolved continued(ClusterState state, JobSpec spec, RestoreWish wish) {
     JobState last = state.jobNamed(spec.name());
     List<CheckpointState> completed = last == null ? List.of() : last.completed();
@@ -93,7 +99,10 @@ final class RestoreRules {
             Outcome.Code.INVALID, "no job of this name left any state that could be dropped");
   }
 
-  /** The last job of the name had no cut of its own: what it began from is still the newest. */
+  /**
+   * Resolves to the origin of the last job with the same name, because that job completed no
+   * checkpoint of its own.
+   */
   private static Resolved asBefore(
       ClusterState state, JobState last, RestoreOrigin origin, JobSpec spec, RestoreWish wish) {
     JobState source = state.job(origin.job());
@@ -174,8 +183,8 @@ final class RestoreRules {
   }
 
   /**
-   * The job that still begins from such a cut of this one: while it has no completed checkpoint of
-   * its own, each of its attempts restores that. Null when there is none.
+   * Returns a job that still depends on a matching checkpoint of the given job, or null if there is
+   * none. A job depends on its origin until it has completed a checkpoint of its own.
    */
   static @Nullable JobState user(ClusterState state, JobId job, Predicate<CheckpointId> cut) {
     for (JobState other : state.jobs().values()) {

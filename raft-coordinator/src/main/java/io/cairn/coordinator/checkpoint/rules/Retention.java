@@ -12,11 +12,14 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.List;
 
-/** Which completed checkpoints are kept, and when segments are condemned or gone. */
+/**
+ * The rules for which completed checkpoints are kept, and for condemning and deleting their
+ * segments.
+ */
 final class Retention {
   private Retention() {}
 
-  /** The oldest COMPLETED beyond the policy's number become SUBSUMED. */
+  /** Subsumes the oldest completed checkpoints that exceed the number the policy retains. */
   static ClusterState subsume(ClusterState state, JobId id) {
     JobState job = state.existing(id);
     List<CheckpointState> retained = job.retained();
@@ -28,14 +31,14 @@ final class Retention {
     return next;
   }
 
-  /** One that is COMPLETED becomes SUBSUMED. */
+  /** Changes a checkpoint from COMPLETED to SUBSUMED. */
   static ClusterState subsume(ClusterState state, JobId id, CheckpointState completed) {
     CheckpointState subsumed = completed.withStatus(CheckpointStatus.SUBSUMED);
     JobState now = state.existing(id).with(subsumed);
     return Ending.remember(state.with(releaseIfUnpinned(now, subsumed.id())), id, subsumed);
   }
 
-  /** A SUBSUMED checkpoint that is nobody's base lets go of its segments. */
+  /** Releases the segments of a SUBSUMED checkpoint, unless it is the base of an unfinished one. */
   static JobState releaseIfUnpinned(JobState job, CheckpointId id) {
     CheckpointState base = job.checkpoint(id);
     if (base == null || base.status() != CheckpointStatus.SUBSUMED || isPinned(job, id)) {
@@ -54,7 +57,10 @@ final class Retention {
     return false;
   }
 
-  /** Condemned segments are gone; checkpoints whose metadata is gone become DISCARDED. */
+  /**
+   * Records that condemned segments were deleted. Checkpoints whose metadata was deleted become
+   * DISCARDED.
+   */
   static Verdict deleted(ClusterState state, Event.FilesDeleted event) {
     JobState job = state.job(event.job());
     if (job == null) {
@@ -78,7 +84,7 @@ final class Retention {
     }
     ClusterState after = state.with(next);
     for (int i = 0; i < savepoints; i++) {
-      after = HistoryRules.trim(after); // which passed over each of them while it had files
+      after = HistoryRules.trim(after); // trimming skipped each savepoint while it had files
     }
     return changed
         ? Verdict.accepted(after)

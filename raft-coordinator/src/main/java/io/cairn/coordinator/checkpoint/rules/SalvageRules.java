@@ -14,19 +14,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent is gone, or a task has failed, and with it the attempt; but a checkpoint outlives it
- * when each missing snapshot is on some agent's disk, as LOCAL in the log says. The job is
- * SALVAGING while its uploads are finished, by the agents that live and by the one that comes back;
- * it begins no new attempt meanwhile, and then restores this checkpoint rather than the one before.
+ * The rules for salvaging a checkpoint whose attempt has failed.
+ *
+ * <p>A checkpoint can still complete if the log shows that every missing snapshot is on an agent's
+ * disk (the phase LOCAL). The job is then SALVAGING while the remaining agents, and the lost one if
+ * it returns, finish their uploads. The job starts no new attempt meanwhile. Afterwards it restores
+ * this checkpoint instead of the previous one.
  */
 final class SalvageRules {
   private SalvageRules() {}
 
   /**
-   * The live attempt is over. What cannot be salvaged is aborted, and says why.
+   * Fails the live attempt. A checkpoint that cannot be salvaged is aborted with the reason.
    *
-   * @param wait how long; none: nothing is salvaged
-   * @param down the parts of the job that it is over for; none: for all
+   * @param wait how long to wait for uploads; NONE turns salvage off
+   * @param down the failover regions that have failed; an empty set means all
    */
   static ClusterState failAttempt(
       ClusterState state, JobState job, AbortCause cause, SalvageWait wait, Set<Integer> down) {
@@ -56,7 +58,10 @@ final class SalvageRules {
     return JobRules.failed(next, job.id(), cause, JobStatus.SALVAGING, waitMillis, down);
   }
 
-  /** What restoring the older checkpoint would cost. */
+  /**
+   * Returns the time since the last completed checkpoint, which is the work that would be repeated
+   * without salvage.
+   */
   private static long sinceCompleted(ClusterState state, JobState job) {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
     return newest == null
@@ -84,14 +89,16 @@ final class SalvageRules {
     return job.spec().graph().taskName(first) + others + " had no local snapshot yet";
   }
 
-  /** Whether the wait for the uploads of this checkpoint is over. */
+  /** Returns whether the time to wait for this checkpoint's uploads has run out. */
   static boolean isOver(ClusterState state, JobState job, CheckpointState open) {
     return job.status() == JobStatus.SALVAGING
         && open.status().wantsAcks()
         && state.elapsedMillis() >= job.budget().notBeforeElapsedMillis();
   }
 
-  /** RESTARTING at once, when the last checkpoint that was waited for is decided. */
+  /**
+   * Makes a SALVAGING job restart at once, when the last checkpoint that it waited for has ended.
+   */
   static ClusterState settle(ClusterState state, JobId id) {
     JobState job = state.existing(id);
     if (job.status() != JobStatus.SALVAGING || job.unfinishedProgress() > 0) {

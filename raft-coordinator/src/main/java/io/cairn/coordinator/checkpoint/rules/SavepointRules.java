@@ -15,22 +15,22 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Savepoints: how many there may be and what they are called, the one that a job stops with, the
- * end of one that happens beside the others, and deletion by a person.
+ * The rules for savepoints: their limits and names, stopping a job with one, their completion and
+ * their deletion.
  */
 public final class SavepointRules {
-  /** Most savepoints of a job that have files. */
+  /** The most savepoints of a job that still have files. */
   public static final int MAX_PER_JOB = 50;
 
   /**
-   * Most task rows of all savepoints that have files, 300 bytes each with its handle: 150 MB. A
-   * checkpoint's rows go with its age, a savepoint's stay, for they are how it is restored.
+   * The most task rows of all savepoints that still have files. A row takes 300 bytes with its
+   * handle, which makes 150 MB. A savepoint keeps its rows for good, because a restore needs them.
    */
   static final int MAX_ROWS = 500_000;
 
   private SavepointRules() {}
 
-  /** The savepoint of that name which is in progress or kept; null when there is none. */
+  /** Returns the unfinished or completed savepoint with this name, or null if there is none. */
   static @Nullable CheckpointState named(JobState job, String name) {
     for (CheckpointState checkpoint : job.checkpoints().live().values()) {
       SavepointInfo info = checkpoint.savepoint();
@@ -41,7 +41,7 @@ public final class SavepointRules {
     return null;
   }
 
-  /** Whether files of a savepoint may exist. */
+  /** Returns whether this is a savepoint whose files may still exist. */
   static boolean hasFiles(CheckpointState checkpoint) {
     return checkpoint.kind().isSavepoint() && checkpoint.status() != CheckpointStatus.DISCARDED;
   }
@@ -50,7 +50,7 @@ public final class SavepointRules {
     return checkpoint.status().isUnfinished() || checkpoint.status() == CheckpointStatus.COMPLETED;
   }
 
-  /** Why no further savepoint may be asked for under this name; null when it may. */
+  /** Returns the refusal of a new savepoint with this name, or null if it is allowed. */
   static @Nullable Verdict refuse(ClusterState state, JobState job, String name) {
     if (SavepointName.isReserved(name)) {
       return Verdict.invalid(
@@ -95,7 +95,7 @@ public final class SavepointRules {
     return rows;
   }
 
-  /** What the new checkpoint is called; null when it is no savepoint. */
+  /** Returns the name and the user for a new checkpoint, or null if it is not a savepoint. */
   static @Nullable SavepointInfo info(
       JobState job, Event.CheckpointRequest event, CheckpointId id) {
     if (event.kind() == CheckpointKind.SAVEPOINT) {
@@ -111,7 +111,10 @@ public final class SavepointRules {
     return new SavepointInfo(name.isEmpty() ? SavepointName.of(id) : name, who, "");
   }
 
-  /** The job is to stop with a savepoint: nothing but that is taken from now on. */
+  /**
+   * Records that the job is to stop with a savepoint. From now on, the job takes no other
+   * checkpoint.
+   */
   static Verdict stop(ClusterState state, JobState job, Event.StopJob event) {
     JobSavepoints.Stop wanted = new JobSavepoints.Stop(event.name(), event.who());
     JobSavepoints.Stop known = job.savepoints().stop();
@@ -148,15 +151,18 @@ public final class SavepointRules {
   }
 
   /**
-   * A SAVEPOINT is COMPLETED. It happens beside the others: nothing is subsumed, aborted or
-   * committed by it, and the job's progress is what it was.
+   * Completes a SAVEPOINT. It is independent of the job's other checkpoints: it subsumes and aborts
+   * none of them, sinks commit nothing, and the job's restore point does not change.
    */
   static Verdict completed(ClusterState state, JobState job, CheckpointState completed) {
     JobState next = job.with(completed).withCounters(job.counters().plusCompleted());
     return Verdict.accepted(JobRules.giveUpIfExhausted(state.with(next), job.id()));
   }
 
-  /** A person does not want it any more: it is condemned, its metadata first. */
+  /**
+   * Deletes a savepoint at a user's request. It becomes SUBSUMED, and the leader then deletes its
+   * files, the metadata first.
+   */
   static Verdict delete(ClusterState state, Event.SavepointDeleted event) {
     JobState job = state.existing(event.job());
     CheckpointState savepoint = named(job, event.name());

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** A person changes the settings of a job's checkpoints, or pauses or resumes them. */
+/**
+ * The rules for a user's change of checkpoint settings, including pausing and resuming checkpoints.
+ */
 final class SettingsRules {
   private SettingsRules() {}
 
@@ -30,7 +32,10 @@ final class SettingsRules {
     }
   }
 
-  /** Fewer may be retained from now on, and fewer restarts allowed: both take effect at once. */
+  /**
+   * Applies the change. A lower number of retained checkpoints or of allowed restarts takes effect
+   * at once.
+   */
   private static Verdict change(
       ClusterState state, JobState job, Event.SettingsChanged event, CheckpointSchedule wanted) {
     List<SettingsChange.Difference> differences = differences(job.schedule(), wanted);

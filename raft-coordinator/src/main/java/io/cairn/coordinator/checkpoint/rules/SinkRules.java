@@ -12,7 +12,10 @@ import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.JobId;
 
-/** Sinks confirm their commits, and the job finishes with the last confirmation. */
+/**
+ * The rules for the commits that sinks confirm. A job finishes when every sink has confirmed its
+ * final checkpoint.
+ */
 final class SinkRules {
   private SinkRules() {}
 
@@ -49,7 +52,8 @@ final class SinkRules {
   }
 
   /**
-   * The last checkpoint of the live attempt completed: now the sinks' confirmations are awaited.
+   * Records that the attempt's final checkpoint has completed. The job then waits for the sinks to
+   * confirm it.
    */
   static ClusterState finalCompleted(ClusterState state, JobId id, CheckpointState completed) {
     JobState job = state.existing(id);
@@ -64,7 +68,7 @@ final class SinkRules {
         state.with(job.withAttempt(attempt.withFinalCompleted(completed.id()))), id);
   }
 
-  /** FINISHED, when nothing is awaited any more. */
+  /** Ends the job as FINISHED if all sinks have confirmed the final checkpoint. */
   static ClusterState finishIfDone(ClusterState state, JobId id) {
     JobState job = state.existing(id);
     AttemptState attempt = job.attempt();

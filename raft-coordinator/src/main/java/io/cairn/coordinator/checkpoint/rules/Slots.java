@@ -16,7 +16,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which slots are taken: those of live attempts. Derived from the state; O(tasks placed). */
+/**
+ * Counts the slots that jobs need and take. From format level 8 on, each of the {@link
+ * OperatorChains} of a job takes one slot. Below that level, each task takes one. The counts are
+ * derived from the state, in time proportional to the number of placed tasks.
+ */
 public final class Slots {
   private Slots() {}
 
@@ -45,17 +49,20 @@ public final class Slots {
     return slots;
   }
 
-  /** Taken slots per agent; agents without any are absent. */
+  /** Returns the number of taken slots per agent. Agents with no taken slot are absent. */
   public static SortedMap<AgentId, Integer> used(ClusterState state) {
     return count(state, null);
   }
 
-  /** Taken slots per agent, without those of one job. */
+  /** Returns the number of taken slots per agent, without the slots of one job. */
   public static SortedMap<AgentId, Integer> usedExcept(ClusterState state, JobId except) {
     return count(state, except);
   }
 
-  /** Why so many tasks of the job cannot be placed now, and what to do; null when they can. */
+  /**
+   * Returns why the job cannot be placed with this graph and what to do, or null if there are
+   * enough slots.
+   */
   public static @Nullable String lack(ClusterState state, JobState job, JobGraph graph) {
     int needed = needed(state, graph);
     long free = free(state, usedExcept(state, job.id()));
@@ -64,7 +71,7 @@ public final class Slots {
         : needed + " slots are needed, " + free + " are there for it; start another agent first";
   }
 
-  /** Of the agents that may get tasks, beside those that are used. */
+  /** Returns the number of free slots on the agents that may get new tasks. */
   public static long free(ClusterState state, SortedMap<AgentId, Integer> used) {
     long free = 0;
     for (AgentState agent : state.agents().values()) {
@@ -91,19 +98,19 @@ public final class Slots {
   }
 
   /**
-   * Where the tasks of a job are that run or are being deployed, in task order; {@link
-   * Placement#NOWHERE} for the others. Empty when there are none.
+   * Returns where each task of a job is running or being deployed, in task order. A task that is
+   * down has {@link Placement#NOWHERE}. The list is empty if all tasks are down.
    */
   public static List<Placement> of(JobState job) {
     return of(job.spec().graph(), job.attempt());
   }
 
-  /** How many tasks of a job have said that they run, and still do. */
+  /** Returns how many tasks of a job have reported RUNNING and are still running. */
   public static int running(JobState job) {
     return job.attempt() == null || of(job).isEmpty() ? 0 : job.attempt().running();
   }
 
-  /** As {@link #of(JobState)}, of a job with this graph and newest attempt. */
+  /** Works like {@link #of(JobState)}, for a job with this graph and this newest attempt. */
   public static List<Placement> of(JobGraph graph, @Nullable AttemptState attempt) {
     if (attempt == null || attempt.status().isLive()) {
       return attempt == null ? List.of() : attempt.placement();

@@ -13,12 +13,11 @@ import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.JobId;
 
 /**
- * A job that is to stop with a savepoint, while that cannot be taken: its sources have stopped for
- * it, so the job goes on in another attempt, and tries again later. A person may take the stop
- * back.
+ * The rules for a stop whose savepoint fails. The sources have already stopped for the savepoint,
+ * so the job continues in a new attempt and tries again later. A user may also withdraw the stop.
  */
 public final class StopRules {
-  /** The format level from which on the job goes on between two tries. */
+  /** The format level from which the job keeps running between two tries. */
   public static final int LEVEL = 5;
 
   private static final long MIN_PAUSE_MILLIS = 10_000;
@@ -26,15 +25,16 @@ public final class StopRules {
 
   private StopRules() {}
 
-  /** Whether the job is to stop with a savepoint now. */
+  /** Returns whether the job should take its final savepoint now. */
   static boolean isDue(JobState job, long elapsedMillis) {
     JobSavepoints.Stop stop = job.savepoints().stop();
     return stop != null && stop.notBeforeElapsedMillis() <= elapsedMillis;
   }
 
   /**
-   * It was aborted: for twice the time that it has taken the job does what it is there for. One
-   * whose input has ended has nothing else to do.
+   * Handles an aborted final savepoint. The job resumes its work for twice the time that the
+   * savepoint took, and then tries again. A job whose input has ended is not restarted, because it
+   * has no work left.
    */
   static ClusterState notYet(
       ClusterState state, JobId id, CheckpointState aborted, AbortCause cause) {
@@ -57,7 +57,7 @@ public final class StopRules {
     return goOn(state.with(later), later, reason);
   }
 
-  /** A person wants the job to go on after all. */
+  /** Withdraws a stop at a user's request, so that the job keeps running. */
   static Verdict takeBack(ClusterState state, JobState job, String who) {
     if (state.members().format() < LEVEL || job.savepoints().stop() == null) {
       return Verdict.conflict(state, job.id() + " is not stopping with a savepoint");

@@ -10,9 +10,9 @@ import io.cairn.coordinator.checkpoint.state.RestoreOrigin;
 import io.cairn.coordinator.checkpoint.value.JobId;
 import org.jspecify.annotations.Nullable;
 
-/** A job is submitted. */
+/** The rules for submitting a job. */
 public final class SubmitRules {
-  /** Most jobs in the state, ended ones included. */
+  /** The most jobs in the state, including those that have ended. */
   static final int MAX_JOBS = 1_000;
 
   private SubmitRules() {}
@@ -39,7 +39,7 @@ public final class SubmitRules {
     return Verdict.accepted(room.withLastJob(id.value()).with(job), id.value());
   }
 
-  /** The refusal when a job of this name has not ended; else null. */
+  /** Returns the refusal if a job with this name has not ended, or else null. */
   static @Nullable Verdict nameTaken(ClusterState state, String name) {
     JobState sameName = state.jobNamed(name);
     return sameName == null || sameName.status().isEnded()
@@ -57,7 +57,10 @@ public final class SubmitRules {
             + " savepoints, first");
   }
 
-  /** Its ids are above those of the job that took the cut: what user code saw only grows. */
+  /**
+   * Returns the job with its origin. Its checkpoint and attempt ids continue above those of the
+   * origin, so the ids that user code sees only increase.
+   */
   private static JobState begun(ClusterState state, JobState submitted, RestoreOrigin origin) {
     CheckpointState savepoint = state.existing(origin.job()).existing(origin.savepoint());
     return submitted
@@ -72,8 +75,8 @@ public final class SubmitRules {
   }
 
   /**
-   * Forgets the oldest ended job without savepoints and without files to delete, when the cluster
-   * is full.
+   * Makes room in a full cluster by forgetting the oldest ended job that has no savepoints and no
+   * files to delete.
    */
   static ClusterState makeRoom(ClusterState state) {
     if (state.jobs().size() < MAX_JOBS) {

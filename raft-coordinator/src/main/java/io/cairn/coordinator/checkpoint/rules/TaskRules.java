@@ -14,7 +14,10 @@ import io.cairn.coordinator.checkpoint.value.AttemptTask;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.TaskPhase;
 
-/** Tasks report about their attempt. */
+/**
+ * The rules for a task's reports that it is running, has reached the end of its input, or has
+ * failed.
+ */
 final class TaskRules {
   private TaskRules() {}
 
@@ -70,7 +73,10 @@ final class TaskRules {
         job.savepoints().stop() == null ? advanced : SinkRules.finishIfDone(advanced, job.id()));
   }
 
-  /** It has completed nothing yet; what has run before is never given up at once. */
+  /**
+   * Returns whether the job is deploying and has completed no checkpoint. Only such a job fails for
+   * good at its first incurable failure.
+   */
   private static boolean isNew(ClusterState state, JobState job) {
     return state.members().format() >= RegionRules.LEVEL
         && job.status() == JobStatus.DEPLOYING
@@ -78,8 +84,8 @@ final class TaskRules {
   }
 
   /**
-   * All tasks run: RUNNING. All sources are at their end besides, or the job is to stop with a
-   * savepoint: STOPPING.
+   * Updates the job's status. The job is RUNNING once all tasks run. It becomes STOPPING if all
+   * sources have also ended, or if it is to stop with a savepoint.
    */
   private static JobState advance(long elapsedMillis, JobState job, AttemptState attempt) {
     JobGraph graph = job.spec().graph();

@@ -4,7 +4,7 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import io.cairn.coordinator.checkpoint.state.Outcome;
 import io.cairn.coordinator.checkpoint.value.Text;
 
-/** What one event leads to. */
+/** The result of a rule: the next state and the event's outcome. */
 public record Verdict(ClusterState next, Outcome outcome) {
   public static Verdict accepted(ClusterState next) {
     return new Verdict(next, Outcome.Accepted.WITHOUT_ID);

@@ -1,6 +1,6 @@
 /**
- * What follows from each event: pure functions from a state to the next, one class for each
- * subject. Begin with {@link io.cairn.coordinator.checkpoint.rules.Verdict}.
+ * The effect of each event, as functions from one state to the next that have no side effects. Each
+ * subject has its own class. Begin with {@link io.cairn.coordinator.checkpoint.rules.Dispatch}.
  */
 @NullMarked
 package io.cairn.coordinator.checkpoint.rules;

@@ -3,12 +3,12 @@ package io.cairn.coordinator.checkpoint.snapshot;
 import io.cairn.coordinator.checkpoint.value.Field;
 
 /**
- * Length and checksum of a COMPLETED checkpoint's metadata file.
+ * The length and checksum of a completed checkpoint's metadata file.
  *
- * @param length in bytes; 0 when it has none
- * @param crc32c of all but its last 4 bytes, which are this very checksum
+ * @param length the length in bytes, or 0 if the checkpoint has no metadata
+ * @param crc32c the checksum of the file without its last 4 bytes, which hold this same checksum
  */
 public record MetadataStamp(long length, @Field(fixed = true) int crc32c) {
-  /** Not COMPLETED. */
+  /** The stamp of a checkpoint that has not completed. */
   public static final MetadataStamp NONE = new MetadataStamp(0, 0);
 }

@@ -8,13 +8,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows of tasks that were written together, in columns. The rows of a checkpoint live for about a
- * second under full load, which is just long enough for a collector to copy them: it copies a few
- * arrays in a fraction of the time that it needs for three objects per task. Rows are only added,
- * on one thread; whoever gets the columns of a finished {@link TaskRows.Edit} only reads.
+ * Stores a batch of task rows in arrays instead of objects. Under full load, a checkpoint's rows
+ * live for about a second, which is long enough for the garbage collector to copy them. Copying a
+ * few arrays is much faster than copying three objects per task.
+ *
+ * <p>One thread adds the rows. After {@link TaskRows.Edit} has finished, they are only read.
  */
 final class RowColumns {
-  /** Phase, time, three of the handle; then come the figures. */
+  /**
+   * The offset of the metrics in a row. Before them come the phase, the time, and three numbers of
+   * the handle.
+   */
   private static final int STATS = 5;
 
   private static final int NUMBERS = STATS + SnapshotStats.COUNT;
@@ -23,7 +27,7 @@ final class RowColumns {
   private @Nullable Where[] places;
   private int size;
 
-  /** What snapshots of the same segments share. */
+  /** The location fields that snapshots in the same segments share. */
   private record Where(
       Optional<SegmentPath> segment, List<SegmentPath> segments, InlineBytes inline) {
     private boolean isOf(SnapshotHandle handle) {
@@ -33,13 +37,13 @@ final class RowColumns {
     }
   }
 
-  /** Makes room for so many rows at first. */
+  /** Creates columns with initial room for this many rows. */
   RowColumns(int expected) {
     this.numbers = new long[expected * NUMBERS];
     this.places = new @Nullable Where[expected];
   }
 
-  /** Adds a row; its place. */
+  /** Adds a row and returns its position. */
   int add(TaskProgress row) {
     if (size == places.length) {
       resize(2 * size + 1);
@@ -71,14 +75,14 @@ final class RowColumns {
     places = Arrays.copyOf(places, rows);
   }
 
-  /** Gives back what was not needed. */
+  /** Frees the unused room. */
   void trim() {
     if (size < places.length) {
       resize(size);
     }
   }
 
-  /** The row at a place, which is that of the task. */
+  /** Returns the row at a position. The caller supplies the task's number, which is not stored. */
   TaskProgress get(int place, int task) {
     int at = place * NUMBERS;
     return new TaskProgress(
@@ -90,12 +94,12 @@ final class RowColumns {
         numbers[at + 1]);
   }
 
-  /** Whether the row at a place is of a task that has acknowledged. */
+  /** Returns whether the task of the row at this position has acknowledged. */
   boolean isAcked(int place) {
     return numbers[place * NUMBERS] / 2 == SnapshotPhase.ACKED.code();
   }
 
-  /** Of the row at a place; null before its ack. */
+  /** Returns the handle of the row at this position, or null if its task has not acknowledged. */
   @Nullable SnapshotHandle handle(int place) {
     Where where = places[place];
     int at = place * NUMBERS;

@@ -10,12 +10,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Path of a segment relative to the job's root: {@code
- * segments/<checkpoint>-<attempt>-<agent>-<uuid>.seg}. The name says for which checkpoint and
- * attempt it was written, so that a foreign one is recognised without reading it. Immutable.
+ * The path of a segment, relative to the job's root: {@code
+ * segments/<checkpoint>-<attempt>-<agent>-<uuid>.seg}. The name tells for which checkpoint and
+ * attempt the segment was written, so that can be checked without reading it. This class is
+ * immutable.
  */
 public final class SegmentPath implements Comparable<SegmentPath>, Hashed {
-  /** Longest path in characters: prefix, two numbers of 19 digits, agent id and uuid fit in it. */
+  /**
+   * The longest path in characters. It has room for the prefix, two numbers of 19 digits, the agent
+   * id and the UUID.
+   */
   public static final int MAX_LENGTH = 160;
 
   private static final Pattern SYNTAX =
@@ -36,27 +40,30 @@ public final class SegmentPath implements Comparable<SegmentPath>, Hashed {
     this.textHash = Hash64.textHash(value);
   }
 
-  /** What the path of every segment written for this checkpoint in this attempt starts with. */
+  /** Returns the prefix of all segments that were written for this checkpoint in this attempt. */
   public static String prefix(CheckpointId checkpoint, Attempt attempt) {
     return "segments/" + checkpoint.value() + "-" + attempt.value() + "-";
   }
 
-  /** The path as text. */
+  /** Returns the path as text. */
   public String value() {
     return value;
   }
 
-  /** The path as it is written, for all tasks that name it; nobody changes them. */
+  /** Returns the encoded path. The array is shared, and the caller must not change it. */
   public byte[] bytes() {
     return bytes;
   }
 
-  /** Whether this was written for the checkpoint, in the attempt. */
+  /** Returns whether the segment was written for this checkpoint in this attempt. */
   public boolean isWrittenFor(CheckpointId checkpoint, Attempt attempt) {
     return value.startsWith(prefix(checkpoint, attempt));
   }
 
-  /** Adds the text as {@link Hash64#add(String)} does; every ack names some, most name the same. */
+  /**
+   * Adds the path to a hash, with the same result as {@link Hash64#add(String)}. The text's hash is
+   * cached, because many acks name the same segment.
+   */
   void addTo(Hash64 hash) {
     hash.add(textHash).add(value.length());
   }

@@ -3,32 +3,32 @@ package io.cairn.coordinator.checkpoint.snapshot;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
 import java.util.Set;
 
-/** A sorted persistent set of segments with the sum of their hashes. O(log n) per change. */
+/** A sorted persistent set of segments, with the sum of their hashes. A change takes O(log n). */
 public record SegmentSet(HashedMap<SegmentPath, SegmentPath> paths) {
-  /** No segment. */
+  /** The empty set. */
   public static final SegmentSet EMPTY = new SegmentSet(HashedMap.empty());
 
-  /** Whether it holds the segment. */
+  /** Returns whether the set contains the segment. */
   public boolean contains(SegmentPath path) {
     return paths.contains(path);
   }
 
-  /** The segments in order. */
+  /** Returns the segments in order. */
   public Set<SegmentPath> all() {
     return paths.entries().keySet();
   }
 
-  /** Number of segments. */
+  /** Returns the number of segments. */
   public int size() {
     return paths.size();
   }
 
-  /** This set with the segment. */
+  /** Returns a copy with the segment. */
   public SegmentSet plus(SegmentPath path) {
     return contains(path) ? this : new SegmentSet(paths.plus(path, path));
   }
 
-  /** This set without the segment. */
+  /** Returns a copy without the segment. */
   public SegmentSet minus(SegmentPath path) {
     return contains(path) ? new SegmentSet(paths.minus(path)) : this;
   }

@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a task's snapshot lies. Immutable.
+ * The location of a task's snapshot. This class is immutable.
  *
- * @param segment the segment that holds the snapshot's index; empty when inline
- * @param indexOffset of the index in that segment, in bytes
- * @param indexLength of the index, in bytes
- * @param indexCrc32c of the index
- * @param segments every segment that holds a block of it, the index's own included
- * @param stateBytes full size of the state
- * @param inline the snapshot itself when it is at most {@link #MAX_INLINE_BYTES}; then no segment
+ * @param segment the segment that holds the snapshot's index; empty if the snapshot is inline
+ * @param indexOffset the position of the index in that segment, in bytes
+ * @param indexLength the length of the index, in bytes
+ * @param indexCrc32c the checksum of the index
+ * @param segments every segment that holds a block of the snapshot, including the index's segment
+ * @param stateBytes the full size of the state
+ * @param inline the snapshot itself, if it has at most {@link #MAX_INLINE_BYTES} bytes; such a
+ *     snapshot has no segments
  */
 public record SnapshotHandle(
     @Field(1) Optional<SegmentPath> segment,
@@ -25,10 +26,10 @@ public record SnapshotHandle(
     @Field(5) List<SegmentPath> segments,
     @Field(6) long stateBytes,
     @Field(7) InlineBytes inline) {
-  /** Most bytes of an inline snapshot. */
+  /** The most bytes of an inline snapshot. */
   public static final int MAX_INLINE_BYTES = 1024;
 
-  /** Most segments of one snapshot: 512 paths of 100 bytes keep an ack at about 50 KiB. */
+  /** The most segments of one snapshot. With 512 paths of 100 bytes, an ack has about 50 KiB. */
   public static final int MAX_SEGMENTS = 512;
 
   /** Checks ranges, and that the index's own segment is among the segments. */
@@ -53,7 +54,7 @@ public record SnapshotHandle(
     }
   }
 
-  /** The handle of a snapshot that is small enough to travel in the ack. */
+  /** Creates the handle of a snapshot that is small enough to be sent in the ack. */
   public static SnapshotHandle inline(byte[] snapshot, long stateBytes) {
     return new SnapshotHandle(
         Optional.empty(), 0, 0, 0, List.of(), stateBytes, InlineBytes.of(snapshot));
@@ -66,7 +67,7 @@ public record SnapshotHandle(
       hash.add("");
     }
     hash.add(indexOffset).add(indexLength).add(indexCrc32c).add(stateBytes);
-    for (int i = 0; i < segments.size(); i++) { // no iterator: every ack comes by here
+    for (int i = 0; i < segments.size(); i++) { // no iterator, as this runs for every ack
       segments.get(i).addTo(hash);
     }
     inline.addTo(hash.add(segments.size()));

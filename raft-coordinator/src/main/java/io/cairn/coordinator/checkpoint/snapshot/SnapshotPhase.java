@@ -2,11 +2,11 @@ package io.cairn.coordinator.checkpoint.snapshot;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
 
-/** How far one task's part of a checkpoint is. */
+/** How far one task's snapshot for a checkpoint has come. */
 public enum SnapshotPhase implements Coded {
-  /** The task took the barrier. */
+  /** The task has received the barrier. */
   STARTED,
-  /** The snapshot is on the agent's disk, its journal fsynced. */
+  /** The snapshot is on the agent's disk, and its journal entry is durable. */
   LOCAL,
   /** The snapshot is durable in the blob store. */
   ACKED

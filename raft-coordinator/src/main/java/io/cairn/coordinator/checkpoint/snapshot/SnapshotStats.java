@@ -4,15 +4,18 @@ import io.cairn.coordinator.checkpoint.value.Field;
 import java.util.Arrays;
 
 /**
- * What was measured of a task's snapshot; of a checkpoint, of all of them. A new figure is added
- * here, to the message {@code SnapshotStats} of job.proto, and where agents measure it.
+ * The metrics of one task's snapshot, or the combined metrics of a whole checkpoint. For a
+ * checkpoint, the three durations are maxima and the other values are sums.
  *
- * @param alignMillis from the first barrier to the last; of a checkpoint, the longest
- * @param localMillis of the local snapshot, on the task's thread; of a checkpoint, the longest
- * @param uploadMillis of the upload; of a checkpoint, the longest
- * @param uploadedBytes bytes that went to the blob store
- * @param overtakenBytes bytes of records that barriers have overtaken; not hashed
- * @param costMicros by which it held the job up, as far as that can be told; not hashed
+ * <p>A new metric must be added here, to the message {@code SnapshotStats} in job.proto, and to the
+ * agent's code that measures it.
+ *
+ * @param alignMillis the time from the first barrier to the last
+ * @param localMillis the duration of the local snapshot on the task's thread
+ * @param uploadMillis the duration of the upload
+ * @param uploadedBytes the bytes that were written to the blob store
+ * @param overtakenBytes the size of the in-flight records in an unaligned checkpoint; not hashed
+ * @param costMicros the estimated time that the snapshot cost the job; not hashed
  */
 public record SnapshotStats(
     @Field(1) long alignMillis,
@@ -21,13 +24,16 @@ public record SnapshotStats(
     @Field(4) long uploadedBytes,
     @Field(value = 5, level = 4) long overtakenBytes,
     @Field(value = 6, level = 5, ignorable = true) long costMicros) {
-  /** How many figures there are. */
+  /** The number of metrics. */
   public static final int COUNT = SnapshotStats.class.getRecordComponents().length;
 
-  /** So many are times that tasks spend side by side. */
+  /**
+   * The number of leading metrics that are durations. They are combined by their maximum, because
+   * tasks run in parallel.
+   */
   private static final int TIMES = 3;
 
-  /** Nothing measured. */
+  /** The value in which all metrics are 0. */
   public static final SnapshotStats NONE = of();
 
   /** Raises negative values to 0. */
@@ -40,17 +46,20 @@ public record SnapshotStats(
     costMicros = Math.max(0, costMicros);
   }
 
-  /** Of figures in the order of the components; those that are left out are 0. */
+  /** Creates an instance from values in the order of the components. Missing values are 0. */
   public static SnapshotStats of(long... figures) {
     return StatsArrays.stats(Arrays.copyOf(figures, COUNT));
   }
 
-  /** In the order of the components. */
+  /** Returns the values in the order of the components. */
   public long[] figures() {
     return StatsArrays.figures(this);
   }
 
-  /** With those of other tasks: the longest times, and sums of all else. */
+  /**
+   * Combines these metrics with those of other tasks. It takes the maximum of each duration, and
+   * sums the other values.
+   */
   public SnapshotStats and(SnapshotStats others) {
     long[] all = figures();
     long[] more = others.figures();

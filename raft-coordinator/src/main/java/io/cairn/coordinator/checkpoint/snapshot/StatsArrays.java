@@ -7,8 +7,9 @@ import java.lang.reflect.RecordComponent;
 import java.util.Collections;
 
 /**
- * The components of {@link SnapshotStats} as an array, and back, so that they are listed only
- * there. The handles are constants: the compiler makes plain calls of them.
+ * Converts {@link SnapshotStats} to an array and back by reflection, so that its components are
+ * listed only in the record. The method handles are constants, which the JIT compiler turns into
+ * direct calls.
  */
 final class StatsArrays {
   private static final MethodHandle TO_STATS;

@@ -7,15 +7,15 @@ import io.cairn.coordinator.checkpoint.value.Reserved;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One task's part of a checkpoint.
+ * One task's progress in a checkpoint.
  *
- * @param task dense index
- * @param phase how far it is
- * @param localLogged whether LOCAL was logged, on the way or before the ack
- * @param handle where the snapshot lies; present exactly when ACKED
- * @param stats how it went; {@link SnapshotStats#NONE} before the ack
- * @param sinceWallMillis wall clock when it came into this phase, for display and not hashed; 0
- *     with ACKED
+ * @param task the task's number in the job
+ * @param phase the phase of its snapshot
+ * @param localLogged whether the phase LOCAL was logged at some time before the ack
+ * @param handle the location of the snapshot; present if and only if the phase is ACKED
+ * @param stats the snapshot's metrics, or {@link SnapshotStats#NONE} before the ack
+ * @param sinceWallMillis when the task entered this phase, or 0 for ACKED; only displayed, and not
+ *     hashed
  */
 @Field(8)
 @Reserved("6 to 39")
@@ -27,7 +27,10 @@ public record TaskProgress(
     @Field(5) SnapshotStats stats,
     @Field(40) long sinceWallMillis)
     implements Hashed {
-  /** Only ever copied. Every replica hashes a row for every ack. */
+  /**
+   * The common prefix of all hashes, which must only be copied. It saves time, because every
+   * replica hashes a row for every ack.
+   */
   private static final Hash64 KIND = Hash64.of("progress");
 
   /** Checks that a handle is there exactly when ACKED. */
@@ -37,7 +40,7 @@ public record TaskProgress(
     }
   }
 
-  /** As above, without the time. */
+  /** Creates a row without the time of its phase. */
   public TaskProgress(
       int task,
       SnapshotPhase phase,
@@ -47,7 +50,7 @@ public record TaskProgress(
     this(task, phase, localLogged, handle, stats, 0);
   }
 
-  /** Whether the snapshot is durable in the blob store. */
+  /** Returns whether the snapshot is durable in the blob store. */
   public boolean isAcked() {
     return phase == SnapshotPhase.ACKED;
   }

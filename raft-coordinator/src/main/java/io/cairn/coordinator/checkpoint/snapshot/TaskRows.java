@@ -7,10 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of a checkpoint's tasks, by task, with the sum of their hashes. What came at once lies
- * together in {@link RowColumns}, which every later version shares. Tasks are dense, so where a
- * task's row lies is kept in chunks: a change copies one chunk and the list of chunks, and many
- * changes at once ({@link Edit}) copy each only once. Immutable.
+ * The rows of a checkpoint's tasks by task number, with the sum of their hashes. This class is
+ * immutable.
+ *
+ * <p>Rows that were added together are stored in one {@link RowColumns}, which all later versions
+ * share. The index from tasks to rows is divided into chunks. A change copies one chunk and the
+ * list of chunks, and an {@link Edit} with many changes copies each chunk only once.
  */
 public final class TaskRows {
   private static final int CHUNK = 64;
@@ -20,7 +22,7 @@ public final class TaskRows {
   private final int size;
   private final long sum;
 
-  /** Where the rows of neighbouring tasks lie. */
+  /** The positions of the rows of consecutive tasks. */
   private static final class Chunk {
     private final @Nullable RowColumns[] columns;
     private final int[] places;
@@ -60,38 +62,38 @@ public final class TaskRows {
     this.sum = sum;
   }
 
-  /** No rows. */
+  /** Returns the instance without rows. */
   public static TaskRows empty() {
     return EMPTY;
   }
 
-  /** The task's row; null when it has none. */
+  /** Returns the task's row, or null if it has none. */
   public @Nullable TaskProgress get(int task) {
     return at(chunks, task);
   }
 
-  /** Whether the task has acknowledged, without making its row. */
+  /** Returns whether the task has acknowledged, without creating an object for its row. */
   public boolean isAcked(int task) {
     Chunk chunk = chunkOf(chunks, task);
     return chunk != null && chunk.isAcked(task);
   }
 
-  /** Whether the task has a row. */
+  /** Returns whether the task has a row. */
   public boolean contains(int task) {
     return get(task) != null;
   }
 
-  /** Number of rows. */
+  /** Returns the number of rows. */
   public int size() {
     return size;
   }
 
-  /** Sum of the rows' hashes. */
+  /** Returns the sum of the rows' hashes. */
   public long sum() {
     return sum;
   }
 
-  /** The rows in the order of their tasks. */
+  /** Returns the rows in task order. */
   public List<TaskProgress> values() {
     List<TaskProgress> all = new ArrayList<>(size);
     for (int task = 0; task < chunks.length * CHUNK; task++) {
@@ -103,7 +105,10 @@ public final class TaskRows {
     return all;
   }
 
-  /** The handles of those that have acknowledged, in their order, without making their rows. */
+  /**
+   * Returns the handles of the tasks that have acknowledged, in task order, without creating
+   * objects for their rows.
+   */
   public List<SnapshotHandle> handles() {
     List<SnapshotHandle> all = new ArrayList<>(size);
     for (Chunk chunk : chunks) {
@@ -118,19 +123,21 @@ public final class TaskRows {
     return all;
   }
 
-  /** These rows with one more, or with another in its place. */
+  /** Returns a copy with this row, which replaces any earlier row of its task. */
   public TaskRows plus(TaskProgress row) {
     Edit edit = edit(1);
     edit.put(row);
     return edit.done();
   }
 
-  /** Begins several changes, about so many. */
+  /** Begins a batch of about {@code expected} changes. */
   public Edit edit(int expected) {
     return new Edit(this, expected);
   }
 
-  /** Changes on their way to the next version; of the method that began them. */
+  /**
+   * A batch of changes that leads to the next version. Only the method that began it may use it.
+   */
   public static final class Edit {
     private final RowColumns fresh;
     private Chunk[] chunks;
@@ -147,12 +154,12 @@ public final class TaskRows {
       this.sum = from.sum;
     }
 
-    /** As it is now. */
+    /** Returns the task's row, including the changes so far. */
     public @Nullable TaskProgress get(int task) {
       return at(chunks, task);
     }
 
-    /** Sets a task's row; the task is one that a graph can have. */
+    /** Sets a task's row. The task's number must be below {@link JobGraph#MAX_TASKS}. */
     public void put(TaskProgress row) {
       if (done) {
         throw new IllegalStateException("the rows are made already");
@@ -170,7 +177,7 @@ public final class TaskRows {
       }
     }
 
-    /** The next version; ends the changes. */
+    /** Ends the batch and returns the next version. */
     public TaskRows done() {
       done = true;
       fresh.trim();

@@ -1,6 +1,6 @@
 /**
- * What a task has in a checkpoint: where its files are, and how it got there. A checkpoint keeps
- * them in rows, as there may be many thousands. Begin with {@link
+ * The snapshots of tasks in a checkpoint: their locations, phases and metrics. A checkpoint stores
+ * them in compact rows, because it may have many thousands of tasks. Begin with {@link
  * io.cairn.coordinator.checkpoint.snapshot.TaskRows}.
  */
 @NullMarked

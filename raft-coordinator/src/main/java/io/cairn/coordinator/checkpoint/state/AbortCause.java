@@ -7,21 +7,21 @@ import io.cairn.coordinator.checkpoint.value.Text;
 /**
  * Why a checkpoint was aborted.
  *
- * @param reason for programs
- * @param detail for people, at most 512 bytes; may be empty
- * @param task that caused it: it declined, failed, or was the first whose ack was missing; {@link
- *     #NO_TASK}: none did, or several together
- * @param who asked for it, as they called themselves; empty unless it was a person
+ * @param reason the reason, for programs
+ * @param detail an explanation for people, of at most 512 bytes; it may be empty
+ * @param task the task that declined, that failed, or whose ack was the first one missing; {@link
+ *     #NO_TASK} if no single task caused the abort
+ * @param who the user who aborted the checkpoint; empty if no user did
  */
 public record AbortCause(
     @Field(12) AbortReason reason,
     @Field(13) String detail,
     @Field(value = 22, absent = AbortCause.NO_TASK) int task,
     @Field(23) String who) {
-  /** No single task caused it. */
+  /** Means that no single task caused the abort. */
   public static final int NO_TASK = -1;
 
-  /** Cuts the detail. */
+  /** Shortens the detail to its limit. */
   public AbortCause {
     detail = Text.reason(detail);
   }
@@ -38,14 +38,14 @@ public record AbortCause(
     return new AbortCause(reason, now, task, who);
   }
 
-  /** Whether a task caused it. */
+  /** Returns whether a single task caused the abort. */
   public boolean hasTask() {
     return task != NO_TASK;
   }
 
   /**
-   * Adds nothing for what is not there. A task that declined or failed is in the detail by its
-   * name, and so in the hash.
+   * Adds the fields that are set to a hash. A task that declined or failed is not added here,
+   * because its name is in the detail, which is hashed.
    */
   void addTo(Hash64 hash) {
     if (reason == AbortReason.TIMEOUT && hasTask()) {

@@ -5,27 +5,30 @@ import io.cairn.coordinator.checkpoint.value.Field;
 
 /** Why a checkpoint was aborted. */
 public enum AbortReason implements Coded {
-  /** The policy's budget was used up. */
+  /** The checkpoint did not complete within its timeout. */
   TIMEOUT,
-  /** A task could not take it. */
+  /** A task could not take its snapshot. */
   DECLINED,
-  /** A newer attempt began. */
+  /** A newer attempt of the job started. */
   NEWER_ATTEMPT,
   /** A newer checkpoint completed. */
   NEWER_COMPLETION,
-  /** Its metadata could not be written in time. */
+  /** The checkpoint's metadata could not be written in time. */
   METADATA_FAILED,
-  /** A task failed or its agent was lost before all acks were in. */
+  /** A task failed or its agent was lost before all acks had arrived. */
   TASK_LOST,
   /** The job ended. */
   JOB_ENDED,
-  /** A person asked for it. */
+  /** A user aborted the checkpoint. */
   PERSON,
-  /** Files that it refers to are gone from the blob store. */
+  /** Files that the checkpoint refers to are missing from the blob store. */
   @Field(level = 5)
   FILES_GONE;
 
-  /** Whether the checkpoint failed of itself: it counts against what the policy tolerates. */
+  /**
+   * Returns whether this reason counts against the number of failed checkpoints that the policy
+   * tolerates.
+   */
   public boolean isFailure() {
     return this == TIMEOUT || this == DECLINED || this == METADATA_FAILED;
   }

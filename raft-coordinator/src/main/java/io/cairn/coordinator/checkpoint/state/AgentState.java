@@ -10,18 +10,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest run of an agent.
+ * The newest incarnation of an agent.
  *
- * @param id configured name
- * @param incarnation granted at registration
- * @param status REGISTERED or LOST; {@link #shownStatus} says whether it drains besides
- * @param nonce of the process that registered
- * @param dataHost where other agents reach its channels
- * @param dataPort 1 to 65,535
- * @param slots how many tasks it hosts at most
- * @param fencedNonces of the last runs that were replaced, newest last, at most {@link #MAX_FENCED}
- * @param drain who wants it to have no tasks; null: nobody
- * @param sinceWallMillis wall clock when this run came into its status, for display and not hashed
+ * @param id the agent's configured name
+ * @param incarnation the number that this process got when it registered
+ * @param status REGISTERED or LOST; {@link #shownStatus} also tells whether the agent is draining
+ * @param nonce the random value that identifies the process
+ * @param dataHost the host at which other agents reach its channels
+ * @param dataPort the port of its channels, from 1 to 65,535
+ * @param slots the number of operator chains that it can run; below format level 8, the number of
+ *     tasks
+ * @param fencedNonces the nonces of the last {@link #MAX_FENCED} replaced processes, with the
+ *     newest last
+ * @param drain the request to drain the agent, or null if there is none
+ * @param sinceWallMillis when this incarnation got its status; it is only displayed, and is not
+ *     hashed
  */
 @Editable
 @Field(2)
@@ -37,7 +40,10 @@ public record AgentState(
     @Field({9, 10}) @Nullable Drain drain,
     @Field(11) long sinceWallMillis)
     implements Hashed, AgentStateEdit.With {
-  /** How many replaced processes are remembered: so many could run by mistake under one id. */
+  /**
+   * The number of replaced processes that are remembered. That many could run under one id by
+   * mistake.
+   */
   public static final int MAX_FENCED = 8;
 
   /** Copies the list. */
@@ -45,17 +51,20 @@ public record AgentState(
     fencedNonces = List.copyOf(fencedNonces);
   }
 
-  /** Whether it is REGISTERED under this incarnation: it may get tasks. */
+  /** Returns whether the agent has this incarnation and may get new tasks. */
   public boolean isRegisteredAs(Incarnation number) {
     return mayHostMore() && incarnation.equals(number);
   }
 
-  /** Whether it is here, and nobody wants it to be drained. */
+  /** Returns whether the agent is registered and is not draining. */
   public boolean mayHostMore() {
     return status == AgentStatus.REGISTERED && drain == null;
   }
 
-  /** DRAINING when it is here, and somebody wants it to have no tasks. */
+  /**
+   * Returns the status that users see, which is DRAINING for a registered agent that is being
+   * drained.
+   */
   public AgentStatus shownStatus() {
     return status == AgentStatus.REGISTERED && drain != null ? AgentStatus.DRAINING : status;
   }

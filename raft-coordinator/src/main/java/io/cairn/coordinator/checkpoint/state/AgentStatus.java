@@ -2,16 +2,21 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
 
-/** Where an agent stands; see docs/state-machines.md. */
+/** The status of an agent. See docs/state-machines.md. */
 public enum AgentStatus implements Coded {
-  /** Has an incarnation and may host tasks. */
+  /** The agent has an incarnation and may run tasks. */
   REGISTERED,
-  /** Its lease ran out. */
+  /** The agent's lease has expired. */
   LOST,
-  /** Here, and a person wants it to have no tasks; derived from REGISTERED and its drain. */
+  /** The agent is registered, and a user is draining it. This status is derived and not stored. */
   DRAINING,
-  /** Back under a new incarnation to finish uploads. Not entered yet. */
+  /**
+   * The agent is back under a new incarnation to finish its uploads. This status is not used yet.
+   */
   RETURNED,
-  /** Replaced by a newer incarnation; never the newest one, hence derived. */
+  /**
+   * A newer incarnation has replaced this one. This status is derived, because only the newest
+   * incarnation is stored.
+   */
   FENCED
 }

@@ -21,19 +21,21 @@ import java.util.Set;
 /**
  * The newest attempt of a job.
  *
- * @param number grows per job
- * @param status where it stands
- * @param restoreFrom the checkpoint its tasks restore; NONE: they begin empty
- * @param placement one per task, in task order
- * @param placementHash hash of the placement, computed once
- * @param tasks what tasks have reported; a task that is absent has not reported yet
+ * @param number the attempt's number, which increases within its job
+ * @param status the attempt's status
+ * @param restoreFrom the checkpoint that its tasks restore, or NONE if the job has no checkpoint of
+ *     its own
+ * @param placement the agent of each task, in task order
+ * @param placementHash the hash of the placement, which is computed once
+ * @param tasks what the tasks have reported; a task that has not reported yet is absent
  * @param running number of tasks that have reported RUNNING or END_OF_INPUT
  * @param sourcesAtEnd number of source tasks that have reported END_OF_INPUT
- * @param finalCompleted the FINAL checkpoint that completed in this attempt; NONE before
- * @param sinksDone number of sink tasks that have confirmed that one
- * @param checkpointFailures checkpoints that failed in a row, counted while the policy has a limit
- * @param parts which of them began when
- * @param relocating whether its sources have been told to stop where they are, for a RELOCATION
+ * @param finalCompleted the FINAL checkpoint that completed in this attempt, or NONE
+ * @param sinksDone the number of sink tasks that have committed that checkpoint
+ * @param checkpointFailures the number of checkpoints that failed in a row; it is counted only
+ *     while the policy has a limit
+ * @param parts the attempt with which each failover region started
+ * @param relocating whether its sources have been told to stop for a RELOCATION checkpoint
  */
 @Editable
 @Field(5)
@@ -53,7 +55,7 @@ public record AttemptState(
     @Field(level = 5) RegionAttempts parts)
     implements Hashed, AttemptStateEdit.With {
 
-  /** A new attempt in DEPLOYING. */
+  /** Creates a new attempt with the status DEPLOYING. */
   public static AttemptState deploying(
       Attempt number, CheckpointId restoreFrom, List<Placement> placement) {
     List<Placement> copy = List.copyOf(placement);
@@ -74,9 +76,9 @@ public record AttemptState(
   }
 
   /**
-   * The next attempt after one of which some parts go on: theirs is what was down.
+   * Returns the next attempt, which restarts only the failover regions that are down.
    *
-   * @param graph the same as before
+   * @param graph the job's graph, which must not have changed
    */
   public AttemptState next(
       Attempt next, CheckpointId restore, List<Placement> places, JobGraph graph) {
@@ -90,7 +92,9 @@ public record AttemptState(
         .done();
   }
 
-  /** It has failed, but only in these parts; the others go on. */
+  /**
+   * Returns this attempt as FAILED, with only these failover regions down. The others keep running.
+   */
   public AttemptState partlyDown(Set<Integer> down, JobGraph graph) {
     FailoverRegions all = new FailoverRegions(graph);
     HashedMap<Integer, AttemptTask> left = tasks;
@@ -115,14 +119,14 @@ public record AttemptState(
     return count;
   }
 
-  /** Whether some parts of it go on though it has failed. */
+  /** Returns whether some failover regions keep running although the attempt has failed. */
   public boolean isPartlyDown() {
     return status == AttemptStatus.FAILED && parts.isAnyDown();
   }
 
   /**
-   * Whether a task runs, or is being deployed, that began with this attempt. {@code graph}: the
-   * job's, which has the task.
+   * Returns whether a task that started with attempt {@code began} is running or being deployed.
+   * The task must exist in {@code graph}.
    */
   public boolean has(Attempt began, int task, JobGraph graph) {
     if (parts.isWhole()) {
@@ -133,7 +137,7 @@ public record AttemptState(
         && (status.isLive() || (isPartlyDown() && !parts.isDown(part)));
   }
 
-  /** Hash of a placement, for {@link #placementHash}. */
+  /** Returns the hash of a placement, for {@link #placementHash}. */
   public static long hashOf(List<Placement> placement) {
     Hash64 hash = Hash64.of("placement");
     for (Placement place : placement) {
@@ -142,12 +146,15 @@ public record AttemptState(
     return hash.add(placement.size()).end();
   }
 
-  /** Whether a task of it is placed on this run of the agent. */
+  /** Returns whether a task is placed on this incarnation of the agent. */
   public boolean uses(AgentId agent, Incarnation incarnation) {
     return placement.contains(new Placement(agent, incarnation));
   }
 
-  /** As a whole: what is over or failed goes on in no part. */
+  /**
+   * Returns a copy with another status for the whole attempt. If that status is not live, no
+   * failover region keeps running.
+   */
   @Override
   public AttemptState withStatus(AttemptStatus to) {
     return with().status(to).parts(to.isLive() ? parts : parts.over()).done();
@@ -168,7 +175,7 @@ public record AttemptState(
         .done();
   }
 
-  /** Adds nothing for what is not there. */
+  /** Returns the hash. Fields that were added in later releases count only if they are set. */
   @Override
   public long stateHash() {
     Hash64 hash = Hash64.of("attempt").add(number.value()).add(status.code());

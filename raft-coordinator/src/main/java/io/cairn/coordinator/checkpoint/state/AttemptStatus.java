@@ -2,18 +2,20 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
 
-/** Where a job's attempt stands; see docs/state-machines.md. */
+/** The status of a job's attempt. See docs/state-machines.md. */
 public enum AttemptStatus implements Coded {
-  /** Placed; not every task has reported RUNNING. */
+  /** The tasks are placed, but not all of them have reported RUNNING. */
   DEPLOYING,
   /** Every task has reported RUNNING. */
   RUNNING,
-  /** A task failed or its agent was lost; to be replaced. */
+  /** A task failed or its agent was lost, so the attempt will be replaced. */
   FAILED,
   /** The job has ended. */
   ENDED;
 
-  /** DEPLOYING or RUNNING: its tasks occupy slots. */
+  /**
+   * Returns whether the status is DEPLOYING or RUNNING, in which the attempt's tasks occupy slots.
+   */
   public boolean isLive() {
     return this == DEPLOYING || this == RUNNING;
   }

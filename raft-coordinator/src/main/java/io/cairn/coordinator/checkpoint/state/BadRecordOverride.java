@@ -6,11 +6,11 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
 import io.cairn.coordinator.checkpoint.value.Text;
 
 /**
- * A person's choice of what one operator does with bad records. It replaces the choice of the job's
- * code from the next attempt on. Coordinators only keep it and pass it to the agents.
+ * A user's choice of what one operator does with bad records. It replaces the choice in the job's
+ * code from the next attempt on. Coordinators only store it and pass it to the agents.
  *
- * @param limit how many bad records in a row the operator may go past
- * @param who made the choice
+ * @param limit how many bad records in a row the operator tolerates
+ * @param who the user who made the choice
  */
 public record BadRecordOverride(
     @Field(1) String operator,
@@ -18,12 +18,12 @@ public record BadRecordOverride(
     @Field(3) long limit,
     @Field(4) String who) {
 
-  /** The limit if the person names none; the job API has the same default. */
+  /** The limit if the user gives none. The job API has the same default. */
   public static final long DEFAULT_LIMIT = 100;
 
   /** What happens to a bad record. */
   public enum Action implements Coded {
-    /** Whatever the job's code says: this takes an earlier override back, and is not kept. */
+    /** The job's code decides. This value removes an earlier override, and is not stored. */
     DEFAULT,
     /** The task fails. */
     FAIL,

@@ -4,46 +4,60 @@ import io.cairn.coordinator.checkpoint.value.Coded;
 
 /** Why a checkpoint was requested. */
 public enum CheckpointKind implements Coded {
-  /** By the policy's interval. */
+  /** The policy's interval has passed. */
   PERIODIC,
-  /** By a person. */
+  /** A user requested the checkpoint. */
   MANUAL,
   /**
-   * The job ends with it, at the end of its input: operators emit what they have left, and FINISHED
-   * means that this is committed. So the end needs no protocol of its own.
+   * The last checkpoint of a job whose input has ended. Operators emit their remaining output at
+   * its barrier, and the job is FINISHED once the sinks have committed it. So the end of a job
+   * needs no separate protocol.
    */
   FINAL,
-  /** By a person, of a job that goes on: kept until a person deletes it, and commits nothing. */
+  /**
+   * A user requested a savepoint of a job that keeps running. It is kept until a user deletes it,
+   * and sinks commit nothing for it.
+   */
   SAVEPOINT,
-  /** A savepoint that the job stops with, in the middle of its input: its sinks commit. */
+  /** A savepoint with which a job stops before the end of its input. Sinks commit up to it. */
   FINAL_SAVEPOINT,
-  /** The sources stop where they are, and the job goes on elsewhere: an agent is drained. */
+  /**
+   * An agent is being drained. The sources stop at the barrier, and the job continues on other
+   * agents.
+   */
   RELOCATION,
-  /** The job goes on from it at another parallelism: sources stop where they are. */
+  /**
+   * The job is being rescaled. The sources stop at the barrier, and the job continues with the new
+   * parallelism.
+   */
   RESCALE;
 
-  /** Whether it is self-contained, named, and kept until a person deletes it. */
+  /**
+   * Returns whether the checkpoint is self-contained, has a name, and is kept until a user deletes
+   * it.
+   */
   public boolean isSavepoint() {
     return this == SAVEPOINT || this == FINAL_SAVEPOINT;
   }
 
-  /** Whether the job ends with it. */
+  /** Returns whether the job ends with this checkpoint. */
   public boolean endsJob() {
     return this == FINAL || this == FINAL_SAVEPOINT;
   }
 
   /**
-   * Whether its barriers may overtake records, which are then a part of the state. A job that ends
-   * or changes its shape goes on from a cut with nothing on its way, and so does whoever begins
-   * from a savepoint.
+   * Returns whether the checkpoint may be unaligned, which makes in-flight records part of its
+   * state. The end of a job, a rescale and a savepoint all need a checkpoint without in-flight
+   * records.
    */
   public boolean mayOvertake() {
     return this == PERIODIC || this == MANUAL || this == RELOCATION;
   }
 
   /**
-   * Whether the job's own progress hangs on it: it becomes a base and a restore point, sinks commit
-   * up to it, its failures count. Of all but SAVEPOINT, which happens beside the others.
+   * Returns whether the job's progress depends on the checkpoint. Such a checkpoint becomes a base
+   * and a restore point, sinks commit up to it, and its failure counts against the policy. This is
+   * true of every kind except SAVEPOINT.
    */
   public boolean isProgress() {
     return this != SAVEPOINT;

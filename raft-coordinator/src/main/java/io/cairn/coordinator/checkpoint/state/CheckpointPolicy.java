@@ -6,17 +6,17 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * When checkpoints are taken, how many are kept, and how often a job is restarted: the values of
- * each {@link Setting} but PAUSED. Immutable; checked when made.
+ * A job's settings for checkpoints and restarts. It holds a value for every {@link Setting} except
+ * PAUSED. This class is immutable, and its constructor checks the values.
  */
 public final class CheckpointPolicy {
-  /** Barriers never overtake. */
+  /** The alignment timeout that turns unaligned checkpoints off. */
   public static final long NEVER = -1;
 
-  /** Any number of failed checkpoints is tolerated. */
+  /** The value that tolerates any number of failed checkpoints. */
   public static final long UNLIMITED = -1;
 
-  /** Below it one checkpoint would follow the other on most machines. */
+  /** The smallest recovery goal. With less, checkpoints would run back to back on most machines. */
   private static final long MIN_RECOVERY_MILLIS = 1_000;
 
   private final long[] values;
@@ -36,14 +36,17 @@ public final class CheckpointPolicy {
     }
   }
 
-  /** The usual for all that is not named. */
+  /** Creates a policy with these values, and with the default for every other setting. */
   public static CheckpointPolicy of(Map<Setting, Long> named) {
     long[] values = Arrays.stream(Setting.values()).mapToLong(Setting::usual).toArray();
     named.forEach((setting, value) -> values[setting.code() - 1] = value);
     return new CheckpointPolicy(values);
   }
 
-  /** One at a time, any number of failures, no jitter, and the usual for the rest. */
+  /**
+   * Creates a policy with the six basic settings. It allows one checkpoint at a time and any number
+   * of failures, and has no jitter.
+   */
   public CheckpointPolicy(
       long intervalMillis,
       long timeoutMillis,
@@ -62,15 +65,15 @@ public final class CheckpointPolicy {
             .values);
   }
 
-  /** The value of a setting; of PAUSED always 0. */
+  /** Returns the value of a setting. For PAUSED it is always 0. */
   public long get(Setting setting) {
     return values[setting.code() - 1];
   }
 
   /**
-   * With another value.
+   * Returns a copy with another value for one setting.
    *
-   * @throws IllegalArgumentException when it is out of range
+   * @throws IllegalArgumentException if the value is out of range
    */
   public CheckpointPolicy with(Setting setting, long value) {
     Map<Setting, Long> all = all();
@@ -78,7 +81,7 @@ public final class CheckpointPolicy {
     return of(all);
   }
 
-  /** All values, in the order of the settings. */
+  /** Returns all values, in the order of the settings. */
   public Map<Setting, Long> all() {
     Map<Setting, Long> all = new EnumMap<>(Setting.class);
     for (Setting setting : Setting.values()) {
@@ -87,22 +90,31 @@ public final class CheckpointPolicy {
     return all;
   }
 
-  /** Whether it is given what checkpoints are to achieve; then that decides on the interval. */
+  /**
+   * Returns whether a recovery goal or an overhead goal is set. If so, the goals determine the
+   * interval.
+   */
   public boolean hasGoal() {
     return get(Setting.RECOVERY_GOAL_MILLIS) > 0 || get(Setting.OVERHEAD_PERCENT) > 0;
   }
 
-  /** Whether periodic checkpoints are wanted. */
+  /** Returns whether the policy asks for periodic checkpoints. */
   boolean isPeriodic() {
     return get(Setting.INTERVAL_MILLIS) > 0 || hasGoal();
   }
 
-  /** How many may be in progress at most when a periodic one begins, that one included. */
+  /**
+   * Returns how many checkpoints may be in progress once a periodic one has started, including that
+   * one.
+   */
   public int concurrency() {
     return get(Setting.MIN_PAUSE_MILLIS) > 0 ? 1 : (int) get(Setting.MAX_CONCURRENT);
   }
 
-  /** The first six always; of the others only what is not the usual, in the groups they came in. */
+  /**
+   * Adds the policy to a hash. The first six settings are always added. Later ones are added only
+   * if they differ from their defaults, in the groups in which they were introduced.
+   */
   void addTo(Hash64 hash) {
     for (int i = 0; i < Setting.RESTART_DELAY_MILLIS.code(); i++) {
       hash.add(values[i]);

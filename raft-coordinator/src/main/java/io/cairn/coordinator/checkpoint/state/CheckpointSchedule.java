@@ -11,16 +11,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * By which settings a job's checkpoints are taken now. At first those of its specification; a
- * {@code Event.SettingsChanged} changes them.
+ * The checkpoint settings that are in force for a job. They start as those of the job's
+ * specification, and an {@code Event.SettingsChanged} changes them.
  *
- * <p>They are not in the specification, because a checkpoint's metadata holds that one, and every
- * leader must write the same metadata, also when settings change in between.
+ * <p>They are kept apart from the specification, because a checkpoint's metadata contains the
+ * specification. Every leader must write the same metadata, even if the settings change in between.
  *
- * @param policy in force
- * @param paused whether a person has paused the periodic checkpoints
- * @param notBeforeElapsedMillis the next periodic one is not due before this elapsed time of the
- *     cluster; 0: no jitter
+ * @param policy the policy in force
+ * @param paused whether a user has paused the periodic checkpoints
+ * @param notBeforeElapsedMillis the cluster's elapsed time before which no periodic checkpoint is
+ *     due, or 0 without jitter
  */
 public record CheckpointSchedule(
     @Field(14) CheckpointPolicy policy,
@@ -28,20 +28,20 @@ public record CheckpointSchedule(
     @Field(16) long notBeforeElapsedMillis) {
   /** Whether periodic checkpoints are taken. */
   public enum Mode {
-    /** They are. */
+    /** Periodic checkpoints are taken. */
     ON,
     /** The interval is 0, and there is no goal. */
     OFF,
-    /** A person has paused them. */
+    /** A user has paused the periodic checkpoints. */
     PAUSED
   }
 
-  /** Of a new job. */
+  /** Creates the schedule of a new job. */
   public static CheckpointSchedule of(CheckpointPolicy policy) {
     return new CheckpointSchedule(policy, false, 0);
   }
 
-  /** Whether periodic checkpoints are taken, and why not. */
+  /** Returns whether periodic checkpoints are taken and, if not, why. */
   public Mode mode() {
     if (paused) {
       return Mode.PAUSED;
@@ -49,14 +49,14 @@ public record CheckpointSchedule(
     return policy.isPeriodic() ? Mode.ON : Mode.OFF;
   }
 
-  /** The value of every setting. */
+  /** Returns the value of every setting. */
   public SortedMap<Setting, Long> settings() {
     SortedMap<Setting, Long> all = new TreeMap<>(policy.all());
     all.put(Setting.PAUSED, paused ? 1L : 0L);
     return all;
   }
 
-  /** The settings of a policy that are not those of one that says nothing about them. */
+  /** Returns the settings of a policy that differ from their defaults. */
   public static Set<Setting> unusual(CheckpointPolicy policy) {
     Set<Setting> unusual = EnumSet.allOf(Setting.class);
     unusual.removeIf(setting -> policy.get(setting) == setting.usual());
@@ -64,7 +64,7 @@ public record CheckpointSchedule(
   }
 
   /**
-   * With some settings changed.
+   * Returns a copy with some settings changed.
    *
    * @throws IllegalArgumentException when a value is out of range
    */
@@ -77,9 +77,11 @@ public record CheckpointSchedule(
   }
 
   /**
-   * Periodic checkpoints begin now: the first waits for a part of the jitter that depends on the
-   * job and its attempt alone, so that jobs which begin together do not checkpoint in step, and
-   * every replica waits for the same one. A goal for recovery counts from the job's first moment.
+   * Returns the schedule for periodic checkpoints that start now. The first one is delayed by a
+   * fraction of the jitter, so that jobs which start together do not take their checkpoints at the
+   * same time. The fraction depends only on the job and its attempt, so every replica computes the
+   * same delay. A recovery goal shortens the jitter, because the goal applies from the start of the
+   * job.
    */
   public CheckpointSchedule begun(long elapsedMillis, JobId job, Attempt attempt) {
     long goal = policy.get(Setting.RECOVERY_GOAL_MILLIS);

@@ -16,26 +16,30 @@ import io.cairn.coordinator.checkpoint.value.Reserved;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One checkpoint, from its request until its history row is dropped.
+ * One checkpoint, from its request until it is dropped from the history.
  *
- * @param id within the job
+ * @param id the checkpoint's id within its job
  * @param kind why it was requested
  * @param attempt the attempt that takes it
- * @param base the COMPLETED checkpoint its increments build on, pinned while it is unfinished
- * @param requestedElapsedMillis cluster's elapsed time at the request: its budget counts from here
+ * @param base the completed checkpoint whose files it may reuse; the base's files are kept while
+ *     this checkpoint is unfinished
+ * @param requestedElapsedMillis the cluster's elapsed time at the request, from which the timeout
+ *     counts
  * @param requestedWallMillis wall clock at the request, for display
  * @param taskCount number of tasks of the job
  * @param floors counters of the cluster at the request
- * @param status where it stands
- * @param endedElapsedMillis when it was COMPLETED or ABORTED; 0 before
- * @param cause why it was ABORTED, kept when DISCARDED
- * @param tally counts and sums over the tasks, kept when the rows are dropped
- * @param tasks a row per task that has reported; dropped with age once it is history
- * @param segments which its acks name; held from deletion while it is unfinished, COMPLETED or
- *     pinned. Empty for a savepoint: its directory lives and dies as a whole
- * @param metadata length and checksum, when COMPLETED once
- * @param savepoint its name and who asked, when it is a savepoint; else null
- * @param salvage why it outlived its attempt, when it did; else empty
+ * @param status the checkpoint's status
+ * @param endedElapsedMillis the elapsed time at which it was completed or aborted, or 0 before that
+ * @param cause why it was aborted, or null; the cause stays when the status becomes DISCARDED
+ * @param tally counts and sums over the tasks, which stay when the rows are dropped
+ * @param tasks one row for each task that has reported; old checkpoints in the history lose their
+ *     rows
+ * @param segments the segments that its acks name. They are protected from deletion while it is
+ *     unfinished, completed, or the base of an unfinished checkpoint. The set is empty for a
+ *     savepoint, whose directory is deleted as a whole
+ * @param metadata the length and checksum of its metadata file, once it has completed
+ * @param savepoint the name and the requesting user of a savepoint, or null for other checkpoints
+ * @param salvage why its attempt ended before it did; empty if that did not happen
  */
 @Editable
 @Field(7)
@@ -60,43 +64,49 @@ public record CheckpointState(
     @Field(27) String salvage)
     implements Hashed, CheckpointStateEdit.With {
 
-  /** Elapsed time of the cluster at which an unfinished one may be aborted for TIMEOUT. */
+  /** Returns the cluster's elapsed time at which the checkpoint times out. */
   public long deadlineElapsedMillis(CheckpointPolicy policy) {
     long deadline = requestedElapsedMillis + policy.get(Setting.TIMEOUT_MILLIS);
     return deadline < 0 ? Long.MAX_VALUE : deadline;
   }
 
-  /** What it is for people: an ABORTED one stays one when its files are gone. */
+  /**
+   * Returns the status that users see. An aborted checkpoint is still shown as ABORTED after its
+   * files are deleted.
+   */
   public CheckpointStatus shownStatus() {
     return cause == null ? status : CheckpointStatus.ABORTED;
   }
 
-  /** Why it was ABORTED, for programs; null when it was not. */
+  /** Returns why the checkpoint was aborted, or null if it was not. */
   public @Nullable AbortReason abort() {
     return cause == null ? null : cause.reason();
   }
 
-  /** More about the abort; empty when there is none. */
+  /** Returns the explanation of the abort, or an empty string if there is none. */
   public String detail() {
     return cause == null ? "" : cause.detail();
   }
 
-  /** Number of acks. */
+  /** Returns the number of acks. */
   public int acks() {
     return tally.acks();
   }
 
-  /** Whether the task has acknowledged. */
+  /** Returns whether the task has acknowledged. */
   public boolean isAcked(int task) {
     return tasks.isAcked(task);
   }
 
-  /** Milliseconds from the request to the end, by the cluster's elapsed time; 0 when unfinished. */
+  /**
+   * Returns the elapsed milliseconds from the request to the end, or 0 if the checkpoint is
+   * unfinished.
+   */
   public long durationMillis() {
     return endedElapsedMillis == 0 ? 0 : endedElapsedMillis - requestedElapsedMillis;
   }
 
-  /** Whether it was COMPLETED once. */
+  /** Returns whether the checkpoint was ever completed. */
   public boolean wasCompleted() {
     return metadata.length() > 0;
   }

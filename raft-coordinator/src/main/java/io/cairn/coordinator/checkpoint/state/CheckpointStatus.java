@@ -2,29 +2,29 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
 
-/** Where a checkpoint stands; see docs/state-machines.md. */
+/** The status of a checkpoint. See docs/state-machines.md. */
 public enum CheckpointStatus implements Coded {
-  /** Requested; no task has reported yet. */
+  /** The checkpoint is requested, and no task has reported yet. */
   REQUESTING,
   /** At least one task has reported. */
   EXECUTING,
-  /** Every task has acknowledged; the metadata is being written. */
+  /** Every task has acknowledged, and the metadata is being written. */
   COMMITTING,
-  /** Decided and restorable. */
+  /** The checkpoint is complete and can be restored. */
   COMPLETED,
-  /** Decided against, with a reason. */
+  /** The checkpoint was given up, and has a reason. */
   ABORTED,
-  /** Was COMPLETED; newer ones are retained instead. */
+  /** The checkpoint was complete, but newer ones are now retained instead. */
   SUBSUMED,
-  /** Its metadata is gone from the blob store. */
+  /** The checkpoint's metadata has been deleted from the blob store. */
   DISCARDED;
 
-  /** REQUESTING, EXECUTING or COMMITTING: not decided yet. */
+  /** Returns whether the checkpoint is neither completed nor aborted yet. */
   public boolean isUnfinished() {
     return this == REQUESTING || this == EXECUTING || this == COMMITTING;
   }
 
-  /** REQUESTING or EXECUTING: acks are wanted. */
+  /** Returns whether the checkpoint is still waiting for acks. */
   public boolean wantsAcks() {
     return this == REQUESTING || this == EXECUTING;
   }

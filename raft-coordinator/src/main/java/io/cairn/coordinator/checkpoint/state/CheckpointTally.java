@@ -7,11 +7,11 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
 /**
  * Counts and sums over a checkpoint's tasks.
  *
- * @param reported tasks that have reported anything
- * @param local tasks whose LOCAL was logged
- * @param acks tasks that have acknowledged
- * @param stateBytes sum over the acks
- * @param stats over the acks; of it only {@code uploadedBytes} is hashed
+ * @param reported the number of tasks that have reported anything
+ * @param local the number of tasks whose phase LOCAL was logged
+ * @param acks the number of tasks that have acknowledged
+ * @param stateBytes the total state size in the acks
+ * @param stats the combined metrics of the acks; only {@code uploadedBytes} is hashed
  */
 public record CheckpointTally(
     @Field(14) int reported,
@@ -19,7 +19,7 @@ public record CheckpointTally(
     @Field(16) int acks,
     @Field(18) long stateBytes,
     @Field({40, 41, 42, 17, 43}) SnapshotStats stats) {
-  /** Nothing reported. */
+  /** The tally before any task has reported. */
   public static final CheckpointTally ZERO = new CheckpointTally(0, 0, 0, 0, SnapshotStats.NONE);
 
   public CheckpointTally plusReported() {
@@ -31,12 +31,12 @@ public record CheckpointTally(
   }
 
   /**
-   * Many acks at once.
+   * Returns the tally with several acks added.
    *
-   * @param newly of their tasks, how many had not reported anything before
-   * @param count of the acks
-   * @param state sum over them
-   * @param measured over them
+   * @param newly how many of their tasks had not reported anything before
+   * @param count the number of acks
+   * @param state their total state size
+   * @param measured their combined metrics
    */
   public CheckpointTally plusAcks(int newly, int count, long state, SnapshotStats measured) {
     return new CheckpointTally(

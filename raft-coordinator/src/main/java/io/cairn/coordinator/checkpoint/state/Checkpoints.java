@@ -6,24 +6,24 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The checkpoints of a job by id: unfinished, retained and history. History is nearly all of them,
- * and nothing happens to it any more; what is live is found without walking through it. Immutable;
- * O(log n) per change.
+ * The checkpoints of a job by id. Nearly all of them are DISCARDED and never change again, so the
+ * others have their own index and can be found without a scan. This class is immutable, and a
+ * change takes O(log n).
  *
- * @param all every one
- * @param live those that are not DISCARDED
+ * @param all every checkpoint
+ * @param live the checkpoints that are not DISCARDED
  */
 public record Checkpoints(
     HashedMap<CheckpointId, CheckpointState> all, TreePMap<CheckpointId, CheckpointState> live) {
-  /** None. */
+  /** The empty collection. */
   public static final Checkpoints EMPTY = new Checkpoints(HashedMap.empty(), TreePMap.empty());
 
-  /** The one with this id, or null. */
+  /** Returns the checkpoint with this id, or null if there is none. */
   public @Nullable CheckpointState get(CheckpointId id) {
     return all.get(id);
   }
 
-  /** With this one, in the place of what had its id. */
+  /** Returns a copy with this checkpoint, which replaces any with the same id. */
   public Checkpoints plus(CheckpointState checkpoint) {
     CheckpointId id = checkpoint.id();
     return new Checkpoints(
@@ -33,37 +33,37 @@ public record Checkpoints(
             : live.plus(id, checkpoint));
   }
 
-  /** Without the one that has this id. */
+  /** Returns a copy without the checkpoint that has this id. */
   public Checkpoints minus(CheckpointId id) {
     return new Checkpoints(all.minus(id), live.minus(id));
   }
 
-  /** Number of all. */
+  /** Returns the number of checkpoints. */
   public int size() {
     return all.size();
   }
 
-  /** Whether there is one with this id. */
+  /** Returns whether there is a checkpoint with this id. */
   public boolean contains(CheckpointId id) {
     return all.contains(id);
   }
 
-  /** All, ascending. */
+  /** Returns all checkpoints, oldest first. */
   public Iterable<CheckpointState> values() {
     return all.values();
   }
 
-  /** All, the newest first. */
+  /** Returns all checkpoints, newest first. */
   public Iterable<CheckpointState> descendingValues() {
     return all.descendingValues();
   }
 
-  /** Those with a greater id, ascending. */
+  /** Returns the checkpoints with a greater id, oldest first. */
   public Iterable<CheckpointState> since(CheckpointId id) {
     return all.entries().tailMap(id, false).values();
   }
 
-  /** Sum of the hashes of all. */
+  /** Returns the sum of the hashes of all checkpoints. */
   public long sum() {
     return all.sum();
   }

@@ -12,20 +12,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that survives a coordinator. Immutable, for any thread.
+ * The whole replicated state, which is everything that survives the loss of a coordinator. This
+ * class is immutable.
  *
- * @param clusterId empty before Bootstrap
- * @param elapsedMillis time the leaders have measured; stands still without a leader. Budgets count
- *     in it.
- * @param wallMillis newest wall clock seen, for display; never runs backwards
- * @param lastJob newest job id allocated; 0: none
- * @param lastIncarnation newest incarnation granted; 0: none
- * @param agents by id, the newest run of each
- * @param jobs by id, ended ones included
- * @param requests the last requests of people with their outcomes
- * @param history which terminal checkpoints go first when history is full; derived from the jobs
- * @param settings the last changes of jobs' settings
- * @param members the coordinators, as far as they were described at run time
+ * @param clusterId the cluster's id; empty before the event Bootstrap
+ * @param elapsedMillis the monotonic time that the leaders have measured. It stands still while
+ *     there is no leader, and all timeouts use it
+ * @param wallMillis the newest wall-clock time in the log, for display; it never runs backwards
+ * @param lastJob the newest job id that was allocated, or 0
+ * @param lastIncarnation the newest incarnation that was granted, or 0
+ * @param agents the newest incarnation of each agent
+ * @param jobs all jobs, including those that have ended
+ * @param requests the most recent requests of users, with their outcomes
+ * @param history the order in which ended checkpoints are forgotten; it is derived from the jobs
+ * @param settings the most recent changes of job settings
+ * @param members the coordinators that the log describes, and the cluster's format level
  */
 @Editable
 public record ClusterState(
@@ -42,7 +43,7 @@ public record ClusterState(
     MemberDirectory members)
     implements Hashed, ClusterStateEdit.With {
 
-  /** Before the first event. */
+  /** Returns the state before the first event. */
   public static ClusterState empty() {
     return new ClusterState(
         "",
@@ -58,17 +59,20 @@ public record ClusterState(
         MemberDirectory.EMPTY);
   }
 
-  /** The job, or null. */
+  /** Returns the job with this id, or null if there is none. */
   public @Nullable JobState job(JobId id) {
     return jobs.get(id);
   }
 
-  /** The job, which the caller knows to be there. */
+  /** Returns the job with this id, which must exist. */
   public JobState existing(JobId id) {
     return Objects.requireNonNull(jobs.get(id));
   }
 
-  /** The job of this name: one that has not ended, else the newest; null when there is none. */
+  /**
+   * Returns the job with this name that has not ended, or else the newest job with the name, or
+   * null if there is none.
+   */
   public @Nullable JobState jobNamed(String name) {
     JobState newest = null;
     for (JobState job : jobs.values()) {
@@ -82,17 +86,19 @@ public record ClusterState(
     return newest;
   }
 
-  /** The newest run of the agent, or null. */
+  /** Returns the newest incarnation of the agent, or null if there is none. */
   public @Nullable AgentState agent(AgentId id) {
     return agents.get(id);
   }
 
-  /** Whether Bootstrap was applied. */
+  /** Returns whether the event Bootstrap has been applied. */
   public boolean isBootstrapped() {
     return !clusterId.isEmpty();
   }
 
-  /** Raises the counters to those of another cluster, whose ids are not to be given again. */
+  /**
+   * Raises the id counters to those of another cluster, so that its ids are not allocated again.
+   */
   public ClusterState withFloors(CounterFloors floors) {
     return with()
         .lastJob(Math.max(lastJob, floors.job()))
@@ -100,7 +106,10 @@ public record ClusterState(
         .done();
   }
 
-  /** Also notes since when this run of the agent has its status. */
+  /**
+   * Returns a copy with this agent. If the agent's status or incarnation changed, the time is
+   * recorded.
+   */
   public ClusterState withAgent(AgentState agent) {
     AgentState before = agents.get(agent.id());
     long since =
@@ -115,7 +124,7 @@ public record ClusterState(
         .done();
   }
 
-  /** Also notes since when the job has its status. */
+  /** Returns a copy with this job. If the job's status changed, the time is recorded. */
   public ClusterState with(JobState job) {
     JobState before = jobs.get(job.id());
     long since =

@@ -1,14 +1,14 @@
 package io.cairn.coordinator.checkpoint.state;
 
 /**
- * A person wants an agent to have no tasks. It stays so over restarts of the agent until a person
- * takes it back.
+ * A user's request to move all tasks off an agent. It stays in force across restarts of the agent,
+ * until a user withdraws it.
  *
- * @param who as they call themselves; not empty
- * @param wallMillis when, by the clock of the leader that took the request
+ * @param who the user's name, which is not empty
+ * @param wallMillis the time of the request, by the leader's clock
  */
 public record Drain(String who, long wallMillis) {
-  /** Checks that someone wants it. */
+  /** Checks that the user's name is given. */
   public Drain {
     if (who.isEmpty()) {
       throw new IllegalArgumentException("who wants an agent to drain is empty");

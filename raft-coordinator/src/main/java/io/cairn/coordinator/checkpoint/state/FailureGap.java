@@ -1,16 +1,17 @@
 package io.cairn.coordinator.checkpoint.state;
 
 /**
- * How often a job fails. For {@link Pace}, and not hashed.
+ * An estimate of the time between two failures of a job. {@link Pace} uses it. It is not hashed.
  *
- * @param meanMillis between two failures, where the last ones weigh most; 0: there was none
- * @param lastElapsedMillis elapsed time of the cluster at the last one
+ * @param meanMillis the mean time between failures, weighted towards the recent ones; 0 before the
+ *     first failure
+ * @param lastElapsedMillis the cluster's elapsed time at the last failure
  */
 public record FailureGap(long meanMillis, long lastElapsedMillis) {
-  /** No failure yet. */
+  /** The estimate before the first failure. */
   public static final FailureGap NONE = new FailureGap(0, 0);
 
-  /** What is expected of a job that nothing is known of. */
+  /** The assumed time between failures of a job that has not failed yet. */
   static final long FIRST_MILLIS = 24 * 3_600_000L;
 
   private static final int WEIGHT = 4;
@@ -22,7 +23,9 @@ public record FailureGap(long meanMillis, long lastElapsedMillis) {
         Math.max(1, before - before / WEIGHT + gap / WEIGHT), Math.max(0, elapsedMillis));
   }
 
-  /** After how long the next one is to be expected: a long time without one counts too. */
+  /**
+   * Returns the expected time between failures. A long time without a failure raises the estimate.
+   */
   long expectedMillis(long elapsedMillis) {
     long before = meanMillis == 0 ? FIRST_MILLIS : meanMillis;
     return Math.max(before, elapsedMillis - lastElapsedMillis);

@@ -11,17 +11,18 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A checkpoint of another cluster that a job begins from. Its attempts restore that until the job
- * has a completed checkpoint of its own; its files are the other cluster's, and are only read.
+ * A checkpoint of another cluster from which a job starts. The job's attempts restore it until the
+ * job has completed a checkpoint of its own. Its files belong to the other cluster, and are only
+ * read.
  *
- * @param store absolute URI of the root of the blob store that holds it
- * @param directory below that root, which the paths in the handles are relative to
- * @param clusterId of the cluster that took it
- * @param job in that cluster
- * @param checkpoint its id
- * @param attempt that took it
- * @param floors counters of that cluster; none of its ids is given again
- * @param handles one per task, in task order; empty when they are needed no more
+ * @param store the absolute URI of the root of the blob store that holds it
+ * @param directory the directory below that root to which the paths in the handles are relative
+ * @param clusterId the id of the cluster that took it
+ * @param job the job's id in that cluster
+ * @param checkpoint the checkpoint's id
+ * @param attempt the attempt that took it
+ * @param floors the id counters of that cluster, so that none of its ids is allocated again
+ * @param handles one handle per task, in task order; empty once they are no longer needed
  */
 public record ForeignCheckpoint(
     String store,
@@ -32,7 +33,10 @@ public record ForeignCheckpoint(
     Attempt attempt,
     CounterFloors floors,
     List<SnapshotHandle> handles) {
-  /** Ids stay below this: a cluster that gives a thousand in a second does so for 30 years. */
+  /**
+   * The largest accepted id. A cluster that allocates a thousand ids a second needs 30 years to
+   * reach it.
+   */
   static final long MAX_FLOOR = 1_000_000_000_000L;
 
   private static final int MAX_PLACE_LENGTH = 4_096;

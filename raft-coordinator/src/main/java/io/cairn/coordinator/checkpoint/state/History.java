@@ -5,19 +5,21 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import org.pcollections.TreePMap;
 
 /**
- * Terminal checkpoints (SUBSUMED, ABORTED, DISCARDED) of all jobs in the order in which they are
- * forgotten. Derived from the jobs and the format level, so neither hashed nor in snapshots.
+ * The ended checkpoints (SUBSUMED, ABORTED or DISCARDED) of all jobs, in the order in which they
+ * are forgotten. It is derived from the jobs and the format level, so it is neither hashed nor
+ * stored in snapshots.
  *
- * <p>Each job keeps its newest {@link #EACH_JOB} whatever other jobs do; of the others the cluster
- * keeps the newest {@link #MAX_OTHERS}. With {@code SubmitRules.MAX_JOBS} jobs these are 1,000 x 20
- * + 1,000 = 21,000 summaries at most. By the length of its reason, each has 0.4 to 0.8 KB in memory
- * and 0.05 to 0.55 KB in a snapshot: 8 to 17 MB, and 1 to 12 MB.
+ * <p>Each job keeps its newest {@link #EACH_JOB} ended checkpoints, whatever other jobs do. Of all
+ * the rest, the cluster keeps the newest {@link #MAX_OTHERS}. With {@code SubmitRules.MAX_JOBS}
+ * jobs, that makes at most 1,000 x 20 + 1,000 = 21,000 summaries. Depending on the length of its
+ * reason, a summary takes 0.4 to 0.8 KB in memory and 0.05 to 0.55 KB in a snapshot. The totals are
+ * 8 to 17 MB in memory and 1 to 12 MB in a snapshot.
  *
- * @param ofEachJob how many of each job are never forgotten: none before {@link #EACH_JOB_LEVEL}
- * @param others those that may be forgotten, the oldest first
- * @param detailed those that still have per-task rows
- * @param size number of all terminal checkpoints
- * @param rows number of per-task rows of the detailed ones
+ * @param ofEachJob how many checkpoints each job always keeps; 0 below {@link #EACH_JOB_LEVEL}
+ * @param others the checkpoints that may be forgotten, oldest first
+ * @param detailed the checkpoints that still have their per-task rows, with the number of rows
+ * @param size the number of all ended checkpoints
+ * @param rows the total number of per-task rows
  */
 public record History(
     int ofEachJob,
@@ -25,19 +27,19 @@ public record History(
     TreePMap<Entry, Integer> detailed,
     int size,
     long rows) {
-  /** How many terminal checkpoints each job keeps: enough to see whether a trouble is new. */
+  /** How many ended checkpoints each job keeps. This is enough to see whether a problem is new. */
   public static final int EACH_JOB = 20;
 
-  /** The format level from which on each job keeps some. */
+  /** The format level from which each job keeps its own newest checkpoints. */
   static final int EACH_JOB_LEVEL = 3;
 
-  /** Most summaries that are kept beside those, per cluster. */
+  /** The most summaries that the cluster keeps in addition to those of {@link #EACH_JOB}. */
   public static final int MAX_OTHERS = 1_000;
 
-  /** Most per-task rows of terminal checkpoints, per cluster: about 10 MB. */
+  /** The most per-task rows of ended checkpoints in the cluster. They take about 10 MB. */
   public static final int MAX_ROWS = 20_000;
 
-  /** A terminal checkpoint; the oldest end comes first. */
+  /** Identifies an ended checkpoint. Entries are ordered by the time of their end. */
   public record Entry(long endedElapsedMillis, JobId job, CheckpointId checkpoint)
       implements Comparable<Entry> {
     static Entry of(JobId job, CheckpointState checkpoint) {
@@ -55,18 +57,21 @@ public record History(
     }
   }
 
-  /** No history, of a cluster that has this format level. */
+  /** Returns the empty history of a cluster with this format level. */
   public static History empty(int formatLevel) {
     int ofEachJob = formatLevel < EACH_JOB_LEVEL ? 0 : EACH_JOB;
     return new History(ofEachJob, TreePMap.empty(), TreePMap.empty(), 0, 0);
   }
 
-  /** Whether the checkpoint is history: SUBSUMED, ABORTED or DISCARDED. */
+  /**
+   * Returns whether the checkpoint belongs in the history, because it is SUBSUMED, ABORTED or
+   * DISCARDED.
+   */
   public static boolean belongs(CheckpointState checkpoint) {
     return !checkpoint.status().isUnfinished() && checkpoint.status() != CheckpointStatus.COMPLETED;
   }
 
-  /** With all terminal checkpoints of a job that it does not know yet. */
+  /** Adds all ended checkpoints of a job that is not in the history yet. */
   public History plusJob(JobState job) {
     History next = this;
     int newer = 0;
@@ -81,9 +86,9 @@ public record History(
   }
 
   /**
-   * With a checkpoint of the job that has become terminal. One of the job's moves over to those
-   * that may be forgotten: itself when it is older than those that are kept, else the oldest of
-   * them. To find it takes some 20 steps, once in the life of a checkpoint.
+   * Adds a checkpoint that has just ended. The job then has one more than it always keeps, so the
+   * oldest of these may now be forgotten. That can be the new checkpoint itself. Finding it takes
+   * about 20 steps, once per checkpoint.
    */
   public History plus(JobState job, CheckpointState terminal) {
     Entry entry = Entry.of(job.id(), terminal);
@@ -119,13 +124,13 @@ public record History(
     return new History(ofEachJob, others, detailed.minus(entry), size, rows - rowCount);
   }
 
-  /** Without one of them. */
+  /** Removes one checkpoint. */
   public History minus(Entry entry) {
     History trimmed = withoutRows(entry);
     return new History(ofEachJob, others.minus(entry), trimmed.detailed, size - 1, trimmed.rows);
   }
 
-  /** Without those of a job. */
+  /** Removes all checkpoints of a job. */
   public History minusJob(JobState job) {
     History next = this;
     for (CheckpointState checkpoint : job.checkpoints().values()) {

@@ -7,17 +7,19 @@ import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 
 /**
- * What only grows in a job's life; exact for ever.
+ * The id counters and totals of a job. They cover its whole life, even when the history has been
+ * trimmed.
  *
  * @param lastCheckpoint newest checkpoint id allocated
  * @param lastAttempt newest attempt number allocated
- * @param completed checkpoints that were COMPLETED
- * @param aborted checkpoints that were ABORTED
- * @param restarts attempts that failed
- * @param restores attempts that began from a checkpoint; not hashed
- * @param failures how often that happens; not hashed
- * @param statusSinceWallMillis wall clock when the job's status last changed; for display, and not
- *     hashed
+ * @param completed the number of completed checkpoints
+ * @param aborted the number of aborted checkpoints
+ * @param restarts the number of failed attempts
+ * @param restores the attempts that started from a checkpoint; not hashed
+ * @param failures the estimated time between failures; not hashed
+ * @param statusSinceWallMillis when the job's status last changed; only displayed, and not hashed
+ * @param reasonWallMillis when the job's reason arose, or 0 if that is unknown; only displayed, and
+ *     not hashed
  */
 @Editable
 public record JobCounters(
@@ -35,7 +37,7 @@ public record JobCounters(
     @Field(42) long statusSinceWallMillis,
     @Field(value = 51, level = 8, ignorable = true) long reasonWallMillis)
     implements JobCountersEdit.With {
-  /** Of a new job. */
+  /** The counters of a new job. */
   public static final JobCounters ZERO =
       new JobCounters(
           CheckpointId.NONE, Attempt.NONE, 0, 0, 0, Restores.NONE, FailureGap.NONE, 0, 0);

@@ -6,23 +6,24 @@ import io.cairn.coordinator.checkpoint.value.Editable;
 import org.pcollections.TreePMap;
 
 /**
- * Which segments of a job are needed and which may be deleted. The two never intersect, and what is
- * condemned never becomes live again.
+ * Tracks which segments of a job are needed and which may be deleted. A segment is <em>live</em>
+ * while a checkpoint refers to it, and <em>condemned</em> afterwards. A condemned segment never
+ * becomes live again.
  *
- * @param holders per live segment, the number of checkpoints that hold it; derived from their
- *     segments
- * @param condemned to be deleted; irrevocable
- * @param missing live segments that the blob store has lost, as far as the leader has looked
+ * @param holders for each live segment, the number of checkpoints that refer to it; derived from
+ *     the checkpoints
+ * @param condemned the segments that are to be deleted
+ * @param missing the live segments that the leader has found to be lost or damaged
  */
 @Editable
 public record JobFiles(
     TreePMap<SegmentPath, Integer> holders, SegmentSet condemned, SegmentSet missing)
     implements JobFilesEdit.With {
-  /** No files. */
+  /** The files of a job without checkpoints. */
   public static final JobFiles EMPTY =
       new JobFiles(TreePMap.empty(), SegmentSet.EMPTY, SegmentSet.EMPTY);
 
-  /** With the holders counted from the checkpoints' segments, when a snapshot is read. */
+  /** Rebuilds the reference counts from the checkpoints, when a snapshot is read. */
   public static JobFiles of(Iterable<CheckpointState> checkpoints, SegmentSet condemned) {
     JobFiles files = new JobFiles(TreePMap.empty(), condemned, SegmentSet.EMPTY);
     for (CheckpointState checkpoint : checkpoints) {
@@ -33,17 +34,19 @@ public record JobFiles(
     return files;
   }
 
-  /** Whether a checkpoint holds the segment. */
+  /** Returns whether a checkpoint refers to the segment. */
   public boolean isLive(SegmentPath path) {
     return holders.containsKey(path);
   }
 
-  /** One more checkpoint holds the segment. */
+  /** Counts one more checkpoint that refers to the segment. */
   public JobFiles plusHolder(SegmentPath path) {
     return new JobFiles(holders.plus(path, holders.getOrDefault(path, 0) + 1), condemned, missing);
   }
 
-  /** A checkpoint lets go of its segments; those nobody else holds are condemned. */
+  /**
+   * Releases the segments of a checkpoint. Those that no other checkpoint refers to are condemned.
+   */
   public JobFiles minusHolders(SegmentSet released) {
     TreePMap<SegmentPath, Integer> left = holders;
     SegmentSet doomed = condemned;
@@ -61,7 +64,7 @@ public record JobFiles(
     return new JobFiles(left, doomed, lost);
   }
 
-  /** Whether some of these segments are missing. */
+  /** Returns whether any of these segments is missing. */
   public boolean lacks(SegmentSet some) {
     for (SegmentPath path : missing.all()) {
       if (some.contains(path)) {

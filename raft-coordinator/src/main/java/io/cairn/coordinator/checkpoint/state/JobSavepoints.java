@@ -6,12 +6,14 @@ import io.cairn.coordinator.checkpoint.value.Hash64;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What savepoints and cuts on request mean to a job, besides those among its checkpoints.
+ * The state of a job that concerns its origin, a stop with a savepoint, and rescaling. The
+ * savepoints themselves are among the job's checkpoints.
  *
- * @param stop the savepoint that it is to stop with; null: none
- * @param origin the savepoint or checkpoint that it was submitted from; null: it began otherwise
- * @param scale the parallelism that it is to have, and those it had
- * @param foreign the checkpoint of another cluster that it began from; null: it began otherwise
+ * @param stop the pending request to stop with a savepoint, or null
+ * @param origin the savepoint or checkpoint of this cluster from which the job was submitted, or
+ *     null
+ * @param scale the job's pending and earlier parallelisms
+ * @param foreign the checkpoint of another cluster from which the job started, or null
  */
 @Editable
 public record JobSavepoints(
@@ -20,26 +22,27 @@ public record JobSavepoints(
     @Field(value = 22, sparse = true) JobScale scale,
     @Field(28) @Nullable ForeignCheckpoint foreign)
     implements JobSavepointsEdit.With {
-  /** Nothing. */
+  /** The value of a job that started without state and has no pending request. */
   public static final JobSavepoints NONE = new JobSavepoints(null, null, JobScale.NONE, null);
 
-  /** Never rescaled. */
+  /** Creates the value of a job that was never rescaled. */
   public JobSavepoints(@Nullable Stop stop, @Nullable RestoreOrigin origin) {
     this(stop, origin, JobScale.NONE, null);
   }
 
   /**
-   * A person wants the job to stop with a savepoint. It outlives attempts.
+   * A user's request to stop the job with a savepoint. It stays in force across attempts.
    *
-   * @param name empty: derived from the checkpoint's id
-   * @param who wants it, as they call themselves
-   * @param notBeforeElapsedMillis after a savepoint that was aborted the job goes on until then
+   * @param name the savepoint's name; if empty, a name is derived from the checkpoint's id
+   * @param who the user's name
+   * @param notBeforeElapsedMillis after an aborted savepoint, the job keeps running until this
+   *     elapsed time
    */
   public record Stop(
       @Field(1) String name,
       @Field(2) String who,
       @Field(value = 3, level = 5) long notBeforeElapsedMillis) {
-    /** At once. */
+    /** Creates a request to stop at once. */
     public Stop(String name, String who) {
       this(name, who, 0);
     }
@@ -49,17 +52,23 @@ public record JobSavepoints(
     }
   }
 
-  /** When all tasks run: the job's code fits the state that it began from. */
+  /**
+   * Records that the job's code fits the state that it started from. This is known once all tasks
+   * run.
+   */
   public JobSavepoints proven() {
     return origin == null || !origin.unproven() ? this : withOrigin(origin.unproven(false));
   }
 
-  /** When the job has a completed checkpoint of its own: where the other's files lie is past. */
+  /**
+   * Drops the handles of the other cluster's checkpoint. They are not needed once the job has
+   * completed its own.
+   */
   public JobSavepoints withoutForeignHandles() {
     return foreign == null ? this : withForeign(foreign.withoutHandles());
   }
 
-  /** Adds nothing for what is not there. */
+  /** Adds the fields that are set to a hash. */
   void addTo(Hash64 hash) {
     if (stop != null) {
       hash.add("stop").add(stop.name()).add(stop.who());

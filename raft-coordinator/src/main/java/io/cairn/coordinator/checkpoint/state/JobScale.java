@@ -12,19 +12,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How wide a job is to be, and how wide it was. Its specification has the parallelism of now.
+ * The pending and the earlier parallelisms of a job. The current parallelism is in the job's
+ * specification.
  *
- * @param wish another parallelism, which waits for a cut; null: none
- * @param unproven whether no attempt has been RUNNING with the parallelism of now: if a task fails
- *     before, it is taken back
- * @param former the parallelism of each operator, in graph order, in older attempts: the key is the
- *     number of the last attempt that had it. Kept as long as a checkpoint of such an attempt is.
+ * @param wish a requested parallelism that waits for its checkpoint, or null
+ * @param unproven whether no attempt has reached RUNNING with the current parallelism yet. If a
+ *     task fails before that, the rescale is undone
+ * @param former the parallelisms of older attempts, each with one number per operator in graph
+ *     order. The key is the last attempt that had that parallelism. An entry is kept as long as a
+ *     checkpoint of such an attempt exists
  */
 public record JobScale(
     @Field(1) @Nullable Wish wish,
     @Field(2) boolean unproven,
     @Field(3) SortedMap<Attempt, List<Integer>> former) {
-  /** Never rescaled. */
+  /** The value of a job that was never rescaled. */
   public static final JobScale NONE = new JobScale(null, false, Collections.emptySortedMap());
 
   /** Copies the map. */
@@ -35,10 +37,10 @@ public record JobScale(
   }
 
   /**
-   * A person wants another parallelism. It outlives attempts.
+   * A user's request for another parallelism. It stays in force across attempts.
    *
-   * @param parallelism of each operator, in graph order
-   * @param who wants it, as they call themselves
+   * @param parallelism the parallelism of each operator, in graph order
+   * @param who the user's name
    */
   public record Wish(@Field(1) List<Integer> parallelism, @Field(2) String who) {
     /** Copies the list. */
@@ -47,7 +49,7 @@ public record JobScale(
     }
   }
 
-  /** The graph that an attempt had; {@code now} is that of the specification. */
+  /** Returns the graph that an attempt had. {@code now} is the graph in the job's specification. */
   public JobGraph graphOf(Attempt attempt, JobGraph now) {
     for (Map.Entry<Attempt, List<Integer>> entry : former.tailMap(attempt).entrySet()) {
       return now.withParallelism(entry.getValue());
@@ -64,14 +66,15 @@ public record JobScale(
   }
 
   /**
-   * The wish has come true: {@code before} was the parallelism up to the attempt {@code last}.
+   * Returns the state after the requested parallelism has taken effect. {@code before} was the
+   * parallelism up to the attempt {@code last}.
    *
-   * @param checkpoints those that the job has
+   * @param checkpoints the job's checkpoints
    */
   public JobScale switched(
       List<Integer> before, Attempt last, Iterable<CheckpointState> checkpoints) {
     TreeMap<Attempt, List<Integer>> all = new TreeMap<>(former);
-    all.putIfAbsent(last, before); // no attempt since: nothing of before ever ran
+    all.putIfAbsent(last, before); // an existing entry means that no attempt ran with `before`
     TreeMap<Attempt, List<Integer>> needed = new TreeMap<>();
     for (CheckpointState checkpoint : checkpoints) {
       Map.Entry<Attempt, List<Integer>> entry = all.ceilingEntry(checkpoint.attempt());
@@ -83,7 +86,7 @@ public record JobScale(
     return new JobScale(null, true, needed);
   }
 
-  /** What it was before the parallelism of now; that of now when it was never another. */
+  /** Returns the previous parallelism, or the current one if the job was never rescaled. */
   public List<Integer> before(List<Integer> now) {
     List<Integer> newest = now;
     for (List<Integer> parallelism : former.values()) {
@@ -92,14 +95,14 @@ public record JobScale(
     return newest;
   }
 
-  /** The parallelism of now did not work: that of before is back. */
+  /** Returns the state after a failed rescale has been undone. */
   public JobScale takenBack() {
     TreeMap<Attempt, List<Integer>> rest = new TreeMap<>(former);
     rest.pollLastEntry();
     return new JobScale(wish, false, rest);
   }
 
-  /** Adds nothing for a job that was never rescaled. */
+  /** Adds the fields to a hash. It adds nothing for a job that was never rescaled. */
   void addTo(Hash64 hash) {
     if (this.equals(NONE)) {
       return;

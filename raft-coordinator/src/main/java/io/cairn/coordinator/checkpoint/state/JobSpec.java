@@ -13,14 +13,17 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * What a job is. Immutable; the constructor checks it.
+ * The specification of a job, as it was submitted. This class is immutable, and its constructor
+ * checks the values.
  *
- * @param name unique among jobs that have not ended: {@code [a-z0-9][a-z0-9_-]{0,63}}
+ * @param name a name that is unique among the jobs that have not ended; it matches {@code
+ *     [a-z0-9][a-z0-9_-]{0,63}}
  * @param graph operators and edges
- * @param jarSha256 64 hexadecimal digits; the code is {@code jars/<sha256>.jar} in the blob store
+ * @param jarSha256 the hash of the job's jar as 64 hexadecimal digits; the jar is {@code
+ *     jars/<sha256>.jar} in the blob store
  * @param entryClass class that defines the job
- * @param arguments given to the entry class, sorted by key
- * @param policy checkpoints and restarts, until a person changes them
+ * @param arguments the arguments for the entry class, sorted by key
+ * @param policy the initial settings for checkpoints and restarts
  */
 public record JobSpec(
     @Field(1) String name,
@@ -29,7 +32,7 @@ public record JobSpec(
     @Field(4) String entryClass,
     @Field(5) SortedMap<String, String> arguments,
     @Field(6) CheckpointPolicy policy) {
-  /** Most characters of all arguments together. */
+  /** The most characters of all arguments together. */
   public static final int MAX_ARGUMENTS_LENGTH = 65_536;
 
   private static final Pattern SHA256 = Pattern.compile("[0-9a-f]{64}");
@@ -57,12 +60,12 @@ public record JobSpec(
     }
   }
 
-  /** The same job with another graph. */
+  /** Returns the same job with another graph. */
   public JobSpec withGraph(JobGraph other) {
     return new JobSpec(name, other, jarSha256, entryClass, arguments, policy);
   }
 
-  /** Hash of the whole specification; walks it all. */
+  /** Computes the hash of the whole specification. The result is not cached here. */
   public long computeHash() {
     Hash64 hash = Hash64.of("spec").add(name).add(jarSha256).add(entryClass).add(graph.keyGroups());
     for (OperatorNode operator : graph.operators()) {

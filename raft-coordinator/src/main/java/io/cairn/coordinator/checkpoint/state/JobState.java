@@ -19,21 +19,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * One job with its newest attempt and its checkpoints.
  *
- * @param id allocated at its submission
- * @param spec what it is
- * @param specHash hash of the specification, computed once
- * @param status where it stands
- * @param reason why it last failed or ended; empty when it never did
- * @param draining whether a person asked for DRAIN
- * @param attempt the newest attempt; null before the first
- * @param budget of restarts
- * @param counters ids allocated, and totals
+ * @param id the id that it got at its submission
+ * @param spec the job's specification
+ * @param specHash the hash of the specification, which is computed once
+ * @param status the job's status
+ * @param reason why it last failed, restarted or ended; empty if none of this has happened
+ * @param draining whether a user has stopped it with the mode DRAIN
+ * @param attempt the newest attempt, or null before the first
+ * @param budget the failures in a row, and when the next attempt is due
+ * @param counters the allocated ids and the totals
  * @param newestCompleted the newest COMPLETED checkpoint; it is always retained
- * @param checkpoints unfinished, retained and history, by id
+ * @param checkpoints the unfinished, retained and ended checkpoints, by id
  * @param files needed and condemned segments
- * @param schedule the settings in force; those of the specification are only the first ones
- * @param savepoints the one it is to stop with, the one it began from, and its parallelism
- * @param badRecords what people have chosen for the bad records of its operators, by operator
+ * @param schedule the checkpoint settings in force; the specification holds only the initial ones
+ * @param savepoints the job's origin, its pending stop and its rescaling
+ * @param badRecords the users' overrides of what operators do with bad records, sorted by operator
  */
 @Editable
 @Field(4)
@@ -75,57 +75,65 @@ public record JobState(
         List.of());
   }
 
-  /** The policy in force now; that of the specification is the one the job was submitted with. */
+  /**
+   * Returns the policy in force. The specification has the policy with which the job was submitted.
+   */
   public CheckpointPolicy policy() {
     return schedule.policy();
   }
 
-  /** What parallelism it is to have, and had; that of now is in the specification. */
+  /** Returns the job's pending and earlier parallelisms. */
   public JobScale scale() {
     return savepoints.scale();
   }
 
-  /** The graph that a checkpoint was taken with: the job may have been rescaled since. */
+  /** Returns the graph with which a checkpoint was taken. The job may have been rescaled since. */
   public JobGraph graphOf(CheckpointState checkpoint) {
     return scale().graphOf(checkpoint.attempt(), spec.graph());
   }
 
-  /** Number of the newest attempt; NONE before the first. */
+  /** Returns the number of the newest attempt, or NONE before the first. */
   public Attempt attemptNumber() {
     return counters.lastAttempt();
   }
 
-  /** Whether the number is that of an attempt that is deployed now. */
+  /** Returns whether the attempt with this number is being deployed or is running. */
   public boolean isLiveAttempt(Attempt number) {
     return attempt != null && attempt.status().isLive() && attempt.number().equals(number);
   }
 
-  /** The checkpoint, or null when it never was or its history row is gone. */
+  /** Returns the checkpoint, or null if it never existed or has been dropped from the history. */
   public @Nullable CheckpointState checkpoint(CheckpointId checkpointId) {
     return checkpoints.get(checkpointId);
   }
 
-  /** The checkpoint, which the caller knows to be there. */
+  /** Returns the checkpoint, which must exist. */
   public CheckpointState existing(CheckpointId checkpointId) {
     return Objects.requireNonNull(checkpoints.get(checkpointId));
   }
 
-  /** REQUESTING, EXECUTING and COMMITTING ones, ascending. */
+  /** Returns the checkpoints that are REQUESTING, EXECUTING or COMMITTING, oldest first. */
   public List<CheckpointState> unfinished() {
     return withStatus(CheckpointStatus::isUnfinished);
   }
 
-  /** COMPLETED ones, ascending: those that are retained, and the savepoints. */
+  /** Returns the COMPLETED checkpoints, including savepoints, oldest first. */
   public List<CheckpointState> completed() {
     return withStatus(status -> status == CheckpointStatus.COMPLETED);
   }
 
-  /** COMPLETED ones that are no savepoint, ascending: as many as the policy retains. */
+  /**
+   * Returns the COMPLETED checkpoints that are not savepoints, oldest first. The policy limits
+   * their number.
+   */
   public List<CheckpointState> retained() {
     return completed().stream().filter(checkpoint -> !checkpoint.kind().isSavepoint()).toList();
   }
 
-  /** Number of unfinished ones that count for the policy: all but a SAVEPOINT. */
+  /**
+   * Returns the number of unfinished checkpoints of every kind except SAVEPOINT. The policy limits
+   * this number.
+   */
   public int unfinishedProgress() {
     int count = 0;
     for (CheckpointState open : unfinished()) {
@@ -134,13 +142,16 @@ public record JobState(
     return count;
   }
 
-  /** SUBSUMED and ABORTED ones, ascending: their metadata, if any, is to be deleted. */
+  /**
+   * Returns the SUBSUMED and ABORTED checkpoints, oldest first. Their metadata, if any, is to be
+   * deleted.
+   */
   public List<CheckpointState> discardable() {
     return withStatus(
         status -> status == CheckpointStatus.SUBSUMED || status == CheckpointStatus.ABORTED);
   }
 
-  /** Every id up to this one is decided. */
+  /** Returns the highest id up to which every checkpoint has been completed or aborted. */
   public CheckpointId settled() {
     List<CheckpointState> open = unfinished();
     return open.isEmpty()
@@ -148,7 +159,7 @@ public record JobState(
         : new CheckpointId(open.get(0).id().value() - 1);
   }
 
-  /** None of them DISCARDED. */
+  /** Returns the checkpoints with a matching status. DISCARDED checkpoints are never returned. */
   private List<CheckpointState> withStatus(Predicate<CheckpointStatus> wanted) {
     List<CheckpointState> found = new ArrayList<>();
     for (CheckpointState checkpoint : checkpoints.live().values()) {

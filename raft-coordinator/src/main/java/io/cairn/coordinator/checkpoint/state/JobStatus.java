@@ -2,35 +2,41 @@ package io.cairn.coordinator.checkpoint.state;
 
 import io.cairn.coordinator.checkpoint.value.Coded;
 
-/** Where a job stands; see docs/state-machines.md. */
+/** The status of a job. See docs/state-machines.md. */
 public enum JobStatus implements Coded {
-  /** Known, never deployed. */
+  /** The job has been submitted, but never deployed. */
   SUBMITTED,
-  /** An attempt exists, not every task runs yet. */
+  /** An attempt exists, but not every task runs yet. */
   DEPLOYING,
   /** Every task runs. */
   RUNNING,
-  /** The last attempt failed; its checkpoint is on disks, and its uploads are awaited. */
+  /**
+   * The last attempt failed. The snapshots of its running checkpoint are on the agents' disks, and
+   * the job waits for their upload.
+   */
   SALVAGING,
-  /** The last attempt failed; the next one is awaited. */
+  /** The last attempt is over, and the job waits for the next one. */
   RESTARTING,
-  /** Every source is at its end; a final checkpoint is due. */
+  /** Every source has reached its end, or a user is stopping the job. A final checkpoint is due. */
   STOPPING,
-  /** Ended with a final checkpoint and confirmed sinks. */
+  /** The job has ended with a final checkpoint, which all sinks have committed. */
   FINISHED,
-  /** Ended after too many restarts without progress. */
+  /** The job has ended after too many restarts without progress. */
   FAILED,
-  /** Ended by a person. */
+  /** A user has cancelled the job. */
   CANCELLED,
-  /** What the next attempt would restore is damaged; a person decides. */
+  /**
+   * The checkpoint that the next attempt would restore is damaged, and a user must decide what to
+   * do.
+   */
   HELD;
 
-  /** FINISHED, FAILED or CANCELLED: for good. */
+  /** Returns whether the job has ended for good, as FINISHED, FAILED or CANCELLED. */
   public boolean isEnded() {
     return this == FINISHED || this == FAILED || this == CANCELLED;
   }
 
-  /** DEPLOYING, RUNNING or STOPPING: the job's attempt is live. */
+  /** Returns whether the job's attempt is being deployed or is running. */
   public boolean hasLiveAttempt() {
     return this == DEPLOYING || this == RUNNING || this == STOPPING;
   }

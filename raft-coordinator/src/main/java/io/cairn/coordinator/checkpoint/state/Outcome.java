@@ -3,46 +3,49 @@ package io.cairn.coordinator.checkpoint.state;
 import io.cairn.coordinator.checkpoint.value.Coded;
 import io.cairn.coordinator.checkpoint.value.Field;
 
-/** What became of one event. */
+/** The result of applying one event. */
 public sealed interface Outcome {
-  /** It took effect, or had done so before (a repeated request). */
+  /** The event took effect, now or when the same request was first applied. */
   @Field(3)
   record Accepted(long id) implements Outcome {
-    /** Accepted without an allocated id. */
+    /** The outcome of an event that allocates no id. */
     public static final Accepted WITHOUT_ID = new Accepted(0);
   }
 
-  /** Late, duplicate or foreign: no effect, and nothing to complain about. */
+  /**
+   * The event was late, a duplicate or about something unknown. It had no effect, and that is not
+   * an error.
+   */
   @Field(4)
   record Ignored(@Override String reason) implements Outcome {}
 
-  /** Surely not done, and whoever asked should know. */
+  /** The event had no effect, and its sender should be told why. */
   @Field(5)
   record Rejected(@Field(1) Code code, @Override @Field(2) String reason) implements Outcome {}
 
-  /** Why it had no effect; empty when it had. */
+  /** Returns why the event had no effect, or an empty string if it was accepted. */
   default String reason() {
     return "";
   }
 
-  /** Whether it took effect. */
+  /** Returns whether the event took effect. */
   default boolean isAccepted() {
     return this instanceof Accepted;
   }
 
-  /** Why something was rejected, for programs. */
+  /** Why an event was rejected, for programs. */
   enum Code implements Coded {
     /** A value is out of range. */
     INVALID,
     /** The job, agent or checkpoint is not known. */
     NOT_FOUND,
-    /** The state does not allow it now; it may later. */
+    /** The current state does not allow the event, but a later state may. */
     CONFLICT,
-    /** The proposer's expectation is out of date: read the state again. */
+    /** The proposer acted on an outdated state, and should read the state again. */
     STALE,
-    /** A newer incarnation exists: exit. */
+    /** A newer incarnation of the agent exists, so this process must exit. */
     FENCED,
-    /** A bound is reached. */
+    /** A limit has been reached. */
     LIMIT,
     /** The cluster has no id yet. */
     NOT_BOOTSTRAPPED

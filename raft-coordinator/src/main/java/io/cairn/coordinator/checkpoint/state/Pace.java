@@ -3,42 +3,51 @@ package io.cairn.coordinator.checkpoint.state;
 import java.util.Locale;
 
 /**
- * How often a job's checkpoints are due, and what follows from it. Out of the figures of the last
- * ones, which are in the log: each leader comes to the same.
+ * The checkpoint interval of a job, and its consequences. It is computed from the metrics of the
+ * last checkpoints. These are in the log, so every leader gets the same result.
  *
- * <p>A job without a goal keeps its interval. Else the interval is the one that loses least time to
- * checkpoints and to what is processed again after a failure (J. W. Young, 1974; J. T. Daly, 2006),
- * within the two goals; where both can't be met, that for recovery is.
+ * <p>A job without a goal keeps its configured interval. With a goal, the interval is the one that
+ * loses the least time to checkpoints and to reprocessing after failures (J. W. Young, 1974; J. T.
+ * Daly, 2006), within the limits of the recovery goal and the overhead goal. If the two goals
+ * conflict, the recovery goal wins.
  *
- * @param everyMillis from one request to the next, if they take as long as the last ones
- * @param replayMillis so much input at most is processed again after a failure, if the next
- *     checkpoint takes as long as the last ones
- * @param costPercent of the job's time
- * @param measured whether there was a checkpoint to learn from
- * @param told all of it in a line, with the reason
+ * @param everyMillis the time from one request to the next, assuming that checkpoints take as long
+ *     as the recent ones
+ * @param replayMillis the most input that is processed again after a failure, under the same
+ *     assumption
+ * @param costPercent the share of the job's time that checkpoints cost
+ * @param measured whether a completed checkpoint was available to measure
+ * @param told a summary in one line, with the reason for the interval
  */
 public record Pace(
     long everyMillis, long replayMillis, double costPercent, boolean measured, String told) {
-  /** So many of the last ones tell how long the next one takes. */
+  /** The number of recent checkpoints from which the next one's duration is estimated. */
   private static final int LATELY = 5;
 
   private static final long FIRST_MILLIS = 10_000;
   private static final long LONGEST_MILLIS = 3_600_000;
 
   /**
-   * For so many times what one takes none is in progress, unless the goal for recovery needs it.
+   * The interval is at least this many times a checkpoint's duration, unless the recovery goal
+   * needs a shorter one.
    */
   private static final int REST = 10;
 
   private static final long SHORTEST_MILLIS = 100;
 
-  /** What coordinators and the blob store have to do with one is nothing that a task measures. */
+  /**
+   * The least cost that is assumed, because tasks do not measure the work of the coordinators and
+   * the blob store.
+   */
   private static final double LEAST_COST_MILLIS = 1;
 
-  /** State and load may grow between two checkpoints, and a machine may be busy. */
+  /**
+   * A safety margin, because state and load may grow between two checkpoints, and a machine may be
+   * busy.
+   */
   private static final long RESERVE_MILLIS = 250;
 
-  /** What the last completed ones took: the longest time, and the mean cost. */
+  /** The longest duration and the mean cost of the recently completed checkpoints. */
   private record Lately(int count, long millis, long costMicros) {
     static Lately of(JobState job) {
       int count = 0;
@@ -57,7 +66,7 @@ public record Pace(
     }
   }
 
-  /** As things are at this elapsed time of the cluster. */
+  /** Returns the job's interval and its consequences at this elapsed time of the cluster. */
   public static Pace of(JobState job, long elapsedMillis) {
     Lately lately = Lately.of(job);
     CheckpointPolicy policy = job.policy();
@@ -75,7 +84,10 @@ public record Pace(
         every, replay, cost, true, told + replay(policy, lately, replay) + cost(policy, cost));
   }
 
-  /** The next one is due so long after the request of the last, if that has ended by then. */
+  /**
+   * Returns the time from one checkpoint's request until the next is due, provided that the first
+   * has ended by then.
+   */
   public static long intervalMillis(JobState job, long elapsedMillis) {
     return intervalMillis(job, Lately.of(job), elapsedMillis);
   }
@@ -108,7 +120,10 @@ public record Pace(
     return Math.max(SHORTEST_MILLIS, Math.min(most, Math.max(rested, Math.max(best, least))));
   }
 
-  /** Daly's estimate, from the begin of one to that of the next. */
+  /**
+   * Returns Daly's estimate of the best time from the start of one checkpoint to the start of the
+   * next.
+   */
   private static long best(double costMillis, double betweenFailures) {
     double ratio = costMillis / (2 * betweenFailures);
     return ratio >= 1

@@ -4,9 +4,9 @@ import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.Field;
 import io.cairn.coordinator.checkpoint.value.Incarnation;
 
-/** The agent, in one of its runs, that hosts a task. */
+/** The agent and its incarnation on which a task runs. */
 public record Placement(@Field(1) AgentId agent, @Field(2) Incarnation incarnation) {
-  /** Of a task that is on no agent. */
+  /** The placement of a task that is not running on any agent. */
   public static final Placement NOWHERE =
       new Placement(new AgentId("none"), new Incarnation(Long.MAX_VALUE));
 }

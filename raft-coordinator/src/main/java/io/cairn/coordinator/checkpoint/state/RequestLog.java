@@ -8,27 +8,27 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
- * The last {@link #MAX_REQUESTS} requests of people with their outcomes: a repeated one gets the
- * same answer.
+ * The last {@link #MAX_REQUESTS} requests of users, with their outcomes. A repeated request gets
+ * the stored outcome.
  *
- * @param next number of the next request
- * @param answers by kind and request id
- * @param order the keys by number, oldest first; derived from the answers
+ * @param next the number of the next request
+ * @param answers the outcomes, by the kind and id of the request
+ * @param order the keys of the answers by number, oldest first; derived from the answers
  */
 public record RequestLog(
     long next, HashedMap<String, Answer> answers, TreePMap<Long, String> order) {
-  /** How many are remembered: minutes of retries of a busy script. */
+  /** The number of remembered requests. It covers several minutes of retries by a busy script. */
   public static final int MAX_REQUESTS = 1_000;
 
-  /** None. */
+  /** The empty log. */
   public static final RequestLog EMPTY = new RequestLog(1, HashedMap.empty(), TreePMap.empty());
 
   /**
    * An answered request.
    *
-   * @param number grows
-   * @param key kind and request id
-   * @param outcome what was answered
+   * @param number the request's position among all requests
+   * @param key the kind and id of the request
+   * @param outcome the request's outcome
    */
   @Field(3)
   public record Answer(@Field(1) long number, @Field(2) String key, @Field Outcome outcome)
@@ -45,7 +45,7 @@ public record RequestLog(
     }
   }
 
-  /** What the request was answered, or null when it is not remembered. */
+  /** Returns the outcome of a request, or null if it is not remembered. */
   public @Nullable Outcome answerOf(String key) {
     Answer answer = answers.get(key);
     return answer == null ? null : answer.outcome();
@@ -63,7 +63,7 @@ public record RequestLog(
         : new RequestLog(grown.next, grown.answers.minus(oldestKey), grown.order.minus(oldest));
   }
 
-  /** With an answer as it was, when a snapshot is read. */
+  /** Adds an answer with its original number, when a snapshot is read. */
   public RequestLog plus(Answer answer) {
     return new RequestLog(
         Math.max(next, answer.number() + 1),

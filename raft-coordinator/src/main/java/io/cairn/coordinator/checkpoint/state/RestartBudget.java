@@ -1,16 +1,17 @@
 package io.cairn.coordinator.checkpoint.state;
 
 /**
- * How close a job is to giving up.
+ * Counts a job's failures in a row, and says when its next attempt is due.
  *
- * @param failuresInRow attempts that failed since a checkpoint was last COMPLETED; of a job without
- *     periodic checkpoints, since one lasted {@link #FORGIVEN_AFTER_MILLIS}
- * @param notBeforeElapsedMillis the next attempt is due at this elapsed time of the cluster
+ * @param failuresInRow the attempts that have failed since the last completed checkpoint. For a job
+ *     without periodic checkpoints, the count is reset when an attempt lasts for {@link
+ *     #FORGIVEN_AFTER_MILLIS}
+ * @param notBeforeElapsedMillis the cluster's elapsed time at which the next attempt is due
  */
 public record RestartBudget(int failuresInRow, long notBeforeElapsedMillis) {
-  /** 10 minutes, from when an attempt was due. */
+  /** Ten minutes, counted from the time when the attempt was due. */
   public static final long FORGIVEN_AFTER_MILLIS = 600_000;
 
-  /** No failure yet. */
+  /** The budget of a job that has not failed yet. */
   public static final RestartBudget FRESH = new RestartBudget(0, 0);
 }

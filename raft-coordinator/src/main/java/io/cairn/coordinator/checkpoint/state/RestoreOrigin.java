@@ -10,16 +10,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The savepoint from which a job was submitted. Its attempts restore it until the job has a
- * completed checkpoint of its own.
+ * The savepoint or checkpoint from which a job was submitted. The job's attempts restore it until
+ * the job has completed a checkpoint of its own.
  *
- * @param job that took the savepoint
- * @param savepoint its id in that job
- * @param dropped what is left behind on purpose, as in {@link RestoreWish}, sorted
- * @param leavesTransactions whether the sinks' transactions that the savepoint names are not to be
- *     committed: when the job was submitted, the one that took it was alive to do so
- * @param unproven whether the job's code has yet to show that it declares every state it finds: it
- *     has when all tasks run, and is never asked again. Only of jobs submitted from format level
+ * @param job the job that took the savepoint
+ * @param savepoint the savepoint's checkpoint id in that job
+ * @param dropped the operators and states that are deliberately discarded, as in {@link
+ *     RestoreWish}
+ * @param leavesTransactions whether the new job must not commit the sink transactions in the
+ *     savepoint. That is the case if the old job was still running at the submission, because the
+ *     old job commits them itself
+ * @param unproven whether the job's code has yet to show that it declares every state in the
+ *     savepoint. It has shown this once all tasks run. The flag is set only from format level
  *     {@value #PROOF_LEVEL} on
  */
 public record RestoreOrigin(
@@ -28,7 +30,10 @@ public record RestoreOrigin(
     @Field(3) SortedSet<String> dropped,
     @Field(4) boolean leavesTransactions,
     @Field(value = 5, level = RestoreOrigin.PROOF_LEVEL) boolean unproven) {
-  /** From this format level on single states can be dropped, and must be declared otherwise. */
+  /**
+   * The format level from which single states can be dropped, and all other states must be declared
+   * by the new code.
+   */
   public static final int PROOF_LEVEL = 6;
 
   /** Copies the set. */
@@ -36,13 +41,13 @@ public record RestoreOrigin(
     dropped = Collections.unmodifiableSortedSet(new TreeSet<>(dropped));
   }
 
-  /** Of code that has run. */
+  /** Creates the origin of a job whose code need not be checked against the state. */
   public RestoreOrigin(
       JobId job, CheckpointId savepoint, SortedSet<String> dropped, boolean leavesTransactions) {
     this(job, savepoint, dropped, leavesTransactions, false);
   }
 
-  /** The single states among what is left behind, as {@code operator/state}. */
+  /** Returns the dropped entries that name single states, as {@code operator/state}. */
   public List<String> droppedStates() {
     return dropped.stream().filter(RestoreWish::isState).toList();
   }

@@ -12,13 +12,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From which cut a job is to begin: a savepoint, or the newest cut of the last job of its name.
+ * Says where a submitted job should start: from a savepoint, or from the newest checkpoint of the
+ * last job with the same name.
  *
- * @param job that took the savepoint; null: the last one that had the same name
- * @param savepoint its name; empty: the job's newest cut
- * @param dropped whose state is not wanted, sorted: an operator, or one state as {@code
- *     operator/state}, from format level {@value RestoreOrigin#PROOF_LEVEL} on
- * @param rescales whether operators may have another parallelism than in the cut
+ * @param job the job that took the savepoint, or null for the last job with the same name
+ * @param savepoint the savepoint's name, or an empty string for that job's newest checkpoint
+ * @param dropped the operators whose state is discarded, sorted. From format level {@value
+ *     RestoreOrigin#PROOF_LEVEL} on, an entry may also name one state as {@code operator/state}
+ * @param rescales whether operators may have another parallelism than in the checkpoint
  */
 @Reserved("4 to 21")
 public record RestoreWish(
@@ -28,7 +29,10 @@ public record RestoreWish(
     @Field(22) boolean rescales) {
   private static final Pattern STATE = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
 
-  /** From where the last job of the same name was; if there was none, the job begins empty. */
+  /**
+   * Asks to continue from the last job with the same name. If there was none, the job starts
+   * without state.
+   */
   public static RestoreWish continuing(List<String> dropped) {
     return new RestoreWish(null, "", dropped, true);
   }
@@ -68,12 +72,12 @@ public record RestoreWish(
     }
   }
 
-  /** Whether single states are not wanted. */
+  /** Returns whether any single state is dropped. */
   public boolean dropsStates() {
     return dropped.stream().anyMatch(RestoreWish::isState);
   }
 
-  /** Not a whole operator. */
+  /** Returns whether the entry names a single state and not a whole operator. */
   static boolean isState(String dropped) {
     return dropped.indexOf('/') >= 0;
   }

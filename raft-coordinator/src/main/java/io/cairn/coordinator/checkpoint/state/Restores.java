@@ -1,13 +1,14 @@
 package io.cairn.coordinator.checkpoint.state;
 
 /**
- * How often a job's attempts began from a checkpoint. For display, and not hashed.
+ * Counts the attempts of a job that started from a checkpoint. It is only displayed, and is not
+ * hashed.
  *
- * @param count of such attempts
- * @param lastWallMillis wall clock when the last one began; 0: none
+ * @param count the number of such attempts
+ * @param lastWallMillis the wall-clock time at which the last one started, or 0
  */
 public record Restores(long count, long lastWallMillis) {
-  /** None yet. */
+  /** The value before the first restore. */
   public static final Restores NONE = new Restores(0, 0);
 
   Restores plus(long wallMillis) {

@@ -1,32 +1,34 @@
 package io.cairn.coordinator.checkpoint.state;
 
 /**
- * How long a job may wait for a checkpoint in flight to be salvaged. The leader says it in the
- * event that ends the attempt, so that other bounds, one day, change nothing of what was logged.
+ * How long a job whose attempt has failed may wait for the uploads of a running checkpoint, so that
+ * the checkpoint can be salvaged. The leader puts these limits into the event that ends the
+ * attempt. A later release can then change them without changing the meaning of old logs.
  *
- * @param atMostMillis 0: nothing is salvaged
- * @param atLeastMillis so long even if the last completed checkpoint is younger
+ * @param atMostMillis the longest wait, or 0 if nothing is salvaged
+ * @param atLeastMillis the shortest wait, which applies even if the last completed checkpoint is
+ *     more recent than that
  */
 public record SalvageWait(long atMostMillis, long atLeastMillis) {
   /**
-   * So long at most a job waits for an agent that is gone to come back and finish its uploads: a
-   * process and its session are up within some seconds, and the rest of an upload takes some more.
+   * The longest wait for a lost agent to come back and finish its uploads. A process and its
+   * session are up within a few seconds, and the rest of an upload takes a few more.
    */
   public static final long MAX_MILLIS = 10_000;
 
   /**
-   * Twice the three seconds within which an agent that is started again is to process: to wait for
-   * less would be to wait in vain, however little work is at stake.
+   * The shortest wait. It is twice the three seconds that a restarted agent may need to resume
+   * work, so a shorter wait would be in vain.
    */
   public static final long MIN_MILLIS = 6_000;
 
-  /** What leaders offer. */
+  /** The limits that leaders put into events. */
   public static final SalvageWait OFFERED = new SalvageWait(MAX_MILLIS, MIN_MILLIS);
 
-  /** Nothing is salvaged. */
+  /** The value that turns salvage off. */
   public static final SalvageWait NONE = new SalvageWait(0, 0);
 
-  /** Nothing is negative. */
+  /** Raises negative values to 0. */
   public SalvageWait {
     atMostMillis = Math.max(0, atMostMillis);
     atLeastMillis = Math.max(0, atLeastMillis);
@@ -36,7 +38,10 @@ public record SalvageWait(long atMostMillis, long atLeastMillis) {
     return atMostMillis == 0;
   }
 
-  /** As long as what would be processed again took, between the two bounds. */
+  /**
+   * Returns the time to wait. It equals the processing time that would otherwise be repeated,
+   * within the two limits.
+   */
   public long millis(long atStakeMillis) {
     return Math.min(atMostMillis, Math.max(atLeastMillis, atStakeMillis));
   }

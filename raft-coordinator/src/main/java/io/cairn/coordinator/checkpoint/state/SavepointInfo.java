@@ -3,11 +3,11 @@ package io.cairn.coordinator.checkpoint.state;
 import io.cairn.coordinator.checkpoint.value.Hash64;
 
 /**
- * What a checkpoint that is a savepoint has besides.
+ * The additional fields of a checkpoint that is a savepoint.
  *
- * @param name unique among the job's savepoints that are in progress or kept
- * @param who asked for it, as they called themselves
- * @param deletedBy who deleted it; empty before
+ * @param name a name that is unique among the job's unfinished and completed savepoints
+ * @param who the user who asked for it
+ * @param deletedBy the user who deleted it; empty until then
  */
 public record SavepointInfo(String name, String who, String deletedBy) {
   public SavepointInfo deletedBy(String person) {

@@ -4,16 +4,19 @@ import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.checkpoint.value.Text;
 import java.util.regex.Pattern;
 
-/** How savepoints are called, and where their files lie. */
+/** The rules for the names and directories of savepoints. */
 public final class SavepointName {
-  /** What a name must match. */
+  /** The pattern that a name must match. */
   public static final Pattern SYNTAX = Pattern.compile("[a-z0-9][a-z0-9-]{0,63}");
 
   private static final Pattern GIVEN_BY_APPLY = Pattern.compile("savepoint-[0-9]+");
 
   private SavepointName() {}
 
-  /** The name, which may be empty: then {@code apply} gives one. */
+  /**
+   * Checks a name and returns it. An empty name is allowed, and makes the state machine generate
+   * one.
+   */
   public static String check(String name) {
     if (!name.isEmpty() && !SYNTAX.matcher(name).matches()) {
       throw new IllegalArgumentException(
@@ -22,19 +25,23 @@ public final class SavepointName {
     return name;
   }
 
-  /** The name of a savepoint that nobody gave one. */
+  /** Returns the generated name of a savepoint. */
   public static String of(CheckpointId id) {
     return "savepoint-" + id.value();
   }
 
-  /** Whether only {@code apply} gives such names, so that they are never taken already. */
+  /**
+   * Returns whether the name looks like a generated one. Users cannot choose such names, so a
+   * generated name is always free.
+   */
   public static boolean isReserved(String name) {
     return GIVEN_BY_APPLY.matcher(name).matches();
   }
 
   /**
-   * The savepoint's directory relative to the job's root. With the id, so that a directory's name
-   * is never used again: a late deletion by a former leader finds only what it is meant for.
+   * Returns the savepoint's directory, relative to the job's root. It contains the id, so a
+   * directory name is never reused. A late deletion by a former leader therefore cannot hit a newer
+   * savepoint.
    */
   public static String directory(String name, CheckpointId id) {
     return "savepoints/" + name + "-" + id.value();

@@ -3,47 +3,57 @@ package io.cairn.coordinator.checkpoint.state;
 import io.cairn.coordinator.checkpoint.value.Coded;
 
 /**
- * What a person decides about a job's checkpoints and restarts: with the submission, and while it
- * runs. Each has a whole number as its value. A new one needs this line, and whatever it is to
- * change; it is read, written, checked, changed and shown like the others.
+ * A setting for a job's checkpoints or restarts. Users choose it at the submission, and can change
+ * it while the job runs. Every value is a whole number. A new setting needs only a constant here
+ * and the code that uses it; reading, storing, checking and displaying it are generic.
  */
 public enum Setting implements Coded {
-  /** From the request of one to that of the next; 0: no periodic checkpoints. */
+  /** The time from one checkpoint's request to the next, or 0 for no periodic checkpoints. */
   INTERVAL_MILLIS("intervalMillis", 1, 0, Long.MAX_VALUE, 0),
-  /** From the request to the end, by the cluster's elapsed time. */
+  /** The longest time from a checkpoint's request to its end, in the cluster's elapsed time. */
   TIMEOUT_MILLIS("timeoutMillis", 1, 1, Long.MAX_VALUE, 0),
-  /** From the end of one to the request of the next. */
+  /** The least time from the end of one checkpoint to the request of the next. */
   MIN_PAUSE_MILLIS("minPauseMillis", 1, 0, Long.MAX_VALUE, 0),
-  /** How many completed ones are kept: their handles are all in memory. */
+  /**
+   * How many completed checkpoints are kept. The limit is low because all their handles are held in
+   * memory.
+   */
   RETAINED("retained", 1, 1, 100, 0),
-  /** Attempts in a row without a completed checkpoint, after the first. */
+  /** How many restarts in a row are allowed without a completed checkpoint. */
   MAX_RESTARTS("maxRestarts", 1, 0, Integer.MAX_VALUE, 0),
-  /** From a failure to the next attempt. */
+  /** The time from a failure to the next attempt. */
   RESTART_DELAY_MILLIS("restartDelayMillis", 1, 0, Long.MAX_VALUE, 0),
   /**
-   * A periodic one waits while so many are in progress. Each holds its acks in memory and its
-   * snapshots on the agents' disks; one more that overlaps four others gains nothing.
+   * A periodic checkpoint waits while this many are in progress. Each holds its acks in memory and
+   * its snapshots on the agents' disks, and more than four gain nothing.
    */
   MAX_CONCURRENT("maxConcurrent", 1, 1, 4, 1),
-  /** So many may fail in a row; one more fails the attempt. -1: any number. */
+  /** How many checkpoints may fail in a row before the attempt fails, or -1 for any number. */
   TOLERABLE_FAILURES("tolerableFailures", 1, -1, Integer.MAX_VALUE, -1),
-  /** The first periodic one of an attempt waits for a part of this. */
+  /** The first periodic checkpoint of an attempt is delayed by a fraction of this time. */
   JITTER_MILLIS("jitterMillis", 1, 0, Long.MAX_VALUE, 0),
-  /** Not of the policy, see {@link CheckpointSchedule#paused}; 1 or 0. */
+  /**
+   * Whether periodic checkpoints are paused, as 1 or 0. It is stored in {@link
+   * CheckpointSchedule#paused} and not in the policy.
+   */
   PAUSED("paused", 1, 0, 1, 0),
-  /** How often the delay doubles with failures in a row: to 32 times usually, 12 days at most. */
+  /**
+   * How often the restart delay doubles with failures in a row. By default it grows to 32 times its
+   * value. With the maximum, a delay of one second grows to 12 days.
+   */
   RESTART_DOUBLINGS("restartDoublings", 1, 0, 20, 5),
   /**
-   * Where a task has not got its last barrier so long after the checkpoint began, barriers overtake
-   * the records before them; 0: at once, -1: never. Most alignments are shorter than usual.
+   * A checkpoint becomes unaligned for a task that still lacks a barrier this long after the
+   * checkpoint began. 0 means at once, and -1 means never. Most alignments take less than the
+   * default.
    */
   ALIGNMENT_TIMEOUT_MILLIS("alignmentTimeoutMillis", 4, -1, Long.MAX_VALUE / 1_000_000, 500),
   /**
-   * After a failure at most so much input is processed again; 0: no such goal. Below a second one
-   * checkpoint would follow the other on most machines.
+   * The most input that may be processed again after a failure, or 0 for no such goal. With less
+   * than a second, checkpoints would run back to back on most machines.
    */
   RECOVERY_GOAL_MILLIS("recoveryGoalMillis", 5, 0, Long.MAX_VALUE, 0),
-  /** Checkpoints cost at most so much of the job's time; 0: no such goal. */
+  /** The largest share of the job's time that checkpoints may cost, or 0 for no such goal. */
   OVERHEAD_PERCENT("overheadPercent", 5, 0, 100, 0);
 
   private final String shown;
@@ -60,30 +70,33 @@ public enum Setting implements Coded {
     this.usual = usual;
   }
 
-  /** From which format level of the cluster on all members know it. */
+  /** Returns the format level that introduced this setting. */
   public int level() {
     return level;
   }
 
-  /** What a log or metadata means that does not say it. */
+  /** Returns the default, which applies if a log entry or a metadata file lacks the setting. */
   public long usual() {
     return usual;
   }
 
-  /** Its field in the message of a policy, which was numbered without PAUSED; 0: it has none. */
+  /**
+   * Returns the setting's field number in the policy's message, or 0 if it has none. The numbering
+   * skips PAUSED.
+   */
   public int field() {
     return this == PAUSED ? 0 : code() < PAUSED.code() ? code() : code() - 1;
   }
 
-  /** The name that people and programs outside use. */
+  /** Returns the name that users and the HTTP API use. */
   public String shown() {
     return shown;
   }
 
   /**
-   * The value.
+   * Checks a value and returns it.
    *
-   * @throws IllegalArgumentException when it is out of range
+   * @throws IllegalArgumentException if the value is out of range
    */
   long checked(long value) {
     if (value < least || value > most) {

@@ -7,14 +7,14 @@ import io.cairn.coordinator.checkpoint.value.JobId;
 import java.util.List;
 
 /**
- * A change of a job's settings, as history keeps it.
+ * One change of a job's settings, as the history stores it.
  *
- * @param number of the change, in the cluster
- * @param job whose settings were changed
- * @param requestId by which it was asked for
- * @param who asked for it, as they called themselves
- * @param wallMillis when, by the clock of the leader that took the request; for display
- * @param differences what was changed, at least one
+ * @param number the change's position among all changes in the cluster
+ * @param job the job whose settings were changed
+ * @param requestId the id of the request
+ * @param who the user who asked for it
+ * @param wallMillis the time of the request by the leader's clock, for display
+ * @param differences the settings that changed, at least one
  */
 @Field(11)
 public record SettingsChange(

@@ -5,13 +5,16 @@ import io.cairn.coordinator.checkpoint.value.Field;
 
 /** How a job is to stop. */
 public enum StopMode implements Coded {
-  /** At once, without a checkpoint. */
+  /** The job stops at once, without a checkpoint. */
   CANCEL,
-  /** Sources end, a final checkpoint, confirmed commits. */
+  /** The sources end, the job takes a final checkpoint, and the sinks commit it. */
   DRAIN,
-  /** Sources stop where they are, a savepoint to go on from, confirmed commits. */
+  /**
+   * The sources stop where they are, the job takes a savepoint to continue from, and the sinks
+   * commit it.
+   */
   SAVEPOINT,
-  /** Not at all: a stop with a savepoint is taken back. */
+  /** A pending stop with a savepoint is withdrawn, and the job keeps running. */
   @Field(level = 5, feature = "taking a stop back")
   CONTINUE
 }

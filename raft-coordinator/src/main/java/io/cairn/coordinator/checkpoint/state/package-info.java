@@ -1,5 +1,5 @@
 /**
- * What is known: jobs, their attempts and checkpoints, agents, and all of it as one value. Begin
+ * The replicated state as immutable values: jobs, their attempts and checkpoints, and agents. Begin
  * with {@link io.cairn.coordinator.checkpoint.state.ClusterState}.
  */
 @NullMarked

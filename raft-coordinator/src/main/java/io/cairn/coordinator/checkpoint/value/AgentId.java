@@ -2,7 +2,7 @@ package io.cairn.coordinator.checkpoint.value;
 
 import java.util.regex.Pattern;
 
-/** Configured name of an agent: {@code [a-z0-9][a-z0-9-]{0,31}}. Immutable. */
+/** The configured name of an agent. It matches {@code [a-z0-9][a-z0-9-]{0,31}}. */
 public record AgentId(String value) implements Comparable<AgentId> {
   private static final Pattern SYNTAX = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
 
@@ -14,7 +14,7 @@ public record AgentId(String value) implements Comparable<AgentId> {
     }
   }
 
-  /** Whether this text is the id of an agent. */
+  /** Returns whether the text is a valid agent id. */
   public static boolean isOne(String text) {
     return SYNTAX.matcher(text).matches();
   }

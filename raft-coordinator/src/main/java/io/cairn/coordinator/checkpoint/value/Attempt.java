@@ -1,23 +1,23 @@
 package io.cairn.coordinator.checkpoint.value;
 
-/** Number of one deployment of a job; fences whatever an older one still does. Immutable. */
+/** The number of one deployment of a job. Messages and files of an older attempt have no effect. */
 public record Attempt(long value) implements Comparable<Attempt> {
-  /** No such thing; 0 on the wire, smaller than every real one. */
+  /** Stands for no attempt. It is stored as 0, and is smaller than every real attempt. */
   public static final Attempt NONE = new Attempt(0);
 
-  /** Checks the range: 0 or more. */
+  /** Checks that the number is not negative. */
   public Attempt {
     if (value < 0) {
       throw new IllegalArgumentException("attempt must be at least 0, is " + value);
     }
   }
 
-  /** Whether this stands for "none". */
+  /** Returns whether this is {@link #NONE}. */
   public boolean isNone() {
     return value == 0;
   }
 
-  /** The id that is allocated after this one. */
+  /** Returns the number of the following attempt. */
   public Attempt next() {
     return new Attempt(value + 1);
   }

@@ -1,11 +1,11 @@
 package io.cairn.coordinator.checkpoint.value;
 
 /**
- * A task of the current attempt, once it has reported.
+ * The state of a task in the current attempt. It exists once the task has reported.
  *
- * @param task dense index
+ * @param task the task's number in the job
  * @param phase RUNNING, END_OF_INPUT or FAILED
- * @param committed for a sink: its transactions up to this checkpoint are confirmed as committed
+ * @param committed for a sink, the checkpoint up to which it has confirmed its commits
  */
 @Field(6)
 public record AttemptTask(

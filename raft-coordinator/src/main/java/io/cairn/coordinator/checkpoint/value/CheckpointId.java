@@ -1,26 +1,26 @@
 package io.cairn.coordinator.checkpoint.value;
 
 /**
- * Identity of a checkpoint within its job: grows over terms and attempts, never used again.
- * Immutable.
+ * The id of a checkpoint within its job. Ids increase across terms and attempts, and are never
+ * reused.
  */
 public record CheckpointId(long value) implements Comparable<CheckpointId> {
-  /** No such thing; 0 on the wire, smaller than every real one. */
+  /** Stands for no checkpoint. It is stored as 0, and is smaller than every real id. */
   public static final CheckpointId NONE = new CheckpointId(0);
 
-  /** Checks the range: 0 or more. */
+  /** Checks that the id is not negative. */
   public CheckpointId {
     if (value < 0) {
       throw new IllegalArgumentException("checkpoint id must be at least 0, is " + value);
     }
   }
 
-  /** Whether this stands for "none". */
+  /** Returns whether this is {@link #NONE}. */
   public boolean isNone() {
     return value == 0;
   }
 
-  /** The id that is allocated after this one. */
+  /** Returns the id that is allocated after this one. */
   public CheckpointId next() {
     return new CheckpointId(value + 1);
   }

@@ -3,13 +3,13 @@ package io.cairn.coordinator.checkpoint.value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The constants of an enum by their codes. Rows of tasks are made of codes a million times a
- * second, and Java copies an enum's constants for each who asks for them.
+ * Caches the constants of each {@link Coded} enum, so that they can be found by code. Task rows are
+ * decoded up to a million times a second, and Java copies the array of constants on every call.
  */
 final class CodeTable extends ClassValue<Coded[]> {
   private static final CodeTable ALL = new CodeTable();
 
-  /** The constant with the code; null when there is none. */
+  /** Returns the constant with this code, or null if there is none. */
   static @Nullable Coded find(Class<? extends Coded> type, int code) {
     Coded[] constants = ALL.get(type);
     return code > 0 && code <= constants.length ? constants[code - 1] : null;

@@ -1,20 +1,21 @@
 package io.cairn.coordinator.checkpoint.value;
 
 /**
- * An enum constant with a number, used in the log, in snapshots and in hashes: its place from 1 on.
- * So constants are only added behind the last, and none is taken away.
+ * An enum whose constants have a code in the log, in snapshots and in hashes. The code is the
+ * constant's position, counted from 1. So new constants must be added at the end, and none may be
+ * removed.
  */
 public interface Coded {
-  /** The number. */
-  @SuppressWarnings("EnumOrdinal") // a test keeps the places
+  /** Returns the constant's code. */
+  @SuppressWarnings("EnumOrdinal") // a test pins the order of the constants
   default int code() {
     return ((Enum<?>) this).ordinal() + 1;
   }
 
   /**
-   * The constant with the code.
+   * Returns the constant with this code.
    *
-   * @throws IllegalArgumentException when there is none
+   * @throws IllegalArgumentException if there is none
    */
   static <E extends Enum<E> & Coded> E of(Class<E> type, int code) {
     Coded constant = CodeTable.find(type, code);

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A class {@code ...Edit} is generated beside the record: copies in which some values are others,
- * so that a new field is said once.
+ * Generates a builder class named {@code ...Edit} for a record. The builder makes copies with some
+ * values changed, so a new component has to be declared in only one place.
  */
 @RecordBuilder.Template(
     options =

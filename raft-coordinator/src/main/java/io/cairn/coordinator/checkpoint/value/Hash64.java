@@ -1,9 +1,9 @@
 package io.cairn.coordinator.checkpoint.value;
 
 /**
- * Accumulates a 64-bit hash of fields in order. Object.hashCode is not used: that of an enum or an
- * array differs from JVM to JVM. The mixing step is the finaliser of MurmurHash3 (public domain).
- * Owned by the method that creates it.
+ * Computes a 64-bit hash over a sequence of fields. {@code Object.hashCode} cannot be used, because
+ * its result for enums and arrays differs between JVMs. The mixing step is the finaliser of
+ * MurmurHash3 (public domain). An instance is mutable, and belongs to the method that creates it.
  */
 public final class Hash64 {
   private static final long STEP = 0x9e3779b97f4a7c15L;
@@ -18,7 +18,7 @@ public final class Hash64 {
     return new Hash64(STEP).add(kind);
   }
 
-  /** One that goes on from here, while this stays as it is: for a beginning that many share. */
+  /** Returns an independent copy, so that many hashes can share a common prefix. */
   public Hash64 copy() {
     return new Hash64(state);
   }
@@ -29,7 +29,7 @@ public final class Hash64 {
     return this;
   }
 
-  /** Adds a truth value. */
+  /** Adds a boolean. */
   public Hash64 add(boolean value) {
     return add(value ? 1L : 2L);
   }
@@ -39,7 +39,7 @@ public final class Hash64 {
     return add(textHash(text)).add(text.length());
   }
 
-  /** What {@link #add(String)} adds, besides the length. */
+  /** Returns the hash of a text's characters, which {@link #add(String)} adds before the length. */
   public static long textHash(String text) {
     long sum = 0xcbf29ce484222325L;
     for (int i = 0; i < text.length(); i++) {
@@ -57,7 +57,7 @@ public final class Hash64 {
     return add(sum).add(bytes.length);
   }
 
-  /** The hash of what was added. */
+  /** Returns the hash of everything that was added. */
   public long end() {
     return mix(state);
   }

@@ -1,16 +1,16 @@
 package io.cairn.coordinator.checkpoint.value;
 
 /**
- * A part of the replicated state that knows its own hash.
+ * A part of the replicated state that can compute its own hash.
  *
- * <p>The hashes are part of the format: snapshots are held against them, and a log must replay to
- * the one that it always had. So a part that is new adds to a hash only when it is there, as
- * several do already; and what is merely shown adds nothing.
+ * <p>The hashes are part of the stored format. Snapshots are verified against them, and an old log
+ * must always replay to the same hash. So a new field may contribute to a hash only when it is set.
+ * Fields that are only displayed contribute nothing.
  */
 public interface Hashed {
   /**
-   * 64-bit hash of the value: equal for equal values in every JVM, whatever way they were reached.
-   * Not cryptographic: it finds replicas that differ, not forgeries.
+   * Returns a 64-bit hash that is equal for equal values in every JVM, however the values were
+   * built. It is not cryptographic: it detects replicas that differ, not forgeries.
    */
   long stateHash();
 }

@@ -1,8 +1,11 @@
 package io.cairn.coordinator.checkpoint.value;
 
-/** One run of an agent's process, granted at registration; grows per cluster. Immutable. */
+/**
+ * The number of one run of an agent's process. It is granted at registration, and increases across
+ * the cluster.
+ */
 public record Incarnation(long value) implements Comparable<Incarnation> {
-  /** Checks the range: 1 or more. */
+  /** Checks that the number is at least 1. */
   public Incarnation {
     if (value < 1) {
       throw new IllegalArgumentException("incarnation must be at least 1, is " + value);

@@ -2,9 +2,9 @@ package io.cairn.coordinator.checkpoint.value;
 
 import java.util.Arrays;
 
-/** A few bytes as an immutable value. */
+/** A small, immutable array of bytes. */
 public final class InlineBytes {
-  /** No bytes. */
+  /** The empty array. */
   public static final InlineBytes EMPTY = new InlineBytes(new byte[0]);
 
   private final byte[] value;
@@ -13,17 +13,17 @@ public final class InlineBytes {
     this.value = value;
   }
 
-  /** A copy of the bytes. */
+  /** Creates an instance from a copy of the bytes. */
   public static InlineBytes of(byte[] bytes) {
     return bytes.length == 0 ? EMPTY : new InlineBytes(bytes.clone());
   }
 
-  /** A copy of the bytes. */
+  /** Returns a copy of the bytes. */
   public byte[] toArray() {
     return value.clone();
   }
 
-  /** Number of bytes. */
+  /** Returns the number of bytes. */
   public int size() {
     return value.length;
   }

@@ -1,10 +1,11 @@
 package io.cairn.coordinator.checkpoint.value;
 
 /**
- * Identity of a job: grows per cluster and is never used again. Shown as {@code job-7}. Immutable.
+ * The id of a job, which is shown as {@code job-7}. Ids increase across the cluster, and are never
+ * reused.
  */
 public record JobId(long value) implements Comparable<JobId> {
-  /** Checks the range: 1 or more. */
+  /** Checks that the id is at least 1. */
   public JobId {
     if (value < 1) {
       throw new IllegalArgumentException("job id must be at least 1, is " + value);

@@ -1,21 +1,21 @@
 package io.cairn.coordinator.checkpoint.value;
 
-/** What a task reports about itself: of its attempt, or of a checkpoint. */
+/** A phase that a task reports. It concerns either the task's attempt or a checkpoint. */
 public enum TaskPhase implements Coded {
-  /** Deployed, restored, processing. */
+  /** The task is deployed, has restored its state, and is processing. */
   RUNNING,
   /** A source has emitted its last record. */
   END_OF_INPUT,
   /** The task failed. */
   FAILED,
-  /** Took the barrier of the checkpoint. */
+  /** The task has received the checkpoint's barrier. */
   STARTED,
   /** The snapshot is on the agent's disk. */
   LOCAL,
-  /** Cannot take the checkpoint. */
+  /** The task cannot take its snapshot for the checkpoint. */
   DECLINED;
 
-  /** Whether it is about a checkpoint, and not about the attempt. */
+  /** Returns whether the phase concerns a checkpoint, and not the attempt. */
   public boolean isOfCheckpoint() {
     return switch (this) {
       case RUNNING, END_OF_INPUT, FAILED -> false;

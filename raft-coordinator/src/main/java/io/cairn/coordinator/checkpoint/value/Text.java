@@ -2,22 +2,25 @@ package io.cairn.coordinator.checkpoint.value;
 
 import java.nio.charset.StandardCharsets;
 
-/** Bounds on texts that enter the state. */
+/** The length limits of texts that are stored in the replicated state. */
 public final class Text {
-  /** Longest reason or detail, in UTF-8 bytes. */
+  /** The longest reason or detail, in bytes of UTF-8. */
   public static final int MAX_REASON_BYTES = 512;
 
-  /** Longest request id, nonce or host name, in characters. */
+  /** The longest request id, nonce or host name, in characters. */
   public static final int MAX_NAME_LENGTH = 255;
 
   private Text() {}
 
-  /** The text, cut to {@link #MAX_REASON_BYTES} at a character's edge. */
+  /** Returns the text, shortened to {@link #MAX_REASON_BYTES} without splitting a character. */
   public static String reason(String text) {
     return cut(text, MAX_REASON_BYTES);
   }
 
-  /** The longest head of the text that is at most so many UTF-8 bytes and valid. */
+  /**
+   * Returns the longest prefix of whole characters that has at most {@code maxBytes} bytes in
+   * UTF-8.
+   */
   public static String cut(String text, int maxBytes) {
     if (text.length() <= maxBytes / 3) {
       return text;
@@ -41,7 +44,7 @@ public final class Text {
     return text;
   }
 
-  /** Checks what every command of a person has. */
+  /** Checks the lengths of the request id and the user's name, which every user command has. */
   public static void asked(String requestId, String who) {
     name("request id", requestId);
     name("who", who);

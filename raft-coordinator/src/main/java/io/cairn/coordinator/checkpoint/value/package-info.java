@@ -1,6 +1,7 @@
 /**
- * Ids and the forms of values: what everything else is written with. Begin with {@link
- * io.cairn.coordinator.checkpoint.value.AttemptTask}.
+ * The ids, hashes and annotations that the rest of the state machine is built from. Begin with
+ * {@link io.cairn.coordinator.checkpoint.value.Hashed} and {@link
+ * io.cairn.coordinator.checkpoint.value.Field}.
  */
 @NullMarked
 package io.cairn.coordinator.checkpoint.value;
