@@ -47,9 +47,7 @@ public sealed interface Event {
     JobId job();
   }
 
-  /**
-   * An event that a user or a script requests. The request may be repeated until it is answered.
-   */
+  /** An event that a user requests. The request may be repeated until it is answered. */
   interface Asked {
     /** Returns the request's id, which is the same for every repetition. */
     String requestId();
@@ -61,9 +59,7 @@ public sealed interface Event {
 
     CheckpointId checkpoint();
 
-    /**
-     * Returns the acks. They have the same effect as if they had arrived one by one in this order.
-     */
+    /** Returns the acks, which are applied one by one in this order. */
     List<Ack> acks();
   }
 
@@ -75,10 +71,7 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * An agent process registers and gets an incarnation. If it repeats the same nonce, it gets the
-   * same incarnation again.
-   */
+  /** An agent registers and gets an incarnation. A repeated nonce gets the same incarnation. */
   @Field(2)
   record RegisterAgent(
       @Field(1) AgentId agent,
@@ -94,10 +87,7 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * An agent's lease has expired, or the agent has stopped. {@code salvage} limits how long its
-   * jobs wait for their running checkpoints to be salvaged.
-   */
+  /** An agent's lease has expired, or it has stopped. Its jobs may wait to salvage checkpoints. */
   @Field(3)
   record AgentLost(
       @Field(1) AgentId agent,
@@ -106,10 +96,7 @@ public sealed interface Event {
       @Field(4) boolean stopped)
       implements Event {}
 
-  /**
-   * A user submits a job, with or without state to restore. The job gets its id when the event is
-   * applied.
-   */
+  /** A user submits a job, with or without state to restore. The rule allocates the job's id. */
   @Field(4)
   record SubmitJob(
       @Field(1) String requestId, @Field(2) JobSpec spec, @Field(3) @Nullable RestoreWish restore)
@@ -134,9 +121,7 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * The leader starts the next attempt of a job, which also fixes the checkpoint that it restores.
-   */
+  /** The leader starts a job's next attempt, which fixes the checkpoint that it restores. */
   @Field(5)
   record StartAttempt(
       @Field(1) JobId job,
@@ -150,10 +135,8 @@ public sealed interface Event {
   }
 
   /**
-   * A task reports a phase. The checkpoint is NONE if the phase concerns the attempt.
-   *
-   * <p>With the phase FAILED, the leader sets {@code salvage} to limit the wait for running
-   * checkpoints. The task sets {@code incurable} if every retry would fail too.
+   * A task reports a phase of its attempt or of a checkpoint. With FAILED, the leader sets {@code
+   * salvage}, and the task sets {@code incurable} if every retry would fail too.
    */
   @Field(6)
   record TaskStatusUpdate(
@@ -183,11 +166,8 @@ public sealed interface Event {
   }
 
   /**
-   * A checkpoint is requested. The request id is empty unless the kind is MANUAL or SAVEPOINT.
-   *
-   * <p>Only a MANUAL checkpoint can be full. A full checkpoint has no base, so every task uploads
-   * all of its state. Only a SAVEPOINT has a name and a requesting user. If its name is empty, the
-   * state machine generates one.
+   * A checkpoint is requested. Only a MANUAL one or a SAVEPOINT has a request id. A full one has no
+   * base, so every task uploads all its state. A SAVEPOINT with an empty name gets a generated one.
    */
   @Field(7)
   record CheckpointRequest(
@@ -231,9 +211,7 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * Several acks of one agent for one checkpoint, sent together. {@code AckRunCodec} encodes them.
-   */
+  /** Several acks of one agent for one checkpoint. {@code AckRunCodec} encodes them. */
   @Field(20)
   record AckRun(JobId job, Attempt attempt, CheckpointId checkpoint, List<Ack> acks)
       implements Acked {
@@ -292,10 +270,7 @@ public sealed interface Event {
       @Field(4) CheckpointId checkpoint)
       implements OfJob {}
 
-  /**
-   * The leader has found that these segments are lost or damaged, although checkpoints need them.
-   * An empty list means that all segments are intact again.
-   */
+  /** Checkpoints need these lost or damaged segments. An empty list means that all are intact. */
   @Field(value = 32, level = 5)
   record FilesMissing(@Field(1) JobId job, @Field(2) List<SegmentPath> segments) implements OfJob {
     /**
@@ -324,10 +299,7 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * A user stops a job. With the mode SAVEPOINT, the event also has the savepoint's name, which may
-   * be empty, and the user's name.
-   */
+  /** A user stops a job. Only a stop with a savepoint may have a name, which is the savepoint's. */
   @Field(13)
   record StopJob(
       @Field(1) String requestId,
@@ -348,13 +320,8 @@ public sealed interface Event {
   }
 
   /**
-   * A user changes the parallelism of a job. At least one of {@code parallelism} and {@code
-   * operators} must be given.
-   *
-   * @param parallelism the new parallelism of all operators that are not in {@code operators}, or 0
-   *     to leave them unchanged
-   * @param operators the new parallelism of single operators, by id
-   * @param who the user's name
+   * A user rescales a job. {@code operators} has the new parallelism of single operators. All other
+   * operators get {@code parallelism}, or stay unchanged if it is 0.
    */
   @Field(22)
   record RescaleJob(
@@ -381,13 +348,7 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * A user restarts a job at once from its newest completed checkpoint. A HELD job may also restart
-   * from an older checkpoint.
-   *
-   * @param who the user's name
-   * @param from the older checkpoint, or NONE for the newest
-   */
+  /** A user restarts a job from its newest checkpoint. A HELD job may name an older one instead. */
   @Field(23)
   record RestartJob(
       @Field(1) String requestId,
@@ -415,10 +376,7 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * A user changes checkpoint settings of a job. The settings that are not listed keep their
-   * values.
-   */
+  /** A user changes checkpoint settings of a job. Unlisted settings keep their values. */
   @Field(14)
   record SettingsChanged(
       @Field(1) String requestId,
@@ -471,10 +429,8 @@ public sealed interface Event {
   }
 
   /**
-   * Records a coordinator's addresses. This happens before the coordinator is added to Raft's
-   * configuration.
-   *
-   * @param who the user who added or corrected it; empty for a member from the configuration files
+   * Records a coordinator's addresses before it is added to Raft's configuration. {@code who} is
+   * empty for a member from the configuration files.
    */
   @Field(17)
   record MemberDescribed(@Field({1, 2, 3, 4}) MemberState member, @Field(5) String who)
@@ -485,11 +441,8 @@ public sealed interface Event {
   }
 
   /**
-   * A coordinator has left Raft's configuration, or could not be added to it.
-   *
-   * @param raft its Raft address, which is needed because a newer coordinator may reuse the id
-   * @param neverVoted whether adding it failed, so that it need not be remembered as removed
-   * @param who the user who removed it or tried to add it
+   * A coordinator has left Raft's configuration or, if {@code neverVoted}, could not be added. The
+   * Raft address identifies it, because a newer coordinator may reuse its id.
    */
   @Field(18)
   record MemberRemoved(
@@ -516,12 +469,7 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * The cluster uses a higher format level from here on, because every coordinator and agent knows
-   * it.
-   *
-   * @param level the new level; the level never decreases
-   */
+  /** The cluster uses a higher format level from here on, because all its processes know it. */
   @Field(value = 31, level = 2)
   record FormatRaised(@Field(1) int level) implements Event {
     /** Checks the range. */
