@@ -83,7 +83,7 @@
         <include>CHANGELOG.md</include>
         <include>CONTRIBUTING.md</include>
         <include>SECURITY.md</include>
-        <!-- What the documents lead to: the job API and the test kit for reading, and some classes. -->
+        <!-- The source files to which the manual links: the job API, the test kit and some classes. -->
         <include>job-api/src/main/java/io/cairn/api/**</include>
         <include>connectors/formats/src/main/java/io/cairn/formats/**</include>
         <include>connectors/kafka/src/main/java/io/cairn/kafka/**</include>

@@ -1,20 +1,20 @@
-# A task agent: runs the tasks of jobs. One for each machine, with an id of its own.
+# Configures a task agent, which runs the tasks of jobs. Run one on each machine, with its own id.
 #
 #   bin/cairn agent --config conf/agent.yaml
 #
-# Its Java heap is a quarter of the memory. Another: CAIRN_JAVA_OPTS=-Xmx4g before it.
+# The Java heap is a quarter of the memory. To change it, set for example CAIRN_JAVA_OPTS=-Xmx4g.
 #
-# A line that begins with # and a word shows a key with its default. Everything is checked before
-# anything starts. All keys: docs/configuration.md
+# A line with no space after the # shows an optional key with its default or an example. The whole
+# file is validated before the process starts. docs/configuration.md describes all keys.
 
-# Names the agent for ever; unique in the cluster.
+# The agent's permanent name, which must be unique in the cluster.
 id: a1
 
-# Belongs to this agent alone: state of running tasks, and local copies that save downloads after a
-# restart.
+# A directory for this agent only. It holds the state of running tasks, and local snapshots that
+# avoid downloads after a restart.
 dataDir: /var/lib/cairn/a1
 
-# Where the records of other agents come in. advertisedHost is needed if bind is 0.0.0.0.
+# The address that receives records from other agents. advertisedHost is needed if bind is 0.0.0.0.
 data:
   bind: "127.0.0.1:7401"
 #  advertisedHost: 127.0.0.1
@@ -25,48 +25,49 @@ coordinators: ["127.0.0.1:7201", "127.0.0.1:7202", "127.0.0.1:7203"]
 # How many tasks may run here.
 #slots: 8
 
-# The same as the coordinators'.
+# The checkpoint storage. It must be the same as the coordinators'.
 blobStore: hdfs://localhost:8020/cairn
 
-# For all uploads of this agent together; 0: unlimited.
+# The bandwidth limit for all uploads of this agent together. 0 means no limit.
 #uploadBytesPerSecond: 0
 
 #state:
 # Native memory for the keyed state of all tasks together, outside the Java heap, and the share of
-# it that new rows may take until they are flushed.
+# it that write buffers may use.
 #  memoryBytes: 268435456
 #  writeBufferPercent: 50
 
-# TLS on every port, and to every other process: all of a cluster have it, or none. 'cairn tls' makes
-# the files, which are read again when they change.
+# Enables TLS on every port and connection. Either all processes of a cluster use TLS, or none does.
+# 'cairn tls' creates the files. They are reloaded when they change.
 #tls:
 #  certificate: /etc/cairn/tls/a1.pem
 #  key: /etc/cairn/tls/a1.key
 #  authorities: /etc/cairn/tls/authorities.pem
 
-# Hadoop properties, as texts, and the directory of core-site.xml and hdfs-site.xml.
+# Hadoop properties, as strings, and the directory of core-site.xml and hdfs-site.xml.
 #hadoop: {}
 #hadoopConfDir: /etc/hadoop/conf
 
-# Who this process is for an HDFS with Kerberos; left out, the ticket cache says it.
+# This process's identity for an HDFS with Kerberos. By default, it comes from the ticket cache.
 #kerberosPrincipal: cairn/_HOST@EXAMPLE.COM
 #kerberosKeytab: /etc/cairn/cairn.keytab
 
-# Where figures are served for Prometheus. If it is on another machine, name an address that it reaches,
-# as "0.0.0.0:7501" (with tls and tokens). An address that is named here must be free; without it any
-# free port will do.
+# The address at which the agent serves its metrics. If Prometheus runs on another machine, choose an
+# address that it can reach, such as "0.0.0.0:7501" (with TLS and tokens). An address that is set here
+# must be free. If none is set, the agent accepts any free port.
 #metrics:
 #  bind: "127.0.0.1:7501"
 
-# plain or json: the lines on standard error.
+# The format of the log on standard error: plain or json.
 #log:
 #  format: plain
 
-# Who may do what: docs/security.md. Without it nobody is asked who they are, and the process listens
-# on loopback only. 'cairn token' makes the files, which are read again when they change.
+# Authentication and roles; see docs/security.md. Without them, the process listens on loopback only.
+# 'cairn token' creates the files. They are reloaded when they change.
 #security:
 #  tokens: /etc/cairn/agent.tokens
 #  agentSecret: /etc/cairn/agent.secret
 #  openMetrics: false
-# true: beyond loopback without tls or the above, where everybody on that network may do everything.
+# Set this to true to listen beyond loopback without TLS or authentication. Everybody on that
+# network may then do everything.
 #  allowInsecure: false

@@ -1,21 +1,22 @@
-# A coordinator. Three or five of them make a cluster; each has a file like this with its own id.
+# Configures a coordinator. A cluster has three or five, each with such a file and its own id.
 #
 #   bin/cairn coordinator --config conf/coordinator.yaml
 #
-# Its Java heap is a quarter of the memory, at most 1 GiB. Another: CAIRN_JAVA_OPTS=-Xmx512m before it.
+# The Java heap is a quarter of the memory, at most 1 GiB. To change it, set for example
+# CAIRN_JAVA_OPTS=-Xmx512m.
 #
-# A line that begins with # and a word shows a key with its default. Everything is checked before
-# anything starts. All keys: docs/configuration.md
+# A line with no space after the # shows an optional key with its default or an example. The whole
+# file is validated before the process starts. docs/configuration.md describes all keys.
 
 # Which of the members this process is.
 id: c1
 
-# Belongs to this coordinator alone: Raft log, vote, snapshots of the state. A disk whose fsync is
-# quick, and which jobs do not fill.
+# A directory for this coordinator only. It holds the Raft log, the vote and snapshots of the state.
+# Choose a disk with a fast fsync, and one that jobs cannot fill.
 dataDir: /var/lib/cairn/c1
 
-# true at the first start of all members, so that they found the cluster; false for one that is
-# added later.
+# Set this to true on the initial members, so that they form the cluster at their first start. Set it
+# to false on a member that is added later.
 bootstrap: true
 
 # All coordinators, this one among them, with the addresses under which the others reach them.
@@ -34,52 +35,53 @@ blobStore: hdfs://localhost:8020/cairn
 #  admin: "127.0.0.1:7301"
 
 #raft:
-# Silence of the leader after which a follower calls an election. Left out, it is measured: 300 ms
-# where all is calm, longer on a busy machine. The second follower waits so much longer than the
-# first.
+# How long a follower waits for the leader's heartbeat before it starts an election. By default, the
+# timeout adapts: it is 300 ms on an idle machine and longer on a busy one. The second follower waits
+# maxElectionDelayMillis longer than the first.
 #  electionTimeoutMillis: 300
 #  maxElectionDelayMillis: 100
-# Pause between snapshots of the state: bounds the log that a restart replays.
+# The interval between snapshots of the state. It limits how much log a restart has to replay.
 #  snapshotIntervalSeconds: 60
 
-# How long an agent may be silent before its tasks are taken for lost. Left out, it is 3 s, and
-# longer as long as agents are heard late.
+# How long an agent may send no heartbeat before its tasks count as lost. By default, the lease is
+# 3 s, and grows while heartbeats arrive late.
 #agentLeaseMillis: 3000
 
-# Keeps the cluster from writing what the release before cannot read: set it before an upgrade from
-# which you may want to go back, and take it out when you stay.
+# Stops the cluster from writing formats that the previous release cannot read. Set it before an
+# upgrade that you may want to roll back, and remove it once you keep the new release.
 #formatLevel: 1
 
-# Pause between two searches for files that nothing refers to.
+# The interval between searches for orphaned files in the blob store.
 #orphanSweepSeconds: 600
 
-# TLS on every port, and to every other process: all of a cluster have it, or none. 'cairn tls' makes
-# the files, which are read again when they change.
+# Enables TLS on every port and connection. Either all processes of a cluster use TLS, or none does.
+# 'cairn tls' creates the files. They are reloaded when they change.
 #tls:
 #  certificate: /etc/cairn/tls/c1.pem
 #  key: /etc/cairn/tls/c1.key
 #  authorities: /etc/cairn/tls/authorities.pem
 
-# Hadoop properties, as texts, and the directory of core-site.xml and hdfs-site.xml.
+# Hadoop properties, as strings, and the directory of core-site.xml and hdfs-site.xml.
 #hadoop: {}
 #hadoopConfDir: /etc/hadoop/conf
 
-# Who this process is for an HDFS with Kerberos; left out, the ticket cache says it.
+# This process's identity for an HDFS with Kerberos. By default, it comes from the ticket cache.
 #kerberosPrincipal: cairn/_HOST@EXAMPLE.COM
 #kerberosKeytab: /etc/cairn/cairn.keytab
 
-# plain or json: the lines on standard error.
+# The format of the log on standard error: plain or json.
 #log:
 #  format: plain
 
-# Who may do what: docs/security.md. Without it nobody is asked who they are, and the process listens
-# on loopback only. 'cairn token' makes the files, which are read again when they change; with --days a
-# token expires.
+# Authentication and roles; see docs/security.md. Without them, the process listens on loopback only.
+# 'cairn token' creates the files. They are reloaded when they change. A token that is
+# created with --days expires.
 #security:
 #  tokens: /etc/cairn/tokens
 #  coordinatorSecret: /etc/cairn/coordinator.secret
 #  agentSecret: /etc/cairn/agent.secret
 #  certificates: {}
 #  openMetrics: false
-# true: beyond loopback without tls or the above, where everybody on that network may do everything.
+# Set this to true to listen beyond loopback without TLS or authentication. Everybody on that
+# network may then do everything.
 #  allowInsecure: false

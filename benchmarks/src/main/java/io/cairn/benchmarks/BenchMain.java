@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
     name = "bench",
     description = {
       "Measures Cairn against the limits of this machine, in one run.",
-      "Every suite prints the machine, its settings and its figures.",
+      "Every suite prints the machine, its settings and its results.",
       ""
     },
     mixinStandardHelpOptions = true,

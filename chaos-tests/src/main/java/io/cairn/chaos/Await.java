@@ -14,7 +14,7 @@ public final class Await {
    * The pause between two polls is the time waited so far, divided by this number. Polling takes
    * processor time from the processes under test, so a long wait polls less often.
    */
-  private static final int PART_OF_THE_WAIT = 20;
+  private static final int PAUSE_DIVISOR = 20;
 
   /** A condition to poll. An exception means "not yet", because the process may be restarting. */
   public interface Condition {
@@ -42,7 +42,7 @@ public final class Await {
       } catch (Exception e) {
         lastFailure = "; the last try: " + e;
       }
-      long pause = (System.nanoTime() - begun) / PART_OF_THE_WAIT;
+      long pause = (System.nanoTime() - begun) / PAUSE_DIVISOR;
       LockSupport.parkNanos(Math.min(LONGEST_PAUSE_NANOS, Math.max(SHORTEST_PAUSE_NANOS, pause)));
     }
     throw new AssertionError(

@@ -229,10 +229,10 @@ class AccessEndToEndIT {
       Path file = Files.writeString(directory.resolve("token"), token + "\n");
       all.addAll(List.of("--token-file", file.toString()));
     }
-    Typed typed = Typed.at(run.cluster(), all);
-    assertEquals(says.isEmpty() ? 0 : 1, typed.err().lines().count(), typed.err());
-    assertTrue(typed.err().contains(says), typed.err());
-    return typed.exit();
+    CliResult result = CliResult.at(run.cluster(), all);
+    assertEquals(says.isEmpty() ? 0 : 1, result.err().lines().count(), result.err());
+    assertTrue(result.err().contains(says), result.err());
+    return result.exit();
   }
 
   /** The configuration of agent a1 for another agent. */
@@ -325,19 +325,19 @@ class AccessEndToEndIT {
   }
 
   @Test
-  void figuresOfAnAgentAreForThoseWithAToken() throws Exception {
+  void anAgentsMetricsNeedAToken() throws Exception {
     try (LoneProcess agent =
         LoneProcess.start("agent", "a7", agent("a7", access.agentSecret().toString()), directory)) {
-      URI page = URI.create("http://" + agent.awaitFigures() + "/metrics");
-      assertEquals(401, figures(page, ""));
-      assertEquals(401, figures(page, "cairn_wrong"));
-      assertEquals(200, figures(page, access.token(Role.VIEWER)));
+      URI page = URI.create("http://" + agent.awaitMetricsAddress() + "/metrics");
+      assertEquals(401, metricsStatus(page, ""));
+      assertEquals(401, metricsStatus(page, "cairn_wrong"));
+      assertEquals(200, metricsStatus(page, access.token(Role.VIEWER)));
       HostPort coordinator = run.cluster().adminAddresses().get(0);
-      assertEquals(401, figures(URI.create("http://" + coordinator + "/metrics"), ""));
+      assertEquals(401, metricsStatus(URI.create("http://" + coordinator + "/metrics"), ""));
     }
   }
 
-  private static int figures(URI page, String token) throws Exception {
+  private static int metricsStatus(URI page, String token) throws Exception {
     HttpRequest.Builder request = HttpRequest.newBuilder(page).timeout(Duration.ofSeconds(60));
     if (!token.isEmpty()) {
       request.header("Authorization", "Bearer " + token);

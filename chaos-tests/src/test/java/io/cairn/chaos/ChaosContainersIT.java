@@ -3,8 +3,8 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.cairn.chaos.cluster.Prerequisites;
 import io.cairn.chaos.harness.ChaosResult;
-import io.cairn.chaos.scene.Lacks;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +18,7 @@ class ChaosContainersIT {
 
   @Test
   void nothingIsViolatedInContainersEither() throws Exception {
-    Optional<String> missing = Lacks.containers();
+    Optional<String> missing = Prerequisites.containers();
     assumeTrue(missing.isEmpty(), "skipped: " + missing.orElse(""));
     ChaosResult result =
         JudgedRun.clean(

@@ -51,8 +51,8 @@ class DamagedCheckpointIT {
       assertEquals("HELD", run.job().path("state").asText(), "for the next leader too");
 
       bringBack(run);
-      typed(run, "job restart " + JOB + " --yes");
-      typed(run, "checkpoint resume " + JOB);
+      result(run, "job restart " + JOB + " --yes");
+      result(run, "checkpoint resume " + JOB);
       run.awaitFinished();
       OutputVerdict verdict = run.verdict();
       assertTrue(verdict.exact(), verdict.summary() + " " + verdict.first());
@@ -64,8 +64,8 @@ class DamagedCheckpointIT {
   void orAPersonGoesBackToAnOlderOne() throws Exception {
     try (FlightDelaysRun run = FlightDelaysRun.start(plan("given-up"), REPEAT, POLICY)) {
       long newest = loseTheNewest(run);
-      typed(run, "job restart " + JOB + " --yes --from " + (newest - 1));
-      typed(run, "checkpoint resume " + JOB);
+      result(run, "job restart " + JOB + " --yes --from " + (newest - 1));
+      result(run, "checkpoint resume " + JOB);
       run.awaitFinished();
       OutputVerdict verdict = run.verdict();
       Set<Difference.Kind> found = verdict.counts().keySet();
@@ -127,7 +127,7 @@ class DamagedCheckpointIT {
   }
 
   private static void assertSaysWhatToDo(FlightDelaysRun run, long newest) {
-    String status = typed(run, "status -o wide").replaceAll("\\s+", " ");
+    String status = result(run, "status -o wide").replaceAll("\\s+", " ");
     assertTrue(status.contains("is HELD: what it restores is damaged"), status);
     assertTrue(status.contains("repair what is damaged"), status);
     assertTrue(status.contains("cannot be restored from checkpoint " + newest), status);
@@ -145,9 +145,9 @@ class DamagedCheckpointIT {
     }
   }
 
-  private static String typed(FlightDelaysRun run, String command) {
-    Typed typed = Typed.at(run.cluster(), Arrays.asList(command.split(" ", -1)));
-    assertEquals(0, typed.exit(), typed.toString());
-    return typed.said();
+  private static String result(FlightDelaysRun run, String command) {
+    CliResult result = CliResult.at(run.cluster(), Arrays.asList(command.split(" ", -1)));
+    assertEquals(0, result.exit(), result.toString());
+    return result.output();
   }
 }

@@ -32,16 +32,16 @@ class DemoIT {
         .in(Path.of(".."))
         .startUnread("demo", directory.resolve("demo.log"))
         .awaitSuccess(BOUND);
-    JsonNode figures = new ObjectMapper().readTree(Files.readString(json));
-    JsonNode leaderKill = figures.path("leaderKill");
-    assertTrue(figures.path("exact").asBoolean(), figures.toPrettyString());
-    assertTrue(figures.path("records").asLong() > 0, figures.toPrettyString());
-    assertTrue(leaderKill.path("acksBefore").asInt() > 0, figures.toPrettyString());
-    assertTrue(leaderKill.path("completedSameId").asBoolean(), figures.toPrettyString());
-    assertEquals(0, leaderKill.path("acksRepeated").asInt(-1), figures.toPrettyString());
-    assertEquals(0, leaderKill.path("tasksRestarted").asInt(-1), figures.toPrettyString());
+    JsonNode results = new ObjectMapper().readTree(Files.readString(json));
+    JsonNode leaderKill = results.path("leaderKill");
+    assertTrue(results.path("exact").asBoolean(), results.toPrettyString());
+    assertTrue(results.path("records").asLong() > 0, results.toPrettyString());
+    assertTrue(leaderKill.path("acksBefore").asInt() > 0, results.toPrettyString());
+    assertTrue(leaderKill.path("completedSameId").asBoolean(), results.toPrettyString());
+    assertEquals(0, leaderKill.path("acksRepeated").asInt(-1), results.toPrettyString());
+    assertEquals(0, leaderKill.path("tasksRestarted").asInt(-1), results.toPrettyString());
     assertTrue(
-        figures.path("agentKill").path("runningAgainMillis").asLong() > 0,
-        figures.toPrettyString());
+        results.path("agentKill").path("runningAgainMillis").asLong() > 0,
+        results.toPrettyString());
   }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A job of two parts that exchange no records. */
+/** Tests a job with two failover regions, which exchange no records. */
 @Tag("full")
 class FailoverRegionsEndToEndIT {
   @TempDir Path directory;
@@ -29,7 +29,9 @@ class FailoverRegionsEndToEndIT {
       cluster.processes().kill(lost);
       cluster.processes().restart(lost); // the other one has no slots for all
       Await.until(
-          FlightDelaysRun.BOUND, () -> run.attempt() > attempt, () -> "the part to begin anew");
+          FlightDelaysRun.BOUND,
+          () -> run.attempt() > attempt,
+          () -> "the failover region to restart");
       run.awaitRunning();
       run.awaitRecords(RecordLedger.KEYS);
 
@@ -51,10 +53,12 @@ class FailoverRegionsEndToEndIT {
       long attempt = run.attempt();
       run.fail(1);
       Await.until(
-          FlightDelaysRun.BOUND, () -> run.attempt() > attempt, () -> "the part to begin anew");
+          FlightDelaysRun.BOUND,
+          () -> run.attempt() > attempt,
+          () -> "the failover region to restart");
       run.awaitRunning();
       run.awaitRecords(RecordLedger.KEYS);
-      assertTrue(run.checkpoint() > restored, "all parts take part in it");
+      assertTrue(run.checkpoint() > restored, "all failover regions take part in it");
 
       LedgerAudit failed = run.drain();
       LedgerAudit other = run.audit(2);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The planned work on a cluster, by its commands and in this order: found it, back it up, move its
- * store, begin anew from the backup, and restart all of it.
+ * store, restore it from the backup, and restart all of it.
  */
 @Tag("full")
 class FiveMachinesIT {
@@ -27,7 +27,7 @@ class FiveMachinesIT {
   @TempDir Path directory;
 
   @Test
-  void aClusterIsFoundedBackedUpMovedBegunAnewAndRestarted() throws Exception {
+  void aClusterIsFoundedBackedUpMovedRestoredAndRestarted() throws Exception {
     try (Machines machines = new Machines(directory, "store", "data")) {
       machines.startAll();
       machines.await("OK: ", "status", "--check");
@@ -35,7 +35,7 @@ class FiveMachinesIT {
       machines.awaitCheckpoint(JOB);
 
       Path backup = directory.resolve("backup");
-      Typed backedUp =
+      CliResult backedUp =
           machines.type("cluster", "backup", backup.toString(), "--root=" + directory + "/store");
       assertEquals(0, backedUp.exit(), backedUp::toString);
       assertTrue(machines.type("savepoint", "list", JOB).out().contains("no savepoints"));
@@ -52,7 +52,7 @@ class FiveMachinesIT {
       machines.startAll();
       machines.await("OK: ", "status", "--check");
       String job = backedUp.out().strip().replaceFirst("^" + JOB + ": ", "");
-      Typed restored = machines.type("job", "restore", job, "--no-wait");
+      CliResult restored = machines.type("job", "restore", job, "--no-wait");
       assertEquals(0, restored.exit(), restored::toString);
       machines.awaitCheckpoint(JOB);
 
@@ -62,7 +62,7 @@ class FiveMachinesIT {
   }
 
   private void submit(Machines machines) throws IOException {
-    Typed submitted =
+    CliResult submitted =
         machines.type(
             "job",
             "submit",
@@ -86,7 +86,7 @@ class FiveMachinesIT {
     String shell = "echo \"$ID\" >>%s && read -r done <%s".formatted(asked, answered);
     ExecutorService person = Executors.newSingleThreadExecutor();
     try {
-      Future<Typed> restart = person.submit(() -> machines.type("cluster", "restart", shell));
+      Future<CliResult> restart = person.submit(() -> machines.type("cluster", "restart", shell));
       int restarted = 0;
       while (true) {
         int before = restarted;
@@ -95,7 +95,7 @@ class FiveMachinesIT {
             () -> restart.isDone() || Files.readAllLines(asked).size() > before,
             () -> "the next is asked for, after " + before);
         if (restart.isDone()) {
-          assertEquals(0, restart.get().exit(), () -> "after " + before + ": " + said(restart));
+          assertEquals(0, restart.get().exit(), () -> "after " + before + ": " + output(restart));
           return Files.readAllLines(asked).stream().sorted().toList();
         }
         machines.restart(Files.readAllLines(asked).get(before));
@@ -107,9 +107,9 @@ class FiveMachinesIT {
     }
   }
 
-  private static String said(Future<Typed> typed) {
+  private static String output(Future<CliResult> result) {
     try {
-      return typed.get().toString();
+      return result.get().toString();
     } catch (Exception e) {
       return e.toString();
     }

@@ -1,6 +1,6 @@
 package io.cairn.chaos;
 
-import io.cairn.chaos.scene.Gates;
+import io.cairn.chaos.cluster.Gates;
 import io.cairn.chaos.workload.LedgerAudit;
 import io.cairn.chaos.workload.RecordLedger;
 import io.cairn.cli.cluster.ClusterPlan;

@@ -1,7 +1,7 @@
 package io.cairn.chaos;
 
 import io.cairn.chaos.NightFaults.Fault;
-import io.cairn.chaos.NightFaults.Struck;
+import io.cairn.chaos.NightFaults.Injected;
 import io.cairn.chaos.NightFaults.Takes;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.Partition;
@@ -37,14 +37,14 @@ final class GuardFaults {
   }
 
   /** That alone harms nobody: what is connected stays so, until the network fails for a moment. */
-  private Struck endCertificate() throws Exception {
+  private Injected endCertificate() throws Exception {
     Instant end = Instant.now().plus(LASTS);
     certify(end);
     Await.until(FlightDelaysRun.BOUND, () -> Instant.now().isAfter(end), () -> "its end");
     List<String> all = new ArrayList<>(run.cluster().coordinators());
     all.add("a3");
     var unused = network.reset(Partition.isolate("a3", all));
-    return new Struck(
+    return new Injected(
         "agent-lost a3: .*; its certificate ended at .*; give it a new one.*",
         () -> certify(Instant.now().plus(A_MONTH)));
   }
@@ -54,10 +54,10 @@ final class GuardFaults {
     var unused = tls.certify(PeerName.AGENT, "a3", end);
   }
 
-  private Struck revokeToken() throws Exception {
+  private Injected revokeToken() throws Exception {
     Path file = run.cluster().access().orElseThrow().tokenFile();
     TokenList before = TokenList.read(file);
     before.without(Role.OPERATOR.word(), "").write(file);
-    return new Struck("status: .*this token is not known here.*", () -> before.write(file));
+    return new Injected("status: .*this token is not known here.*", () -> before.write(file));
   }
 }

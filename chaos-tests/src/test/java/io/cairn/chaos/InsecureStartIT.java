@@ -47,17 +47,17 @@ class InsecureStartIT {
   void anAgentEndsWith2AndOneLineThatNamesTheWayOut() throws Exception {
     String data = "data: {bind: \"0.0.0.0:14\", advertisedHost: \"127.0.0.1\"}\n";
     assertRefused("agent", AGENT + data, "data");
-    String figures = "data: {bind: \"127.0.0.1:0\"}\nmetrics: {bind: \"0.0.0.0:14\"}\n";
-    assertRefused("agent", AGENT + figures, "metrics");
+    String metrics = "data: {bind: \"127.0.0.1:0\"}\nmetrics: {bind: \"0.0.0.0:14\"}\n";
+    assertRefused("agent", AGENT + metrics, "metrics");
   }
 
   private void assertRefused(String role, String yaml, String key) throws Exception {
     String text = yaml.replace("@", directory + "/");
     try (LoneProcess process = LoneProcess.start(role, "x", text, directory)) {
       assertEquals(ExitCode.USAGE, process.awaitEnd(), () -> key);
-      List<String> said = process.log();
-      assertEquals(1, said.size(), said::toString);
-      String line = said.get(0);
+      List<String> output = process.log();
+      assertEquals(1, output.size(), output::toString);
+      String line = output.get(0);
       assertTrue(line.startsWith(directory + "/x.yaml:"), line);
       assertTrue(line.contains(key), line);
       assertTrue(line.contains("0.0.0.0:14 can be reached from other machines"), line);

@@ -61,8 +61,8 @@ final class LoneProcess implements AutoCloseable {
     return process.awaitReady(START_BOUND);
   }
 
-  /** As {@link #awaitReady}, of an agent; where it serves figures, {@code host:port}. */
-  String awaitFigures() throws IOException {
+  /** Waits until an agent is ready, and returns the {@code host:port} of its metrics. */
+  String awaitMetricsAddress() throws IOException {
     String ready = awaitReady();
     return ready.substring(ready.indexOf(METRICS) + METRICS.length());
   }

@@ -54,7 +54,7 @@ class LostClusterIT {
 
   /** What is lost; after it nothing of the cluster runs. */
   private interface Loss {
-    void strike(LocalCluster cluster) throws Exception;
+    void inject(LocalCluster cluster) throws Exception;
   }
 
   private static void goesOn(long repeat, long checkpoints, JobSubmission.Policy policy, Loss loss)
@@ -65,7 +65,7 @@ class LostClusterIT {
           FlightDelaysRun.BOUND,
           () -> run.job().path("counts").path("completed").asLong() >= checkpoints,
           () -> checkpoints + " completed checkpoints");
-      loss.strike(run.cluster());
+      loss.inject(run.cluster());
       assertTrue(!run.verdict().exact(), "the input is not at its end");
 
       String store = run.cluster().store();
@@ -75,7 +75,7 @@ class LostClusterIT {
       assertTrue(kept < policy.retained() + 3, "older checkpoints were deleted: " + before);
       try (LocalCluster fresh = newCluster()) {
         fresh.startOn(store + "-2");
-        Typed restored = Typed.at(fresh, List.of("job", "restore", root));
+        CliResult restored = CliResult.at(fresh, List.of("job", "restore", root));
         assertEquals(0, restored.exit(), restored.toString());
         JsonNode job = fresh.admin().get("jobs/flight-delays");
         assertTrue(job.path("id").asLong() > run.jobId(), "ids go on: " + job);
@@ -114,9 +114,9 @@ class LostClusterIT {
       TestFiles.delete(cluster.directory().resolve(id));
     }
     for (String command : List.of("status", "checkpoint trigger flight-delays")) {
-      Typed typed = Typed.at(cluster, List.of(command.split(" ", -1)));
-      assertEquals(1, typed.exit(), typed.toString());
-      assertTrue(typed.said().contains("majority"), typed.toString());
+      CliResult result = CliResult.at(cluster, List.of(command.split(" ", -1)));
+      assertEquals(1, result.exit(), result.toString());
+      assertTrue(result.output().contains("majority"), result.toString());
     }
     stop(
         cluster, Stream.concat(cluster.coordinators().stream().skip(2), cluster.agents().stream()));

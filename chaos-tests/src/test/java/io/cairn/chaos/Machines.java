@@ -40,11 +40,11 @@ final class Machines implements AutoCloseable {
     this.store = directory.resolve(store);
     this.data = directory.resolve(data);
     Files.createDirectories(this.store);
-    StringWriter said = new StringWriter();
+    StringWriter output = new StringWriter();
     int exit =
         CairnMain.commandLine()
-            .setOut(new PrintWriter(said, true))
-            .setErr(new PrintWriter(said, true))
+            .setOut(new PrintWriter(output, true))
+            .setErr(new PrintWriter(output, true))
             .execute(
                 "cluster",
                 "new",
@@ -54,7 +54,7 @@ final class Machines implements AutoCloseable {
                 "--agents-on=" + String.join(",", AGENTS.stream().map(this::host).toList()),
                 "--store=file:///store");
     if (exit != 0) {
-      throw new AssertionError(said.toString());
+      throw new AssertionError(output.toString());
     }
   }
 
@@ -101,23 +101,24 @@ final class Machines implements AutoCloseable {
   }
 
   /** What whoever has the directory {@code client} types. */
-  Typed type(String... words) {
+  CliResult type(String... words) {
     List<String> all = new ArrayList<>(List.of(words));
     all.add("--authorities=" + files.resolve("client/authorities.pem"));
     all.add("--token-file=" + files.resolve("client/admin.token"));
-    return Typed.at(COORDINATORS.stream().map(id -> new HostPort(host(id), ADMIN)).toList(), all);
+    return CliResult.at(
+        COORDINATORS.stream().map(id -> new HostPort(host(id), ADMIN)).toList(), all);
   }
 
   /** Waits until a command says that. */
   void await(String expected, String... words) {
-    Typed[] said = new Typed[1];
+    CliResult[] output = new CliResult[1];
     Await.until(
         BOUND,
         () -> {
-          said[0] = type(words);
-          return said[0].exit() == 0 && said[0].out().contains(expected);
+          output[0] = type(words);
+          return output[0].exit() == 0 && output[0].out().contains(expected);
         },
-        () -> expected + ", of " + said[0]);
+        () -> expected + ", of " + output[0]);
   }
 
   /** Waits until the job has completed another checkpoint. */

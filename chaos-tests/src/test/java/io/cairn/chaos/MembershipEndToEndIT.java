@@ -94,7 +94,7 @@ class MembershipEndToEndIT {
         () -> {
           leads[0] = run.leader();
           if (leads[0].equals(from)) {
-            Typed unused = Typed.at(run.cluster(), List.of("leader", "transfer", "--yes"));
+            CliResult unused = CliResult.at(run.cluster(), List.of("leader", "transfer", "--yes"));
           }
           return !leads[0].equals(from);
         },
@@ -135,7 +135,7 @@ class MembershipEndToEndIT {
     assertEquals(new TreeSet<>(List.of(kept, "c4", "c5")), ids);
     Await.until(
         FlightDelaysRun.BOUND,
-        () -> Typed.at(run.cluster(), List.of("health")).out().startsWith("ok  leader "),
+        () -> CliResult.at(run.cluster(), List.of("health")).out().startsWith("ok  leader "),
         () -> "the command says so too");
     for (JsonNode member : members) {
       String session = member.path("session").asText();
@@ -173,10 +173,10 @@ class MembershipEndToEndIT {
 
   /** As a person runs it; what it prints. */
   private static String cairn(FlightDelaysRun run, String... words) {
-    Typed typed = Typed.at(run.cluster(), List.of(words));
-    System.out.println("cairn " + typed.command() + "\n" + typed.said());
-    assertEquals(ExitCode.OK, typed.exit(), typed.toString());
-    return typed.said();
+    CliResult result = CliResult.at(run.cluster(), List.of(words));
+    System.out.println("cairn " + result.command() + "\n" + result.output());
+    assertEquals(ExitCode.OK, result.exit(), result.toString());
+    return result.output();
   }
 
   /** Waits for a checkpoint whose snapshots are local, and whose uploads a failpoint holds. */

@@ -56,7 +56,7 @@ class MovingPodsIT {
       start(pod);
     }
     awaitWell("at first");
-    Typed submitted =
+    CliResult submitted =
         type(
             "job",
             "submit",
@@ -142,21 +142,21 @@ class MovingPodsIT {
   }
 
   private void awaitWell(String when) {
-    List<Typed> said = new ArrayList<>();
+    List<CliResult> output = new ArrayList<>();
     Await.until(
         BOUND,
         () -> {
-          said.add(type("status", "--check"));
-          return said.get(said.size() - 1).exit() == 0;
+          output.add(type("status", "--check"));
+          return output.get(output.size() - 1).exit() == 0;
         },
-        () -> when + ": " + said.get(said.size() - 1));
+        () -> when + ": " + output.get(output.size() - 1));
   }
 
-  private Typed type(String... words) throws IOException {
+  private CliResult type(String... words) throws IOException {
     List<String> all = new ArrayList<>(List.of(words));
     all.add("--authorities=" + directory.resolve("keys/authorities.pem"));
     all.add("--token-file=" + directory.resolve("keys/operator.token"));
-    return Typed.at(
+    return CliResult.at(
         COORDINATORS.stream().map(id -> new HostPort(addresses.get(id), ADMIN)).toList(), all);
   }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A runbook: the NameNode hangs for five minutes and is gone for five more, by the clock. Both the
+ * A runbook: the NameNode hangs for five minutes and is gone for five more, in real time. Both the
  * checkpoints and the output are on that HDFS.
  */
 @Tag("full")
@@ -65,8 +65,8 @@ class NameNodeGoneIT {
           () -> GONE + " without a NameNode");
       long aborted = run.job().path("counts").path("aborted").asLong();
       assertTrue(aborted >= GONE.toSeconds() / 60, "their timeouts fired: " + aborted);
-      Typed status = Typed.at(run.cluster(), List.of("status"));
-      System.out.println(status.said());
+      CliResult status = CliResult.at(run.cluster(), List.of("status"));
+      System.out.println(status.output());
       assertTrue(
           status
               .out()

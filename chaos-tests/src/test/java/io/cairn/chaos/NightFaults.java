@@ -1,11 +1,11 @@
 package io.cairn.chaos;
 
+import io.cairn.chaos.cluster.Prerequisites;
+import io.cairn.chaos.cluster.ProcessBackend;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.LinkState;
 import io.cairn.chaos.faults.net.Partition;
 import io.cairn.chaos.nemesis.Need;
-import io.cairn.chaos.scene.FaultySurroundings;
-import io.cairn.chaos.scene.Lacks;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
 import io.cairn.examples.wordcount.WordCount;
@@ -31,8 +31,8 @@ final class NightFaults {
   }
 
   /** Does it. */
-  interface Strike {
-    Struck hit() throws Exception;
+  interface Injection {
+    Injected hit() throws Exception;
   }
 
   /** Does what the alarm advises. */
@@ -41,15 +41,15 @@ final class NightFaults {
   }
 
   /**
-   * One that has struck.
+   * A fault that has been injected.
    *
    * @param alarm a regular expression for {@code KIND SUBJECT: WHAT; WHY; NEXT}
    * @param mend as that says
    */
-  record Struck(String alarm, Mend mend) {}
+  record Injected(String alarm, Mend mend) {}
 
-  /** One that may strike. */
-  record Fault(String name, Takes takes, Strike strike) {
+  /** A fault that can be injected. */
+  record Fault(String name, Takes takes, Injection injection) {
     @Override
     public String toString() {
       return name;
@@ -59,11 +59,11 @@ final class NightFaults {
   private static final Duration TWO_DAYS = Duration.ofDays(2);
 
   private final FlightDelaysRun run;
-  private final FaultySurroundings around;
+  private final ProcessBackend around;
   private final Path jars;
 
   /** {@code jars}: a directory for the code of jobs. */
-  NightFaults(FlightDelaysRun run, FaultySurroundings around, Path jars) {
+  NightFaults(FlightDelaysRun run, ProcessBackend around, Path jars) {
     this.run = run;
     this.around = around;
     this.jars = jars;
@@ -81,7 +81,7 @@ final class NightFaults {
                 new Fault("two agents are cut off from each other", Takes.LINK, this::cutLink),
                 new Fault("an operator throws", Takes.JOB, this::submitBroken),
                 new Fault("a sink hangs", Takes.JOB, this::submitHanging)));
-    if (new Lacks(false, false).reason(Need.CLOCKS).isEmpty()) {
+    if (new Prerequisites(false, false).reason(Need.CLOCKS).isEmpty()) {
       all.add(new Fault("a clock is two days ahead", Takes.CLOCK, () -> setClock(TWO_DAYS)));
       all.add(
           new Fault("a clock is two days behind", Takes.CLOCK, () -> setClock(TWO_DAYS.negated())));
@@ -91,51 +91,51 @@ final class NightFaults {
     return all;
   }
 
-  private Struck killLeader() {
+  private Injected killLeader() {
     String leader = run.leader();
     run.cluster().kill(leader);
     // The proxy before it takes each connection, so nobody can know whether it has ended or hangs.
-    return new Struck(
+    return new Injected(
         "coordinator " + leader + ": does not answer.*; kill it if it hangs, start it.*",
         () -> restart(leader));
   }
 
-  private Struck freezeLeader() throws Exception {
+  private Injected freezeLeader() throws Exception {
     String leader = run.leader();
     stop(leader);
-    return new Struck(
+    return new Injected(
         "coordinator " + leader + ": does not answer.*; kill it if it hangs, start it.*",
         () -> killAndRestart(leader));
   }
 
-  private Struck killAgent() {
+  private Injected killAgent() {
     run.cluster().kill("a3");
-    return new Struck("agent-lost a3: agent is lost.*, start it.*", () -> restart("a3"));
+    return new Injected("agent-lost a3: agent is lost.*, start it.*", () -> restart("a3"));
   }
 
-  private Struck freezeAgent() throws Exception {
+  private Injected freezeAgent() throws Exception {
     stop("a3");
-    return new Struck(
+    return new Injected(
         "agent-lost a3: agent is lost.*; kill it if it hangs, start it.*",
         () -> killAndRestart("a3"));
   }
 
-  private Struck cutLink() {
+  private Injected cutLink() {
     FaultNetwork network = around.network().orElseThrow();
     network.set(Partition.between(List.of("a1", "a2")), LinkState.CUT);
-    return new Struck("link a[12]: does not reach agent a[12].*; open .*", network::heal);
+    return new Injected("link a[12]: does not reach agent a[12].*; open .*", network::heal);
   }
 
-  private Struck setClock(Duration fast) throws Exception {
+  private Injected setClock(Duration fast) throws Exception {
     String leader = run.leader();
     around.clock(leader).orElseThrow().set(fast);
-    return new Struck(
+    return new Injected(
         "clock " + leader + ": its clock is 48 h .* the others.*; set its clock.*",
         () -> around.clock(leader).orElseThrow().set(Duration.ZERO));
   }
 
   /** Its input is not there: it fails, begins again, and fails. */
-  private Struck submitBroken() throws Exception {
+  private Injected submitBroken() throws Exception {
     Map<String, String> nowhere =
         Map.of("input", "file:///nowhere", "output", "file:///nowhere", "parallelism", "1");
     return submitted(
@@ -148,7 +148,7 @@ final class NightFaults {
         "job-keeps-failing broken: failed .*nowhere.*; cairn job show broken");
   }
 
-  private Struck submitHanging() throws Exception {
+  private Injected submitHanging() throws Exception {
     return submitted(
         new JobSubmission(
             JobJar.of(HangingJob.class, jars),
@@ -159,15 +159,15 @@ final class NightFaults {
         "job-stands-still hanging: stands still; write/0 .*; cairn job show hanging");
   }
 
-  private Struck submitted(JobSubmission job, String alarm) throws Exception {
+  private Injected submitted(JobSubmission job, String alarm) throws Exception {
     var unused = job.send(run.cluster().admin());
-    return new Struck(
+    return new Injected(
         alarm,
         () -> {
           List<String> cancel = List.of("job", "cancel", job.name(), "--yes");
-          Typed typed = Typed.as(Role.ADMIN, run.cluster(), cancel);
-          if (typed.exit() != 0) {
-            throw new AssertionError(typed.toString());
+          CliResult result = CliResult.as(Role.ADMIN, run.cluster(), cancel);
+          if (result.exit() != 0) {
+            throw new AssertionError(result.toString());
           }
         });
   }

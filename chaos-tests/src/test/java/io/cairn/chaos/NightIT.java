@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.chaos.NightFaults.Fault;
-import io.cairn.chaos.NightFaults.Struck;
+import io.cairn.chaos.NightFaults.Injected;
+import io.cairn.chaos.cluster.ChaosClusterPlan;
+import io.cairn.chaos.cluster.Prerequisites;
+import io.cairn.chaos.cluster.ProcessBackend;
 import io.cairn.chaos.nemesis.Need;
-import io.cairn.chaos.scene.FaultySurroundings;
-import io.cairn.chaos.scene.Lacks;
-import io.cairn.chaos.scene.ScenePlan;
 import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.process.ExitCode;
 import io.cairn.process.security.Role;
@@ -86,23 +86,23 @@ class NightIT {
             .withAccess();
     Set<Need> needs = EnumSet.of(Need.NETWORK);
     for (Need need : List.of(Need.CLOCKS, Need.DISKS)) {
-      if (new Lacks(false, false).reason(need).isEmpty()) {
+      if (new Prerequisites(false, false).reason(need).isEmpty()) {
         needs.add(need);
       }
     }
-    ScenePlan scene = new ScenePlan(3, 3, false, false, needs, 1);
-    try (FaultySurroundings around = FaultySurroundings.of(scene, directory);
+    ChaosClusterPlan cluster = new ChaosClusterPlan(3, 3, false, false, needs, 1);
+    try (ProcessBackend around = ProcessBackend.of(cluster, directory);
         FlightDelaysRun run =
             FlightDelaysRun.start(
                 plan, around, FlightDelaysRun.ENDLESS, FlightDelaysRun.PERIODIC)) {
       for (List<Fault> together : choice.of(new NightFaults(run, around, directory).all())) {
         awaitCalm(run, "before " + together);
-        List<Struck> struck = new ArrayList<>();
+        List<Injected> injected = new ArrayList<>();
         for (Fault fault : together) {
-          struck.add(fault.strike().hit());
+          injected.add(fault.injection().hit());
         }
-        awaitTold(run, together, struck);
-        for (Struck each : struck) {
+        awaitAlarms(run, together, injected);
+        for (Injected each : injected) {
           each.mend().done();
         }
         awaitCalm(run, "after " + together);
@@ -113,7 +113,7 @@ class NightIT {
   }
 
   /** What is wrong is remembered, and the night goes on. */
-  private void awaitTold(FlightDelaysRun run, List<Fault> together, List<Struck> struck) {
+  private void awaitAlarms(FlightDelaysRun run, List<Fault> together, List<Injected> injected) {
     long begun = System.nanoTime();
     List<String> alarms = new ArrayList<>();
     try {
@@ -122,10 +122,10 @@ class NightIT {
           () -> {
             alarms.clear();
             alarms.addAll(alarms(run));
-            return struck.stream()
+            return injected.stream()
                 .allMatch(each -> alarms.stream().anyMatch(alarm -> alarm.matches(each.alarm())));
           },
-          () -> struck + "; told is " + String.join("\n", alarms));
+          () -> injected + "; told is " + String.join("\n", alarms));
       if (alarms.size() > 2 * together.size() + 1) {
         wrong.add(together + ": too many to read: " + alarms);
       }
@@ -151,9 +151,9 @@ class NightIT {
   /** As {@code KIND SUBJECT: WHAT; WHY; NEXT}; and why an operator may not see them. */
   private static List<String> alarms(FlightDelaysRun run) throws Exception {
     List<String> alarms = new ArrayList<>();
-    Typed looked = Typed.as(Role.OPERATOR, run.cluster(), List.of("status"));
+    CliResult looked = CliResult.as(Role.OPERATOR, run.cluster(), List.of("status"));
     if (looked.exit() == ExitCode.NOT_PERMITTED) {
-      alarms.add("status: " + looked.said().strip());
+      alarms.add("status: " + looked.output().strip());
     }
     for (JsonNode alarm : run.cluster().admin().get("health").path("alarms")) {
       alarms.add(

@@ -77,12 +77,12 @@ class OnCallIT {
   private final ObjectMapper json = new ObjectMapper();
   private final AtomicLong longest = new AtomicLong(); // milliseconds
 
-  private Typed run(FlightDelaysRun cluster, String command) throws IOException {
+  private CliResult run(FlightDelaysRun cluster, String command) throws IOException {
     String jar = ExampleFiles.jar().toAbsolutePath().toString();
-    String typed = command.replace("JOB", "" + cluster.jobId()).replace("JAR", jar);
-    List<String> words = List.of(typed.split(" ", -1));
+    String result = command.replace("JOB", "" + cluster.jobId()).replace("JAR", jar);
+    List<String> words = List.of(result.split(" ", -1));
     long begun = System.nanoTime();
-    Typed answer = Typed.at(cluster.cluster(), words);
+    CliResult answer = CliResult.at(cluster.cluster(), words);
     Duration took = Duration.ofNanos(System.nanoTime() - begun);
     longest.accumulateAndGet(took.toMillis(), Math::max);
     assertTrue(took.compareTo(NO_HANG) < 0, command + " took " + took);
@@ -92,10 +92,10 @@ class OnCallIT {
   private void assertAnswers(FlightDelaysRun cluster) throws Exception {
     Await.until(FlightDelaysRun.BOUND, () -> run(cluster, "health").exit() == 0, () -> "all well");
     for (String command : READS) {
-      Typed table = run(cluster, command);
+      CliResult table = run(cluster, command);
       assertEquals(0, table.exit(), table.toString());
       assertFalse(table.out().isBlank(), table.toString());
-      Typed parsed = run(cluster, command + " -o json");
+      CliResult parsed = run(cluster, command + " -o json");
       assertTrue(json.readTree(parsed.out()).isObject(), parsed.toString());
     }
   }
@@ -136,9 +136,9 @@ class OnCallIT {
       String dead = cluster.leader();
       cluster.cluster().kill(dead);
       for (String command : READS) {
-        Typed during = run(cluster, command);
+        CliResult during = run(cluster, command);
         assertTrue(during.exit() <= 1, during.toString());
-        assertNotEquals("", during.said(), during.toString());
+        assertNotEquals("", during.output(), during.toString());
       }
       Await.until(
           FlightDelaysRun.BOUND,
@@ -156,17 +156,17 @@ class OnCallIT {
   }
 
   private void assertOneIsDown(FlightDelaysRun cluster, String dead) throws Exception {
-    Typed status = run(cluster, "status");
+    CliResult status = run(cluster, "status");
     assertTrue(status.out().contains(" ! " + dead + ": does not answer"), status.toString());
-    Typed health = run(cluster, "health");
+    CliResult health = run(cluster, "health");
     assertEquals(1, health.exit(), health.toString());
     for (String command : READS) {
-      Typed said = run(cluster, command);
-      assertFalse(said.out().isBlank(), said.toString());
+      CliResult output = run(cluster, command);
+      assertFalse(output.out().isBlank(), output.toString());
     }
-    Typed resumed = run(cluster, "checkpoint resume JOB");
+    CliResult resumed = run(cluster, "checkpoint resume JOB");
     assertEquals(0, resumed.exit(), resumed.toString());
-    Typed taken = run(cluster, "savepoint create JOB evening");
+    CliResult taken = run(cluster, "savepoint create JOB evening");
     assertEquals(0, taken.exit(), taken.toString());
   }
 
@@ -174,13 +174,13 @@ class OnCallIT {
   private void assertNoMajority(FlightDelaysRun cluster) throws Exception {
     ExecutorService people = Executors.newFixedThreadPool(PEOPLE);
     try {
-      List<Future<Typed>> answers = new ArrayList<>();
+      List<Future<CliResult>> answers = new ArrayList<>();
       for (String command : Stream.concat(READS.stream(), WRITES.stream()).toList()) {
         answers.add(people.submit(() -> untilItSaysWhy(cluster, command)));
       }
-      for (Future<Typed> answer : answers) {
-        Typed said = answer.get();
-        assertEquals(1, said.exit(), said.toString());
+      for (Future<CliResult> answer : answers) {
+        CliResult output = answer.get();
+        assertEquals(1, output.exit(), output.toString());
       }
     } finally {
       people.shutdownNow();
@@ -188,15 +188,15 @@ class OnCallIT {
   }
 
   /** On a busy machine the reason may come when the command has just given up. */
-  private Typed untilItSaysWhy(FlightDelaysRun cluster, String command) {
-    Typed[] said = new Typed[1];
+  private CliResult untilItSaysWhy(FlightDelaysRun cluster, String command) {
+    CliResult[] output = new CliResult[1];
     Await.until(
         FlightDelaysRun.BOUND,
         () -> {
-          said[0] = run(cluster, command);
-          return said[0].said().contains("majority");
+          output[0] = run(cluster, command);
+          return output[0].output().contains("majority");
         },
-        () -> "the reason: " + said[0]);
-    return said[0];
+        () -> "the reason: " + output[0]);
+    return output[0];
   }
 }

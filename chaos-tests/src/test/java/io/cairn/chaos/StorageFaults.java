@@ -1,11 +1,11 @@
 package io.cairn.chaos;
 
 import io.cairn.chaos.NightFaults.Fault;
-import io.cairn.chaos.NightFaults.Struck;
+import io.cairn.chaos.NightFaults.Injected;
 import io.cairn.chaos.NightFaults.Takes;
+import io.cairn.chaos.cluster.ProcessBackend;
 import io.cairn.chaos.faults.Shell;
 import io.cairn.chaos.faults.disk.SmallDisk;
-import io.cairn.chaos.scene.FaultySurroundings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -16,10 +16,10 @@ import java.util.List;
 /** What is stored cannot be, or is stored elsewhere. Of one thread. */
 final class StorageFaults {
   private final FlightDelaysRun run;
-  private final FaultySurroundings around;
+  private final ProcessBackend around;
   private final Path scratch;
 
-  StorageFaults(FlightDelaysRun run, FaultySurroundings around, Path scratch) {
+  StorageFaults(FlightDelaysRun run, ProcessBackend around, Path scratch) {
     this.run = run;
     this.around = around;
     this.scratch = scratch;
@@ -44,14 +44,14 @@ final class StorageFaults {
   }
 
   /** Somebody has edited its configuration. */
-  private Struck confuseStores() throws Exception {
+  private Injected confuseStores() throws Exception {
     run.cluster().kill("a3");
     String other = scratch.resolve("another-store").toUri().toString();
     String yaml =
         Files.readString(run.cluster().config("a3"))
             .replaceFirst("(?m)^blobStore: .*$", "blobStore: \"" + other + "\"");
     LoneProcess confused = LoneProcess.start("agent", "a3", yaml, scratch);
-    return new Struck(
+    return new Injected(
         "agent-lost a3: agent is refused; the agent's blobStore .*; give .* the same blobStore.*",
         () -> {
           confused.close();
@@ -59,11 +59,11 @@ final class StorageFaults {
         });
   }
 
-  private Struck takeStore() throws Exception {
+  private Injected takeStore() throws Exception {
     Path aside = store().resolveSibling("aside");
     Files.move(store(), aside);
     Files.createFile(store());
-    return new Struck(
+    return new Injected(
         "store c.: does not reach the blob store.*; look at the store.*",
         () -> {
           Files.delete(store());
@@ -71,14 +71,14 @@ final class StorageFaults {
         });
   }
 
-  private Struck protectStore() throws Exception {
+  private Injected protectStore() throws Exception {
     String store = store().toString();
     Shell.run("mount", "--bind", store, store);
     Await.until(
         FlightDelaysRun.BOUND,
         () -> isProtected(store),
         () -> "a moment at which no file is written");
-    return new Struck(".*[Rr]ead-only file system.*", () -> Shell.run("umount", "--lazy", store));
+    return new Injected(".*[Rr]ead-only file system.*", () -> Shell.run("umount", "--lazy", store));
   }
 
   private static boolean isProtected(String store) throws InterruptedException {
@@ -90,11 +90,11 @@ final class StorageFaults {
     }
   }
 
-  private Struck fillDisk() throws Exception {
+  private Injected fillDisk() throws Exception {
     String leader = run.leader();
     SmallDisk disk = around.disk(leader).orElseThrow();
     disk.fill();
-    return new Struck(
+    return new Injected(
         "coordinator " + leader + ": .*[Nn]o space.*; make room there.*",
         () -> {
           disk.free();

@@ -186,13 +186,13 @@ class StuckOutputIT {
     arguments.add("--coordinators");
     arguments.add(
         cluster.adminAddresses().stream().map(String::valueOf).collect(Collectors.joining(",")));
-    StringWriter said = new StringWriter();
+    StringWriter output = new StringWriter();
     int code =
         CairnMain.commandLine()
-            .setOut(new PrintWriter(said, true))
-            .setErr(new PrintWriter(said, true))
+            .setOut(new PrintWriter(output, true))
+            .setErr(new PrintWriter(output, true))
             .execute(arguments.toArray(String[]::new));
-    assertEquals(0, code, said::toString);
+    assertEquals(0, code, output::toString);
   }
 
   /** Makes a database with the table, and returns its address. */

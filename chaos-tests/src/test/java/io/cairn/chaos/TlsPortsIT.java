@@ -78,9 +78,9 @@ class TlsPortsIT {
 
   /** A scraper needs no certificate, and who is refused costs no line. */
   @Test
-  void figuresOfAnAgent() throws Exception {
-    try (LoneProcess agent = agentWithFigures()) {
-      int port = HostPort.parse(agent.awaitFigures()).port();
+  void metricsOfAnAgent() throws Exception {
+    try (LoneProcess agent = agentWithMetrics()) {
+      int port = HostPort.parse(agent.awaitMetricsAddress()).port();
       for (Stranger stranger : EnumSet.of(Stranger.PLAIN, Stranger.TLS_1_1)) {
         byte[] got = stranger.ask(port, PeerName.PERSON, cluster.tls().orElseThrow()::issue);
         assertEquals(0, got.length, () -> stranger + " got bytes");
@@ -89,13 +89,13 @@ class TlsPortsIT {
     }
   }
 
-  private static LoneProcess agentWithFigures() throws IOException {
+  private static LoneProcess agentWithMetrics() throws IOException {
     Path a1 = cluster.directory().resolve("config").resolve("a1.yaml");
     String yaml = LoneProcess.like(a1, "a7", directory.resolve("a7"));
     String tls = cluster.tls().orElseThrow().section(PeerName.AGENT, "a7");
     String plain = yaml.substring(0, yaml.indexOf("tls:\n"));
-    String figures = "metrics: {bind: \"127.0.0.1:0\"}\n";
-    return LoneProcess.start("agent", "a7", plain + tls + figures, directory);
+    String metrics = "metrics: {bind: \"127.0.0.1:0\"}\n";
+    return LoneProcess.start("agent", "a7", plain + tls + metrics, directory);
   }
 
   @Test
@@ -132,11 +132,11 @@ class TlsPortsIT {
           () -> refusals(process).size() > before.size(),
           () -> "a line of " + process + " about " + stranger);
       List<String> all = refusals(process);
-      List<String> said = all.subList(before.size(), all.size());
+      List<String> output = all.subList(before.size(), all.size());
       assertEquals(
           List.of(true),
-          said.stream().map(line -> line.contains(stranger.line())).toList(),
-          () -> stranger + ": " + said);
+          output.stream().map(line -> line.contains(stranger.line())).toList(),
+          () -> stranger + ": " + output);
     }
     assertEquals(List.of("a1", "a2"), agents());
     assertEquals(List.of(), cluster.dead());

@@ -3,14 +3,14 @@ package io.cairn.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.chaos.cluster.ChaosClusterPlan;
+import io.cairn.chaos.cluster.Prerequisites;
+import io.cairn.chaos.cluster.ProcessBackend;
 import io.cairn.chaos.faults.disk.SmallDisk;
 import io.cairn.chaos.faults.net.FaultNetwork;
 import io.cairn.chaos.faults.net.LinkState;
 import io.cairn.chaos.faults.net.Partition;
 import io.cairn.chaos.nemesis.Need;
-import io.cairn.chaos.scene.FaultySurroundings;
-import io.cairn.chaos.scene.Lacks;
-import io.cairn.chaos.scene.ScenePlan;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.examples.wordcount.WordCount;
@@ -49,7 +49,7 @@ class VerdictIT {
 
   private static final LinkState SLOW = LinkState.late(Duration.ofMillis(20));
 
-  private final List<String> told = new ArrayList<>();
+  private final List<String> reported = new ArrayList<>();
   private final List<String> wrong = new ArrayList<>();
 
   /** The exit code that was right last: at first the job starts. */
@@ -61,16 +61,16 @@ class VerdictIT {
   @TempDir Path disks;
 
   @Test
-  void whatIsToldIsTrueWhateverBreaks() throws Exception {
+  void theReportedStatusIsTrueWhateverBreaks() throws Exception {
     ClusterPlan plan =
         ClusterPlan.small("cairn-verdict", ClusterPlan.Store.FILE, false)
             .withAgents(List.of("a1", "a2"), SLOTS, List.of());
     Set<Need> needs = EnumSet.of(Need.NETWORK);
-    if (new Lacks(false, false).reason(Need.DISKS).isEmpty()) {
+    if (new Prerequisites(false, false).reason(Need.DISKS).isEmpty()) {
       needs.add(Need.DISKS);
     }
-    ScenePlan scene = new ScenePlan(3, 2, false, false, needs, 1);
-    try (FaultySurroundings around = FaultySurroundings.of(scene, disks);
+    ChaosClusterPlan cluster = new ChaosClusterPlan(3, 2, false, false, needs, 1);
+    try (ProcessBackend around = ProcessBackend.of(cluster, disks);
         FlightDelaysRun run =
             FlightDelaysRun.start(
                 plan, around, FlightDelaysRun.ENDLESS, FlightDelaysRun.PERIODIC)) {
@@ -79,11 +79,11 @@ class VerdictIT {
       breakStoreAndCode(run);
       breakForGood(run, around);
     }
-    System.out.println(String.join("\n", told));
+    System.out.println(String.join("\n", reported));
     assertEquals(List.of(), wrong);
   }
 
-  private void breakNetworks(FlightDelaysRun run, FaultySurroundings around) throws Exception {
+  private void breakNetworks(FlightDelaysRun run, ProcessBackend around) throws Exception {
     FaultNetwork network = around.network().orElseThrow();
     List<String> coordinators = run.cluster().coordinators();
     String follower = others(run, run.leader()).get(0);
@@ -104,18 +104,18 @@ class VerdictIT {
 
   /** A coordinator goes on in the room that its log has taken, but halts if a snapshot is due. */
   private void fillDisk(FlightDelaysRun run, String follower, SmallDisk disk) throws Exception {
-    Typed[] said = {null};
+    CliResult[] output = {null};
     Await.until(
         BOUND,
         () -> {
           disk.fill();
-          said[0] = Typed.at(run.cluster(), List.of("status", "--check"));
-          return said[0]
+          output[0] = CliResult.at(run.cluster(), List.of("status", "--check"));
+          return output[0]
               .out()
               .matches("(?s)WARNING: " + follower + ": .*write to its disk: No space.*");
         },
-        () -> "a full disk is told; told is " + said[0]);
-    assertEquals(1, said[0].exit());
+        () -> "a full disk is told; told is " + output[0]);
+    assertEquals(1, output[0].exit());
     disk.free();
     Await.until(
         FlightDelaysRun.BOUND,
@@ -123,7 +123,7 @@ class VerdictIT {
           if (run.cluster().dead().contains(follower)) {
             NightFaults.restart(run, follower);
           }
-          return Typed.at(run.cluster(), List.of("status", "--check")).exit() == 0;
+          return CliResult.at(run.cluster(), List.of("status", "--check")).exit() == 0;
         },
         () -> "all is well once there is room");
   }
@@ -155,7 +155,7 @@ class VerdictIT {
    * One more each time, so that nobody has to wait until all is well again: many leaders in a
    * minute are an alarm too.
    */
-  private void breakForGood(FlightDelaysRun run, FaultySurroundings around) throws Exception {
+  private void breakForGood(FlightDelaysRun run, ProcessBackend around) throws Exception {
     FaultNetwork network = around.network().orElseThrow();
     String first = run.leader();
     network.set(Partition.isolate(first, run.cluster().coordinators()), LinkState.CUT);
@@ -197,8 +197,8 @@ class VerdictIT {
   }
 
   private static void type(FlightDelaysRun run, String... words) {
-    Typed typed = Typed.at(run.cluster(), List.of(words));
-    assertEquals(0, typed.exit(), typed::toString);
+    CliResult result = CliResult.at(run.cluster(), List.of(words));
+    assertEquals(0, result.exit(), result::toString);
   }
 
   /** A job whose input is not there: it fails, begins again, and fails. */
@@ -215,7 +215,7 @@ class VerdictIT {
 
   private void expect(FlightDelaysRun run, String broken, int check, int health, String first) {
     long begun = System.nanoTime();
-    List<String> heard = new ArrayList<>();
+    List<String> received = new ArrayList<>();
     int least = Math.min(before, check);
     int most = Math.max(before, check);
     Await.until(
@@ -224,25 +224,25 @@ class VerdictIT {
           if (filled.isPresent()) {
             filled.get().fill();
           }
-          Typed said = Typed.at(run.cluster(), List.of("status", "--check"));
-          Typed compared = Typed.at(run.cluster(), List.of("health"));
-          heard.add(said.exit() + " " + compared.exit() + " " + said.said().strip());
-          if (said.exit() < least || said.exit() > most) {
-            wrong.add(broken + " is broken, and told is: " + said.said().strip());
+          CliResult output = CliResult.at(run.cluster(), List.of("status", "--check"));
+          CliResult compared = CliResult.at(run.cluster(), List.of("health"));
+          received.add(output.exit() + " " + compared.exit() + " " + output.output().strip());
+          if (output.exit() < least || output.exit() > most) {
+            wrong.add(broken + " is broken, and told is: " + output.output().strip());
           }
-          return said.exit() == check
+          return output.exit() == check
               && compared.exit() == health
-              && said.out().lines().findFirst().orElse("").matches("(?s)" + first + ".*");
+              && output.out().lines().findFirst().orElse("").matches("(?s)" + first + ".*");
         },
         () ->
             "%s is broken: %s; dead: %s; told is %s%n%s"
                 .formatted(
-                    broken, first, run.cluster().dead(), String.join("\n", heard), logs(run)));
+                    broken, first, run.cluster().dead(), String.join("\n", received), logs(run)));
     before = check;
     Duration took = Duration.ofNanos(System.nanoTime() - begun);
-    String last = heard.get(heard.size() - 1);
-    told.add("%s is broken: told after %d ms: %s".formatted(broken, took.toMillis(), last));
-    List<String> screen = Typed.at(run.cluster(), List.of("status")).out().lines().toList();
+    String last = received.get(received.size() - 1);
+    reported.add("%s is broken: told after %d ms: %s".formatted(broken, took.toMillis(), last));
+    List<String> screen = CliResult.at(run.cluster(), List.of("status")).out().lines().toList();
     assertTrue(
         screen.size() < ROWS && screen.stream().allMatch(line -> line.length() <= COLUMNS),
         () -> String.join("\n", screen));

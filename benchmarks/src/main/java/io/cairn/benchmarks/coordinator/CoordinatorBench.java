@@ -34,7 +34,7 @@ public final class CoordinatorBench implements Callable<Integer> {
    * because real coordinators run for months, and JIT compilation in four JVMs takes two minutes on
    * two cores.
    */
-  enum Part {
+  enum Benchmark {
     LIMITS(12),
     ACKS(300),
     CURVE(20),
@@ -49,7 +49,7 @@ public final class CoordinatorBench implements Callable<Integer> {
 
     private final int warmupSeconds;
 
-    Part(int warmupSeconds) {
+    Benchmark(int warmupSeconds) {
       this.warmupSeconds = warmupSeconds;
     }
   }
@@ -59,27 +59,30 @@ public final class CoordinatorBench implements Callable<Integer> {
 
   @Option(
       names = "--only",
-      paramLabel = "PART",
+      paramLabel = "BENCHMARK",
       arity = "1..*",
       description = {
         "Only these: ${COMPLETION-CANDIDATES}. HEAP includes the pause of a snapshot,"
             + " PAGES needs a Chromium, GONE needs root, PRESSURE takes ten minutes: they are not"
             + " among those measured by default."
       })
-  private List<Part> only = List.of();
+  private List<Benchmark> only = List.of();
 
-  @Option(names = "--seconds", defaultValue = "12", description = "Of each measurement.")
+  @Option(names = "--seconds", defaultValue = "12", description = "Duration of each measurement.")
   private int seconds;
 
   @Option(
       names = "--warmup",
-      description = "Seconds before each; default 300 for ACKS, 150 for READS, 5 to 60 for others.")
+      description = "Seconds of warm-up; default 300 for ACKS, 150 for READS, 5 to 60 for others.")
   private @Nullable Integer warmup;
 
-  @Option(names = "--failovers", defaultValue = "15", description = "Kills of the leader.")
+  @Option(names = "--failovers", defaultValue = "15", description = "How often to kill the leader.")
   private int failovers;
 
-  @Option(names = "--election-seconds", defaultValue = "180", description = "Under load.")
+  @Option(
+      names = "--election-seconds",
+      defaultValue = "180",
+      description = "How long to watch for elections under load.")
   private int electionSeconds;
 
   @Option(
@@ -103,15 +106,15 @@ public final class CoordinatorBench implements Callable<Integer> {
 
   private void measureAll(Path root, BenchReport report)
       throws IOException, InterruptedException, TimeoutException {
-    Set<Part> parts =
+    Set<Benchmark> selected =
         only.isEmpty()
-            ? EnumSet.complementOf(EnumSet.of(Part.PAGES, Part.GONE, Part.PRESSURE))
+            ? EnumSet.complementOf(EnumSet.of(Benchmark.PAGES, Benchmark.GONE, Benchmark.PRESSURE))
             : EnumSet.copyOf(only);
-    for (Part part : parts) {
-      int before = warmup == null ? part.warmupSeconds : warmup;
-      report.setting("seconds of warmup: " + part, before);
-      System.err.println("measuring " + part);
-      measure(part, plan(root, before), report);
+    for (Benchmark benchmark : selected) {
+      int before = warmup == null ? benchmark.warmupSeconds : warmup;
+      report.setting("seconds of warmup: " + benchmark, before);
+      System.err.println("measuring " + benchmark);
+      measure(benchmark, plan(root, before), report);
     }
   }
 
@@ -125,20 +128,20 @@ public final class CoordinatorBench implements Callable<Integer> {
         Duration.ofSeconds(electionSeconds));
   }
 
-  private static void measure(Part part, BenchPlan plan, BenchReport report)
+  private static void measure(Benchmark benchmark, BenchPlan plan, BenchReport report)
       throws IOException, InterruptedException, TimeoutException {
-    switch (part) {
+    switch (benchmark) {
       case LIMITS -> MachineLimits.measure(plan, report);
-      case ACKS -> AckFigures.throughput(plan, report);
-      case CURVE -> AckFigures.curve(plan, report);
-      case LATENCY -> LatencyFigures.measure(plan, report);
-      case READS -> ReadFigures.measure(plan, report);
-      case PAGES -> PageFigures.measure(plan, report);
-      case FAILOVER -> FailoverFigures.measure(plan, report);
-      case GONE -> GoneFigures.measure(plan, report);
-      case PRESSURE -> PressureFigures.measure(plan, report);
-      case ELECTIONS -> ElectionFigure.measure(plan, report);
-      case HEAP -> HeapFigures.measure(plan, report);
+      case ACKS -> AckBenchmark.throughput(plan, report);
+      case CURVE -> AckBenchmark.curve(plan, report);
+      case LATENCY -> LatencyBenchmark.measure(plan, report);
+      case READS -> ReadBenchmark.measure(plan, report);
+      case PAGES -> PageBenchmark.measure(plan, report);
+      case FAILOVER -> FailoverBenchmark.measure(plan, report);
+      case GONE -> MachineLossBenchmark.measure(plan, report);
+      case PRESSURE -> OverloadBenchmark.measure(plan, report);
+      case ELECTIONS -> ElectionBenchmark.measure(plan, report);
+      case HEAP -> HeapBenchmark.measure(plan, report);
     }
   }
 }

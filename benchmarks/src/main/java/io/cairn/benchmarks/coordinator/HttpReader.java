@@ -104,12 +104,12 @@ final class HttpReader implements Closeable {
 
   private String nextLine() throws IOException {
     line.setLength(0);
-    for (int octet = in.read(); octet != '\n'; octet = in.read()) {
-      if (octet < 0 || line.length() == MAX_LINE) {
+    for (int next = in.read(); next != '\n'; next = in.read()) {
+      if (next < 0 || line.length() == MAX_LINE) {
         throw new EOFException("the answer ends within its headers");
       }
-      if (octet != '\r') {
-        line.append((char) octet);
+      if (next != '\r') {
+        line.append((char) next);
       }
     }
     return line.toString();

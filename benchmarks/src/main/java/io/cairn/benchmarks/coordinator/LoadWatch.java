@@ -64,7 +64,7 @@ final class LoadWatch {
       long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
       if (!broken.isEmpty() || left <= 0) {
         throw new TimeoutException(
-            what + " was waited for in vain" + (broken.isEmpty() ? "" : ": " + broken));
+            "timed out waiting for " + what + (broken.isEmpty() ? "" : ": " + broken));
       }
       wait(left);
     }

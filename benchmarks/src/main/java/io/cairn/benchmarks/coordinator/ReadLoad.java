@@ -34,7 +34,7 @@ final class ReadLoad implements AutoCloseable {
   private final LongAdder failed = new LongAdder();
   private final ConcurrentLinkedQueue<Double> millis = new ConcurrentLinkedQueue<>();
   private final int paths;
-  private volatile int parts;
+  private volatile int tenths;
   private long ticks; // Only the scheduler's thread uses this field.
   private long sent; // Only the scheduler's thread uses this field.
 
@@ -56,7 +56,7 @@ final class ReadLoad implements AutoCloseable {
 
   /** Sets the rate in tenths of the full rate. A rate of 0 stops the reads. */
   void go(int rate) {
-    parts = rate;
+    tenths = rate;
   }
 
   /**
@@ -64,7 +64,7 @@ final class ReadLoad implements AutoCloseable {
    * instant.
    */
   private void next() {
-    if (ticks++ % FULL >= parts) {
+    if (ticks++ % FULL >= tenths) {
       return;
     }
     Replica replica = replicas.get((int) (sent % replicas.size()));

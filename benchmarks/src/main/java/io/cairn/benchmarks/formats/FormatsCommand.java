@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "formats",
-    description = "What a row costs in each format, beside an older release.",
+    description = "Compares the cost per row of each file format with an older release.",
     mixinStandardHelpOptions = true)
 public final class FormatsCommand implements Callable<Integer> {
   private static final List<String> FORMATS = List.of("csv", "json", "avro", "parquet");
@@ -50,18 +50,18 @@ public final class FormatsCommand implements Callable<Integer> {
       names = "--older",
       paramLabel = "DIRECTORY",
       required = true,
-      description = "All jars of an older release.")
+      description = "A directory with all jars of an older release.")
   private @Nullable Path older;
 
-  @Option(names = "--rounds", defaultValue = "12", description = "Pairs of turns.")
+  @Option(names = "--rounds", defaultValue = "12", description = "Number of paired measurements.")
   private int rounds;
 
   /** One of the two releases, with the directory for its files. */
   private record Release(BiFunction<String, Path, Double> cost, Path directory) {
-    double nanos(String way, String format, int files) {
+    double nanos(String operation, String format, int files) {
       double sum = 0;
       for (int i = 0; i < files; i++) {
-        sum += cost.apply(way + " " + format, directory.resolve(format));
+        sum += cost.apply(operation + " " + format, directory.resolve(format));
       }
       return sum / files;
     }
@@ -86,21 +86,22 @@ public final class FormatsCommand implements Callable<Integer> {
     return 0;
   }
 
-  private void compare(BenchReport report, Release before, Release now, String way, String rows) {
-    System.err.println(way + " " + rows);
-    before.nanos(way, rows, WARM_UP);
-    now.nanos(way, rows, WARM_UP);
+  private void compare(
+      BenchReport report, Release before, Release now, String operation, String rows) {
+    System.err.println(operation + " " + rows);
+    before.nanos(operation, rows, WARM_UP);
+    now.nanos(operation, rows, WARM_UP);
     List<Double> ratios = new ArrayList<>();
     List<Double> present = new ArrayList<>();
     for (int i = 0; i < rounds; i++) {
-      double first = (i % 2 == 0 ? before : now).nanos(way, rows, FILES);
-      double second = (i % 2 == 0 ? now : before).nanos(way, rows, FILES);
+      double first = (i % 2 == 0 ? before : now).nanos(operation, rows, FILES);
+      double second = (i % 2 == 0 ? now : before).nanos(operation, rows, FILES);
       ratios.add(i % 2 == 0 ? second / first : first / second);
       present.add(i % 2 == 0 ? second : first);
     }
-    String name = way + rows.replace("plain ", "Plain") + "RowOverOlder";
+    String name = operation + rows.replace("plain ", "Plain") + "RowOverOlder";
     report.figure(name, median(ratios), Target.atMost(MOST));
-    report.detail(way + " " + rows + ", nanoseconds a row", median(present));
+    report.detail(operation + " " + rows + ", nanoseconds a row", median(present));
   }
 
   private static double median(List<Double> values) {

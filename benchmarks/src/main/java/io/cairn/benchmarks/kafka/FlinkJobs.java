@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads and writes Kafka topics with Apache Flink, for comparison with {@link Jobs}. All rounds use
- * the same process, so that Flink also benefits from JIT compilation.
+ * Reads and writes Kafka topics with Apache Flink, for comparison with {@link CairnJobs}. All
+ * rounds use the same process, so that Flink also benefits from JIT compilation.
  */
 final class FlinkJobs implements AutoCloseable {
   private final Worker worker;

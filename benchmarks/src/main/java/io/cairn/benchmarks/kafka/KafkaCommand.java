@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "kafka",
-    description = "What a job reads from Kafka and writes to it, beside its clients and Flink.",
+    description = "Compares a job's Kafka throughput with Kafka's own clients and with Flink.",
     mixinStandardHelpOptions = true)
 public final class KafkaCommand implements Callable<Integer> {
   private static final double LEAST_SOURCE = 0.6;
@@ -33,16 +33,19 @@ public final class KafkaCommand implements Callable<Integer> {
   @Mixin private WorkOptions work = new WorkOptions();
   @Mixin private ReportOptions options = new ReportOptions();
 
-  @Option(names = "--messages", defaultValue = "4000000", description = "Read in each turn.")
+  @Option(
+      names = "--messages",
+      defaultValue = "4000000",
+      description = "Messages to read in each round.")
   private int messages;
 
   @Option(
       names = "--written",
       defaultValue = "12000000",
-      description = "Written in each turn; it should take ten checkpoints or more.")
+      description = "Messages to write in each round; enough for ten checkpoints or more.")
   private int toWrite;
 
-  @Option(names = "--rounds", defaultValue = "3", description = "Of each.")
+  @Option(names = "--rounds", defaultValue = "3", description = "Rounds of each comparison.")
   private int rounds;
 
   @Override
@@ -55,8 +58,8 @@ public final class KafkaCommand implements Callable<Integer> {
         directory -> {
           try (KafkaServer server = KafkaServer.start(directory);
               FlinkJobs flink = new FlinkJobs(server.address(), directory)) {
-            Plain plain = new Plain(server.address());
-            Jobs jobs = new Jobs(server.address());
+            PlainClients plain = new PlainClients(server.address());
+            CairnJobs jobs = new CairnJobs(server.address());
             throughput(report, plain, jobs, flink);
             waiting(report, plain, jobs, flink);
           }
@@ -65,7 +68,7 @@ public final class KafkaCommand implements Callable<Integer> {
     return 0;
   }
 
-  private void throughput(BenchReport report, Plain plain, Jobs jobs, FlinkJobs flink)
+  private void throughput(BenchReport report, PlainClients plain, CairnJobs jobs, FlinkJobs flink)
       throws Exception {
     plain.make("input", 4);
     plain.produce("input", messages);
@@ -110,10 +113,10 @@ public final class KafkaCommand implements Callable<Integer> {
         turns.stream().skip(1).map(turn -> turn.cairn() / other.applyAsDouble(turn)).toList());
   }
 
-  private static void waiting(BenchReport report, Plain plain, Jobs jobs, FlinkJobs flink)
-      throws Exception {
+  private static void waiting(
+      BenchReport report, PlainClients plain, CairnJobs jobs, FlinkJobs flink) throws Exception {
     plain.make("shared", 1);
-    HeldBack others = new HeldBack(plain, "shared");
+    ConsumerDelay others = new ConsumerDelay(plain, "shared");
     Map<Long, Long> completed = jobs.writeSlowly("shared", SLOW_RECORDS, SLOW_RATE);
     report.figure("othersHeldBackMaxMs", others.mostMillis(), Target.atMost(MOST_HELD_BACK_MILLIS));
     report.figure(
@@ -121,7 +124,7 @@ public final class KafkaCommand implements Callable<Integer> {
         others.mostMillisAfter(completed),
         Target.atMost(MOST_HELD_BACK_MILLIS));
     plain.make("shared-with-flink", 1);
-    others = new HeldBack(plain, "shared-with-flink");
+    others = new ConsumerDelay(plain, "shared-with-flink");
     flink.write("shared-with-flink", SLOW_RECORDS, SLOW_RATE);
     report.limit("othersHeldBackByFlinkMaxMs", others.mostMillis());
   }

@@ -25,8 +25,8 @@ public final class KafkaWorker {
   }
 
   private static double measure(String[] request) throws Exception {
-    Plain plain = new Plain(request[0]);
-    Jobs jobs = new Jobs(request[0]);
+    PlainClients plain = new PlainClients(request[0]);
+    CairnJobs jobs = new CairnJobs(request[0]);
     if (request[1].equals("read")) {
       return jobs.read(INPUT);
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BenchReport {
   private final String suite;
-  private final Map<String, Double> figures = new LinkedHashMap<>();
+  private final Map<String, Double> metrics = new LinkedHashMap<>();
   private final Map<String, Target> targets = new LinkedHashMap<>();
   private final Map<String, Double> limits = new LinkedHashMap<>();
   private final Map<String, Object> settings = new LinkedHashMap<>();
@@ -49,7 +49,7 @@ public final class BenchReport {
    * @param target the value that the metric should reach, or null if there is none
    */
   public void figure(String key, double value, @Nullable Target target) {
-    figures.put(key, value);
+    metrics.put(key, value);
     if (target != null) {
       targets.put(key, target);
     }
@@ -78,8 +78,8 @@ public final class BenchReport {
     out.printf(Locale.ROOT, "%nbench %s%n", suite);
     Machine.facts().forEach((key, value) -> out.printf(Locale.ROOT, "  %-18s %s%n", key, value));
     settings.forEach((key, value) -> out.printf(Locale.ROOT, "  %-18s %s%n", key, value));
-    out.printf(Locale.ROOT, "%n%-38s %14s  %-14s%n", "figure", "value", "target");
-    figures.forEach(
+    out.printf(Locale.ROOT, "%n%-38s %14s  %-14s%n", "metric", "value", "target");
+    metrics.forEach(
         (key, value) -> {
           Target target = targets.get(key);
           String judged =
@@ -100,7 +100,7 @@ public final class BenchReport {
   public void write(Path file) throws IOException {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("suite", suite);
-    all.put("figures", figures);
+    all.put("figures", metrics);
     Map<String, String> bounds = new LinkedHashMap<>();
     targets.forEach((key, target) -> bounds.put(key, target.toString()));
     all.put("targets", bounds);

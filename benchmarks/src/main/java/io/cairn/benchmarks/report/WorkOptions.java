@@ -16,10 +16,10 @@ public final class WorkOptions {
   @Option(
       names = {"--directory", "--dir"},
       paramLabel = "DIR",
-      description = "Where the data goes; on the disk to measure. Default: a temporary one.")
+      description = "The data directory, on the disk to measure. Default: a temporary directory.")
   private @Nullable Path directory;
 
-  @Option(names = "--keep", description = "Leaves the data and the logs.")
+  @Option(names = "--keep", description = "Keeps the data and the logs.")
   private boolean keep;
 
   /** Creates the mixin, whose fields picocli then sets. */

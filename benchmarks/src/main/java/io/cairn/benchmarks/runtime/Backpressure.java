@@ -47,14 +47,14 @@ final class Backpressure {
    *     order
    * @param operations the duration of each operation in milliseconds, at the slowest rate
    */
-  record Taken(Map<Integer, List<Long>> checkpoints, Map<String, Long> operations) {}
+  record Result(Map<Integer, List<Long>> checkpoints, Map<String, Long> operations) {}
 
   Backpressure(ClusterPlan.Store store, RuntimeSettings settings) {
     this.store = store;
     this.settings = settings;
   }
 
-  Taken measure() throws IOException, InterruptedException {
+  Result measure() throws IOException, InterruptedException {
     Map<Integer, List<Long>> checkpoints = new LinkedHashMap<>();
     Map<String, Long> operations = new LinkedHashMap<>();
     try (MeasuredCluster cluster = MeasuredCluster.start(store, AGENTS, SLOTS, settings)) {
@@ -79,7 +79,7 @@ final class Backpressure {
         var unused = cluster.admin().post("jobs/" + job + "/stop", body().put("mode", "CANCEL"));
       }
     }
-    return new Taken(checkpoints, operations);
+    return new Result(checkpoints, operations);
   }
 
   private static ObjectNode body() {

@@ -29,13 +29,13 @@ final class Kills {
    * @param leaderGap the longest pause between two records of a task after the leader was killed
    * @param calmGap the longest such pause in an equally long period before the kill
    */
-  record Felt(double agentRestart, double agentKill, double leaderGap, double calmGap) {}
+  record Result(double agentRestart, double agentKill, double leaderGap, double calmGap) {}
 
   Kills(RuntimeSettings settings) {
     this.settings = settings;
   }
 
-  Felt measure(boolean leader, boolean agent) throws IOException, InterruptedException {
+  Result measure(boolean leader, boolean agent) throws IOException, InterruptedException {
     try (MeasuredCluster cluster =
         MeasuredCluster.start(ClusterPlan.Store.FILE, 1, SLOTS, settings)) {
       cluster.submit(PARALLELISM, settings.keys(), settings.rate(), INTERVAL_MILLIS);
@@ -44,7 +44,7 @@ final class Kills {
       cluster.await("three checkpoints", () -> cluster.completed() >= before + 3);
       double[] gaps = leader ? killLeader(cluster) : new double[] {Double.NaN, Double.NaN};
       double[] starts = agent ? killAgent(cluster) : new double[] {Double.NaN, Double.NaN};
-      return new Felt(starts[0], starts[1], gaps[0], gaps[1]);
+      return new Result(starts[0], starts[1], gaps[0], gaps[1]);
     }
   }
 

@@ -39,7 +39,7 @@ final class LargeState {
    *     the job wrote
    * @param mostHeldOverState the highest ratio of a checkpoint's size to the size of the live state
    */
-  record Taken(
+  record Result(
       long mostResident,
       long allowed,
       List<Double> uploadedOverWritten,
@@ -51,7 +51,7 @@ final class LargeState {
     this.minutes = minutes;
   }
 
-  Taken measure() throws IOException, InterruptedException {
+  Result measure() throws IOException, InterruptedException {
     try (MeasuredCluster cluster =
         MeasuredCluster.start(ClusterPlan.Store.FILE, 1, SLOTS, settings)) {
       fill(cluster, stateBytes, Map.of());
@@ -81,7 +81,8 @@ final class LargeState {
         FILL_BOUND_SECONDS);
   }
 
-  private Taken watch(MeasuredCluster cluster, long from) throws IOException, InterruptedException {
+  private Result watch(MeasuredCluster cluster, long from)
+      throws IOException, InterruptedException {
     long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
     long resident = 0;
     long last = from;
@@ -105,7 +106,7 @@ final class LargeState {
       before = at;
     }
     long allowed = ((long) settings.heapMegabytes() << 20) + STATE_MEMORY;
-    return new Taken(resident, allowed, ratios, held);
+    return new Result(resident, allowed, ratios, held);
   }
 
   private static JsonNode newest(MeasuredCluster cluster) throws InterruptedException {

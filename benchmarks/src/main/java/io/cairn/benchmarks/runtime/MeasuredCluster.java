@@ -237,11 +237,11 @@ final class MeasuredCluster implements Closeable {
       List<String> dead = cluster.dead();
       if (System.nanoTime() - deadline > 0) {
         throw new IOException(
-            "waited "
+            "timed out after "
                 + seconds
-                + " s in vain for "
+                + " s waiting for "
                 + what
-                + (dead.isEmpty() ? "" : "; ended by themselves or killed: " + dead));
+                + (dead.isEmpty() ? "" : "; processes that have exited: " + dead));
       }
       Thread.sleep(pollMillis);
     }

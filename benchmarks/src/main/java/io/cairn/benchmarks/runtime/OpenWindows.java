@@ -20,11 +20,11 @@ record OpenWindows(RuntimeSettings settings) {
   private static final int LOOK_MILLIS = 200;
   private static final long FILL_BOUND_SECONDS = 900;
 
-  private record Taken(long mostResident, double restartMillis) {}
+  private record Result(long mostResident, double restartMillis) {}
 
   void measure(BenchReport report) throws IOException, InterruptedException {
-    Taken one = with(1);
-    Taken many = with(MANY_KEYS);
+    Result one = with(1);
+    Result many = with(MANY_KEYS);
     report.figure(
         "openWindowsResidentMiB", (double) (many.mostResident() >> 20), Target.atMost(1_024));
     report.figure(
@@ -34,7 +34,7 @@ record OpenWindows(RuntimeSettings settings) {
     report.limit("oneWindowRestartMs", one.restartMillis());
   }
 
-  private Taken with(long keys) throws IOException, InterruptedException {
+  private Result with(long keys) throws IOException, InterruptedException {
     try (MeasuredCluster cluster =
         MeasuredCluster.start(ClusterPlan.Store.FILE, 1, LargeState.SLOTS, settings)) {
       cluster.submit(WindowedCount.class, 1, keys, RATE, INTERVAL_MILLIS);
@@ -49,7 +49,7 @@ record OpenWindows(RuntimeSettings settings) {
         restarts.add(Kills.killAgent(cluster)[0]);
       }
       System.err.printf("  %,d keys: processing after %s ms%n", keys, restarts);
-      return new Taken(resident, Contender.median(restarts));
+      return new Result(resident, Contender.median(restarts));
     }
   }
 }

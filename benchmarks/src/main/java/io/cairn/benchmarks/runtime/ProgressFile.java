@@ -17,7 +17,7 @@ import java.nio.file.StandardOpenOption;
  * <ol>
  *   <li>the records processed since the last call of {@link #begin};
  *   <li>the number of calls of {@code begin};
- *   <li>the times of the first and of the newest record since that call;
+ *   <li>the time of the first record since that call;
  *   <li>the number of pauses between records;
  *   <li>the start and the end of each of the last {@value #PAUSES} pauses.
  * </ol>
@@ -26,9 +26,8 @@ final class ProgressFile {
   private static final int RECORDS = 0;
   private static final int BEGUN = 8;
   private static final int FIRST = 16;
-  private static final int NEWEST = 24;
-  private static final int PAUSE_COUNT = 32;
-  private static final int PAUSE_LIST = 40;
+  private static final int PAUSE_COUNT = 24;
+  private static final int PAUSE_LIST = 32;
   private static final int PAUSES = 4_096;
   private static final int PAUSE_BYTES = 16;
 
@@ -78,7 +77,6 @@ final class ProgressFile {
       memory.putLong(PAUSE_COUNT, count + 1);
     }
     newest = now;
-    memory.putLong(NEWEST, now);
   }
 
   long records() {
@@ -95,10 +93,6 @@ final class ProgressFile {
    */
   long firstRecordNanos() {
     return memory.getLong(FIRST);
-  }
-
-  long newestRecordNanos() {
-    return memory.getLong(NEWEST);
   }
 
   /**

@@ -26,7 +26,7 @@ final class RandomReads {
    * @param older the rates of the older release
    * @param present the rates of this release
    */
-  record Taken(List<Long> older, List<Long> present) {
+  record Result(List<Long> older, List<Long> present) {
     double presentOverOlder() {
       return (double) sum(present) / sum(older);
     }
@@ -47,13 +47,13 @@ final class RandomReads {
     this.olderLibraries = olderLibraries;
   }
 
-  Taken measure() throws IOException, InterruptedException {
-    Taken taken = new Taken(new ArrayList<>(), new ArrayList<>());
+  Result measure() throws IOException, InterruptedException {
+    Result result = new Result(new ArrayList<>(), new ArrayList<>());
     for (int round = 0; round < settings.rounds(); round++) {
-      taken.older().add(readsPerSecond(new OlderRelease(olderLibraries)));
-      taken.present().add(readsPerSecond(Surroundings.loopback()));
+      result.older().add(readsPerSecond(new OlderRelease(olderLibraries)));
+      result.present().add(readsPerSecond(Surroundings.loopback()));
     }
-    return taken;
+    return result;
   }
 
   private long readsPerSecond(Surroundings surroundings) throws IOException, InterruptedException {

@@ -44,13 +44,13 @@ final class RecoveryGoal {
    * @param stateBytes the size of the last checkpoint
    * @param paces the reason that the job gave for its checkpoint interval before each kill
    */
-  record Taken(List<Long> replayMillis, long stateBytes, List<String> paces) {}
+  record Result(List<Long> replayMillis, long stateBytes, List<String> paces) {}
 
   RecoveryGoal(RuntimeSettings settings) {
     this.settings = settings;
   }
 
-  Taken measure() throws IOException, InterruptedException {
+  Result measure() throws IOException, InterruptedException {
     long seed = System.nanoTime();
     System.err.println("  seed " + seed);
     Random random = new Random(seed);
@@ -88,7 +88,7 @@ final class RecoveryGoal {
       for (int instance = 0; instance < GrowingState.PARALLELISM; instance++) {
         all.addAll(ReplayFile.replays(directory, instance));
       }
-      return new Taken(all, newest.path("stateBytes").asLong(), paces);
+      return new Result(all, newest.path("stateBytes").asLong(), paces);
     }
   }
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 public final class RuntimeCommand implements Callable<Integer> {
-  private static final Set<String> PARTS =
+  private static final Set<String> BENCHMARKS =
       Set.of(
           "file",
           "hdfs",
@@ -55,77 +55,98 @@ public final class RuntimeCommand implements Callable<Integer> {
   @Option(
       names = "--only",
       split = ",",
-      paramLabel = "PART",
+      paramLabel = "BENCHMARK",
       description =
           "Some of: file, hdfs, shuffle, leader, agent, backpressure, overtaking, goal, large, "
-              + "reads, windows, count.")
+              + "reads, windows, count. The benchmark overtaking tests unaligned checkpoints.")
   private List<String> only = List.of();
 
-  @Option(names = "--rounds", defaultValue = "12", description = "Pairs of windows (12).")
+  @Option(
+      names = "--rounds",
+      defaultValue = "12",
+      description = "Pairs of measurement periods (12).")
   private int rounds;
 
-  @Option(names = "--seconds", defaultValue = "8", description = "Of a window (8).")
+  @Option(
+      names = "--seconds",
+      defaultValue = "8",
+      description = "Length of a measurement period (8).")
   private int seconds;
 
-  @Option(names = "--warmup", defaultValue = "60", description = "Seconds before it (60).")
+  @Option(names = "--warmup", defaultValue = "60", description = "Seconds of warm-up (60).")
   private int warmup;
 
   @Option(names = "--keys", defaultValue = "1000000", description = "Different keys (1000000).")
   private long keys;
 
-  @Option(names = "--agents", defaultValue = "1", description = "For the throughput (1).")
+  @Option(
+      names = "--agents",
+      defaultValue = "1",
+      description = "Agents for the throughput benchmarks (1).")
   private int agents;
 
   @Option(
       names = "--rate",
       defaultValue = "50000",
-      description = "Records per second of the kills (50000).")
+      description = "Records per second for leader and agent (50000).")
   private int rate;
 
-  @Option(names = "--shuffle-tasks", defaultValue = "100", description = "An even number (100).")
+  @Option(
+      names = "--shuffle-tasks",
+      defaultValue = "100",
+      description = "Tasks for shuffle; an even number (100).")
   private int shuffleTasks;
 
-  @Option(names = "--kills", defaultValue = "20", description = "Of the part goal (20).")
+  @Option(names = "--kills", defaultValue = "20", description = "Number of kills for goal (20).")
   private int kills;
 
   @Option(
       names = "--gigabytes",
       defaultValue = "2",
-      description = "Of the parts large and reads (2).")
+      description = "State size for large and reads (2).")
   private int gigabytes;
 
   @Option(
       names = "--minutes",
       defaultValue = "30",
-      description = "Of the parts large and reads (30).")
+      description = "Duration of large and reads (30).")
   private int minutes;
 
   @Option(
       names = "--older",
       paramLabel = "DIRECTORY",
-      description = "All jars of an older release, that of cli too, for reads and count.")
+      description = "All jars of an older release, including the CLI, for reads and count.")
   private @Nullable Path older;
 
-  @Option(names = "--checkpoints", defaultValue = "60", description = "Timed ones (60).")
+  @Option(
+      names = "--checkpoints",
+      defaultValue = "60",
+      description = "Number of checkpoints to time (60).")
   private int checkpoints;
 
-  @Option(names = "--agent-heap", defaultValue = "768", description = "In MiB (768).")
+  @Option(
+      names = "--agent-heap",
+      defaultValue = "768",
+      description = "Heap of each agent in MiB (768).")
   private int heap;
 
-  @Option(names = "--agent-option", defaultValue = "", description = "One for the agents' JVMs.")
+  @Option(
+      names = "--agent-option",
+      defaultValue = "",
+      description = "An extra option for the agents' JVMs.")
   private String agentOption = "";
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Set<String> parts = new TreeSet<>(only.isEmpty() ? PARTS : only);
-    if (!PARTS.containsAll(parts)) {
+    Set<String> selected = new TreeSet<>(only.isEmpty() ? BENCHMARKS : only);
+    if (!BENCHMARKS.containsAll(selected)) {
       throw new ParameterException(
-          spec.commandLine(), "--only " + only + ": give some of " + new TreeSet<>(PARTS));
+          spec.commandLine(), "--only " + only + ": give some of " + new TreeSet<>(BENCHMARKS));
     }
     if ((only.contains("reads") || only.contains("count")) && older == null) {
       throw new ParameterException(
           spec.commandLine(),
-          "reads and count compare with another release: say --older DIRECTORY");
+          "reads and count compare with another release: pass --older DIRECTORY");
     }
     RuntimeSettings settings =
         new RuntimeSettings(
@@ -145,44 +166,44 @@ public final class RuntimeCommand implements Callable<Integer> {
     report.setting("parallelism", 2);
     report.setting("agents", agents);
     report.setting("windows", rounds + " pairs of " + seconds + " s");
-    measure(report, parts, settings);
+    measure(report, selected, settings);
     output.publish(report);
     return 0;
   }
 
-  private void measure(BenchReport report, Set<String> parts, RuntimeSettings settings)
+  private void measure(BenchReport report, Set<String> selected, RuntimeSettings settings)
       throws IOException, InterruptedException {
-    if (parts.contains("file")) {
+    if (selected.contains("file")) {
       throughput(report, ClusterPlan.Store.FILE, "throughputFileOverOff", 0.95, settings);
     }
-    if (parts.contains("hdfs")) {
+    if (selected.contains("hdfs")) {
       throughput(report, ClusterPlan.Store.HDFS, "throughputHdfsOverOff", 0.90, settings);
     }
-    if (parts.contains("shuffle")) {
+    if (selected.contains("shuffle")) {
       shuffle(report, settings);
     }
-    if (parts.contains("leader") || parts.contains("agent")) {
-      kills(report, parts, settings);
+    if (selected.contains("leader") || selected.contains("agent")) {
+      kills(report, selected, settings);
     }
-    if (parts.contains("backpressure")) {
+    if (selected.contains("backpressure")) {
       backpressure(report, settings);
     }
-    if (parts.contains("overtaking")) {
-      overtaking(report, settings);
+    if (selected.contains("overtaking")) {
+      unaligned(report, settings);
     }
-    if (parts.contains("goal")) {
+    if (selected.contains("goal")) {
       goal(report, settings);
     }
-    if (parts.contains("large")) {
+    if (selected.contains("large")) {
       large(report, new LargeState(settings, gigabytes, minutes));
     }
-    if (parts.contains("reads") && older != null) {
+    if (selected.contains("reads") && older != null) {
       reads(report, new RandomReads(settings, gigabytes, minutes, older));
     }
-    if (parts.contains("count") && older != null) {
-      new CountBesideOlder(settings, older).measure(report);
+    if (selected.contains("count") && older != null) {
+      new CountComparison(settings, older).measure(report);
     }
-    if (parts.contains("windows")) {
+    if (selected.contains("windows")) {
       new OpenWindows(settings).measure(report);
     }
   }
@@ -202,7 +223,7 @@ public final class RuntimeCommand implements Callable<Integer> {
     if (store == ClusterPlan.Store.FILE) {
       report.figure("recordsPerSecondOff", off, Target.atLeast(400_000));
     }
-    report.detail(key + "ToldPercent", Throughput.toldPercent(windows));
+    report.detail(key + "ToldPercent", Throughput.reportedCostPercent(windows));
     report.detail(key, windows.stream().map(Throughput.Window::shown).toList());
   }
 
@@ -218,8 +239,8 @@ public final class RuntimeCommand implements Callable<Integer> {
   private static void backpressure(BenchReport report, RuntimeSettings settings)
       throws IOException, InterruptedException {
     System.err.println("checkpoints behind a slow sink");
-    Backpressure.Taken taken = new Backpressure(ClusterPlan.Store.HDFS, settings).measure();
-    taken
+    Backpressure.Result result = new Backpressure(ClusterPlan.Store.HDFS, settings).measure();
+    result
         .checkpoints()
         .forEach(
             (rate, millis) -> {
@@ -228,18 +249,18 @@ public final class RuntimeCommand implements Callable<Integer> {
               Long slow = millis.get((millis.size() - 1) * 99 / 100);
               report.figure(key + "P99Ms", slow, Target.atMost(3_000));
             });
-    taken
+    result
         .operations()
         .forEach(
             (what, millis) -> report.figure(what + "Sink200Ms", millis, Target.atMost(30_000)));
-    report.detail("checkpointMsBySinkRate", taken.checkpoints());
+    report.detail("checkpointMsBySinkRate", result.checkpoints());
   }
 
-  private static void overtaking(BenchReport report, RuntimeSettings settings)
+  private static void unaligned(BenchReport report, RuntimeSettings settings)
       throws IOException, InterruptedException {
-    System.err.println("throughput, whether barriers may overtake or not");
+    System.err.println("throughput, with unaligned checkpoints allowed and forbidden");
     List<Throughput.Window> windows =
-        new Throughput(ClusterPlan.Store.FILE, settings, Throughput.Compared.OVERTAKING_BARRIERS)
+        new Throughput(ClusterPlan.Store.FILE, settings, Throughput.Compared.UNALIGNED_CHECKPOINTS)
             .measure();
     report.figure(
         "throughputOvertakingOverNever", Throughput.medianRatio(windows), Target.atLeast(0.97));
@@ -249,55 +270,55 @@ public final class RuntimeCommand implements Callable<Integer> {
   private static void goal(BenchReport report, RuntimeSettings settings)
       throws IOException, InterruptedException {
     System.err.println("a goal for recovery");
-    RecoveryGoal.Taken taken = new RecoveryGoal(settings).measure();
+    RecoveryGoal.Result result = new RecoveryGoal(settings).measure();
     report.figure(
         "mostReplayedMs",
-        (double) taken.replayMillis().stream().mapToLong(Long::longValue).max().orElse(-1),
+        (double) result.replayMillis().stream().mapToLong(Long::longValue).max().orElse(-1),
         Target.atMost(RecoveryGoal.GOAL_MILLIS));
-    report.detail("replayedMs", taken.replayMillis());
-    report.detail("stateMiB", taken.stateBytes() >> 20);
-    report.detail("paces", taken.paces());
+    report.detail("replayedMs", result.replayMillis());
+    report.detail("stateMiB", result.stateBytes() >> 20);
+    report.detail("paces", result.paces());
   }
 
   private static void large(BenchReport report, LargeState state)
       throws IOException, InterruptedException {
     System.err.println("gigabytes of state");
-    LargeState.Taken taken = state.measure();
+    LargeState.Result result = state.measure();
     report.figure(
         "residentOverAllowed",
-        (double) taken.mostResident() / (taken.allowed() + (150L << 20)),
+        (double) result.mostResident() / (result.allowed() + (150L << 20)),
         Target.atMost(1));
     report.figure(
         "uploadedOverWritten",
-        taken.uploadedOverWritten().stream().mapToDouble(Double::doubleValue).average().orElse(0),
+        result.uploadedOverWritten().stream().mapToDouble(Double::doubleValue).average().orElse(0),
         Target.atMost(3));
-    report.figure("mostHeldOverState", taken.mostHeldOverState(), Target.atMost(2.2));
-    report.detail("residentMiB", taken.mostResident() >> 20);
-    report.detail("uploadedOverWritten", taken.uploadedOverWritten());
+    report.figure("mostHeldOverState", result.mostHeldOverState(), Target.atMost(2.2));
+    report.detail("residentMiB", result.mostResident() >> 20);
+    report.detail("uploadedOverWritten", result.uploadedOverWritten());
   }
 
   private static void reads(BenchReport report, RandomReads reads)
       throws IOException, InterruptedException {
     System.err.println("random reads, beside an older release");
-    RandomReads.Taken taken = reads.measure();
-    report.figure("readsOverOlder", taken.presentOverOlder(), Target.atLeast(0.95));
-    report.detail("readsPerSecond", taken.present());
-    report.detail("readsPerSecondOlder", taken.older());
+    RandomReads.Result result = reads.measure();
+    report.figure("readsOverOlder", result.presentOverOlder(), Target.atLeast(0.95));
+    report.detail("readsPerSecond", result.present());
+    report.detail("readsPerSecondOlder", result.older());
   }
 
-  private static void kills(BenchReport report, Set<String> parts, RuntimeSettings settings)
+  private static void kills(BenchReport report, Set<String> selected, RuntimeSettings settings)
       throws IOException, InterruptedException {
     System.err.println("kills");
-    boolean leader = parts.contains("leader");
-    boolean agent = parts.contains("agent");
-    Kills.Felt felt = new Kills(settings).measure(leader, agent);
+    boolean leader = selected.contains("leader");
+    boolean agent = selected.contains("agent");
+    Kills.Result result = new Kills(settings).measure(leader, agent);
     if (agent) {
-      report.figure("agentRestartFirstRecordMs", felt.agentRestart(), Target.atMost(3_000));
-      report.detail("agentKillFirstRecordMs", felt.agentKill());
+      report.figure("agentRestartFirstRecordMs", result.agentRestart(), Target.atMost(3_000));
+      report.detail("agentKillFirstRecordMs", result.agentKill());
     }
     if (leader) {
-      report.figure("leaderKillLongestGapMs", felt.leaderGap(), Target.atMost(100));
-      report.detail("longestGapBeforeTheKillMs", felt.calmGap());
+      report.figure("leaderKillLongestGapMs", result.leaderGap(), Target.atMost(100));
+      report.detail("longestGapBeforeTheKillMs", result.calmGap());
     }
   }
 }

@@ -46,7 +46,7 @@ final class Throughput {
     /**
      * All windows have checkpoints, but only every other window allows them to become unaligned.
      */
-    OVERTAKING_BARRIERS
+    UNALIGNED_CHECKPOINTS
   }
 
   /**
@@ -54,10 +54,13 @@ final class Throughput {
    *
    * @param checkpoints whether the compared feature was switched on
    * @param completedPerSecond how many checkpoints completed per second
-   * @param toldPercent the cost of checkpoints in percent, as the job itself reports it
+   * @param reportedCostPercent the cost of checkpoints in percent, as the job itself reports it
    */
   record Window(
-      boolean checkpoints, double recordsPerSecond, double completedPerSecond, double toldPercent) {
+      boolean checkpoints,
+      double recordsPerSecond,
+      double completedPerSecond,
+      double reportedCostPercent) {
     boolean counts() {
       return !checkpoints || completedPerSecond >= LEAST_COMPLETED_PER_SECOND;
     }
@@ -101,8 +104,8 @@ final class Throughput {
 
   private Window next(MeasuredCluster cluster, boolean checkpoints)
       throws IOException, InterruptedException {
-    boolean taken = checkpoints || compared == Compared.OVERTAKING_BARRIERS;
-    if (compared == Compared.OVERTAKING_BARRIERS) {
+    boolean taken = checkpoints || compared == Compared.UNALIGNED_CHECKPOINTS;
+    if (compared == Compared.UNALIGNED_CHECKPOINTS) {
       cluster.set("alignmentTimeoutMillis", checkpoints ? USUAL_ALIGNMENT_TIMEOUT_MILLIS : -1);
     } else {
       cluster.checkpointing(checkpoints);
@@ -111,12 +114,14 @@ final class Throughput {
       long before = cluster.completed();
       cluster.await("a checkpoint to complete", POLL_MILLIS, () -> cluster.completed() > before);
     } else {
-      cluster.await("no checkpoint to be in progress", POLL_MILLIS, () -> isQuiet(cluster));
+      cluster.await(
+          "no checkpoint to be in progress", POLL_MILLIS, () -> hasNoCheckpointInProgress(cluster));
     }
     return window(cluster, checkpoints);
   }
 
-  private static boolean isQuiet(MeasuredCluster cluster) throws InterruptedException {
+  private static boolean hasNoCheckpointInProgress(MeasuredCluster cluster)
+      throws InterruptedException {
     return cluster.admin().get("jobs").path("jobs").path(0).path("running").size() == 0;
   }
 
@@ -128,7 +133,7 @@ final class Throughput {
     double records = cluster.records() - recordsBefore;
     double seconds = (System.nanoTime() - begin) / 1e9;
     double completed = cluster.completed() - completedBefore;
-    double told =
+    double reported =
         cluster
             .admin()
             .get("jobs")
@@ -137,7 +142,7 @@ final class Throughput {
             .path("pace")
             .path("costPercent")
             .asDouble();
-    Window window = new Window(checkpoints, records / seconds, completed / seconds, told);
+    Window window = new Window(checkpoints, records / seconds, completed / seconds, reported);
     System.err.printf(
         "  %s: %,.0f records/s, %.2f checkpoints/s%s%n",
         checkpoints ? "with " + compared : "without",
@@ -150,10 +155,10 @@ final class Throughput {
   /**
    * Returns the mean cost of checkpoints that the job itself reported, or NaN if no window counts.
    */
-  static double toldPercent(List<Window> windows) {
+  static double reportedCostPercent(List<Window> windows) {
     return windows.stream()
         .filter(w -> w.checkpoints() && w.counts())
-        .mapToDouble(Window::toldPercent)
+        .mapToDouble(Window::reportedCostPercent)
         .average()
         .orElse(Double.NaN);
   }

@@ -53,13 +53,13 @@ public final class StorageCommand implements Callable<Integer> {
 
   @Option(
       names = "--only",
-      paramLabel = "PART",
+      paramLabel = "BENCHMARK",
       split = ",",
-      description = "Of: ${COMPLETION-CANDIDATES} (default: all).")
-  private Set<Part> parts = EnumSet.allOf(Part.class);
+      description = "Run only these: ${COMPLETION-CANDIDATES} (default: all).")
+  private Set<Benchmark> selected = EnumSet.allOf(Benchmark.class);
 
   /** The benchmarks that {@code --only} can select. */
-  enum Part {
+  enum Benchmark {
     FULL,
     RESTORE,
     INCREMENTAL,
@@ -84,17 +84,17 @@ public final class StorageCommand implements Callable<Integer> {
     try (HdfsServers hdfs = HdfsServers.start(work.resolve("hdfs"), Map.of());
         BenchTasks tasks = BenchTasks.fill(work.resolve("tasks"), sizeMib, hdfs.uri())) {
       Bench bench = new Bench(hdfs.uri(), work, new HostMemory(work), tasks, rounds, report);
-      if (parts.contains(Part.FULL) || parts.contains(Part.RESTORE)) {
+      if (selected.contains(Benchmark.FULL) || selected.contains(Benchmark.RESTORE)) {
         // The restore benchmark reads what this call uploads.
-        FullUploads.run(bench, parts.contains(Part.FULL));
+        FullUploads.run(bench, selected.contains(Benchmark.FULL));
       }
-      if (parts.contains(Part.RESTORE)) {
+      if (selected.contains(Benchmark.RESTORE)) {
         FullRestores.measure(bench);
       }
-      if (parts.contains(Part.INCREMENTAL)) {
-        Incrementals.measure(bench, checkpoints);
+      if (selected.contains(Benchmark.INCREMENTAL)) {
+        IncrementalCheckpoints.measure(bench, checkpoints);
       }
-      if (parts.contains(Part.SMALL)) {
+      if (selected.contains(Benchmark.SMALL)) {
         SmallStates.measure(bench);
       }
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BenchReportTest {
   @Test
-  void theFileHoldsFiguresMachineAndSettings(@TempDir Path directory) throws IOException {
+  void theFileHoldsMetricsMachineAndSettings(@TempDir Path directory) throws IOException {
     BenchReport report = new BenchReport("sample");
     report.figure("aPerSecond", 1234.5, Target.atLeast(1000));
     report.limit("rawPerSecond", 2000);

@@ -60,15 +60,15 @@ class ConfFilesTest {
   }
 
   /** The same with a timeout that is measured, as it is where the key is left out. */
-  private static ReplicationSettings measured(ReplicationSettings told) {
+  private static ReplicationSettings measured(ReplicationSettings reported) {
     return new ReplicationSettings(
-        told.membership(),
-        told.directory(),
-        told.bootstrap(),
-        told.electionTimeout(),
+        reported.membership(),
+        reported.directory(),
+        reported.bootstrap(),
+        reported.electionTimeout(),
         Patience.LONGEST,
-        told.maxElectionDelay(),
-        told.snapshotInterval());
+        reported.maxElectionDelay(),
+        reported.snapshotInterval());
   }
 
   @Test

@@ -42,7 +42,7 @@ final class DevCluster implements AutoCloseable {
     Process dev = cairn.start(output, environment, "dev", "--no-job", "--store", store);
     DevCluster cluster = new DevCluster(cairn, dev, output, environment);
     try {
-      cluster.until(() -> COORDINATORS.matcher(cluster.said()).find());
+      cluster.until(() -> COORDINATORS.matcher(cluster.output()).find());
     } catch (Throwable e) {
       cluster.close();
       throw e;
@@ -52,7 +52,7 @@ final class DevCluster implements AutoCloseable {
   }
 
   /** What it has printed. */
-  String said() {
+  String output() {
     try {
       return Files.readString(output, UTF_8);
     } catch (IOException e) {
@@ -61,8 +61,8 @@ final class DevCluster implements AutoCloseable {
   }
 
   private String found(Pattern pattern) {
-    Matcher matcher = pattern.matcher(said());
-    assertTrue(matcher.find(), () -> pattern + " is not in " + said());
+    Matcher matcher = pattern.matcher(output());
+    assertTrue(matcher.find(), () -> pattern + " is not in " + output());
     return matcher.group(1);
   }
 
@@ -100,7 +100,7 @@ final class DevCluster implements AutoCloseable {
     while (!holds(condition, failed)) {
       assertTrue(
           dev.isAlive() && System.nanoTime() < deadline,
-          () -> "not within " + BOUND.toSeconds() + " s; " + failed[0] + "dev said:\n" + said());
+          () -> "not within " + BOUND.toSeconds() + " s; " + failed[0] + "dev said:\n" + output());
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
     }
   }

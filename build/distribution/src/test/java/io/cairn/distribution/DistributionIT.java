@@ -41,7 +41,7 @@ class DistributionIT {
   }
 
   @Test
-  void everythingPromisedIsInIt() {
+  void itContainsAllRequiredFiles() {
     for (String name :
         List.of(
             "bin/cairn",
@@ -170,8 +170,8 @@ class DistributionIT {
   @Test
   @Tag("full")
   void javaStartsFromTheArchiveOfClasses() throws Exception {
-    String said = cairn.run(Map.of(), "prepare");
-    assertTrue(said.contains("/classes-"), said);
+    String printed = cairn.run(Map.of(), "prepare");
+    assertTrue(printed.contains("/classes-"), printed);
     Path output = scratch.resolve("archive.txt");
     Process coordinator =
         cairn.start(
@@ -195,7 +195,7 @@ class DistributionIT {
     Map<String, String> java = Map.of("JAVA_HOME", Javas.newest().toString());
     try (DevCluster cluster = DevCluster.start(cairn, scratch.resolve("dev.txt"), java, "hdfs")) {
       Path words = scratch.resolve("words");
-      String said =
+      String printed =
           cluster.run(
               "job",
               "submit",
@@ -210,8 +210,8 @@ class DistributionIT {
       try (Stream<Path> parts = Files.list(words.resolve("committed"))) {
         assertTrue(parts.anyMatch(part -> read(part).contains("license ")), "no word was counted");
       }
-      said += cluster.run("job", "list") + cluster.said();
-      assertFalse(said.contains("WARNING"), said);
+      printed += cluster.run("job", "list") + cluster.output();
+      assertFalse(printed.contains("WARNING"), printed);
     }
   }
 

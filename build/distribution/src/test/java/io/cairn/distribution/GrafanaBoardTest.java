@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The board in deploy/grafana asks for figures that exist, in words that Prometheus knows. */
+/** The board in deploy/grafana queries metrics that exist, in valid PromQL. */
 class GrafanaBoardTest {
   private static final Path DEPLOY = Path.of("../../deploy");
   private static final Pattern RECORDED = Pattern.compile("\\bcairn:\\w+:\\w+");
@@ -27,7 +27,7 @@ class GrafanaBoardTest {
   @TempDir private Path scratch;
 
   @Test
-  void eachPanelAsksForFiguresThatExist() throws IOException {
+  void eachPanelQueriesMetricsThatExist() throws IOException {
     String expressions = String.join("\n", expressions());
     KnownMetrics.assertKnown(expressions);
     String rules = Files.readString(DEPLOY.resolve("prometheus/cairn-rules.yaml"), UTF_8);

@@ -108,12 +108,12 @@ final class Installation {
   String run(Map<String, String> more, String... arguments)
       throws IOException, InterruptedException {
     Attempt attempt = attempt(more, arguments);
-    assertTrue(attempt.well(), () -> String.join(" ", arguments) + " failed:\n" + attempt.said());
-    return attempt.said();
+    assertTrue(attempt.well(), () -> String.join(" ", arguments) + " failed:\n" + attempt.output());
+    return attempt.output();
   }
 
   /** What a command printed, and whether it succeeded. */
-  record Attempt(boolean well, String said) {}
+  record Attempt(boolean well, String output) {}
 
   /** Runs bin/cairn to its end. */
   Attempt attempt(Map<String, String> more, String... arguments)

@@ -35,7 +35,7 @@ class NewcomerIT {
   void fromTheArchiveToAJobThatIsExactAfterAKill() throws Exception {
     Installation cairn = Installation.unpack(scratch);
     Path project = scratch.resolve("page words");
-    String said =
+    String printed =
         cairn.run(
             Map.of(),
             "job",
@@ -45,7 +45,7 @@ class NewcomerIT {
             "org.words",
             "--directory",
             project.toString());
-    assertTrue(said.contains("mvn package"), said);
+    assertTrue(printed.contains("mvn package"), printed);
     try (MavenCache cache = MavenCache.open()) {
       cache.build(project);
     }

@@ -53,13 +53,13 @@ class PrometheusFilesTest {
   }
 
   @Test
-  void theRulesAskForFiguresThatExist() throws IOException {
+  void theRulesQueryMetricsThatExist() throws IOException {
     StringBuilder expressions = new StringBuilder();
     rules().forEach(rule -> expressions.append(rule.get("expr")).append('\n'));
     KnownMetrics.assertKnown(expressions.toString());
   }
 
-  /** Else Prometheus overwrites the label "job" of a job's figures, and rules see one job. */
+  /** Otherwise Prometheus overwrites the label "job" of a job's metrics, and rules see one job. */
   @Test
   void theScrapeJobsKeepTheLabelsOfCairnAndAreThoseOfTheRules() throws IOException {
     Set<String> names = new TreeSet<>();

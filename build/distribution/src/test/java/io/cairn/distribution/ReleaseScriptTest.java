@@ -90,9 +90,9 @@ class ReleaseScriptTest {
 
   @Test
   void aDryRunMakesTheFilesAndLeavesTheRepositoryAlone() throws Exception {
-    String said = shell("bin/release --dry-run --skip-ci --next 8.0.0 7.9.0");
+    String output = shell("bin/release --dry-run --skip-ci --next 8.0.0 7.9.0");
 
-    assertTrue(said.contains("Begin 8.0.0"), said);
+    assertTrue(output.contains("Begin 8.0.0"), output);
     assertEquals("mvn", shell("cat $CALLS"));
     shell("test -s target/release-7.9.0-dry-run/cairn-7.9.0.tar.gz");
     assertUnchanged();
@@ -126,8 +126,8 @@ class ReleaseScriptTest {
   }
 
   private void assertRefused(String script, String reason) {
-    String said = assertThrows(AssertionError.class, () -> shell(script), script).getMessage();
-    assertTrue(said.contains(reason), said);
+    String output = assertThrows(AssertionError.class, () -> shell(script), script).getMessage();
+    assertTrue(output.contains(reason), output);
   }
 
   /** Runs it in the repository, without the configuration that Git has on this machine. */

@@ -60,8 +60,8 @@ class StagedFilesTest {
             "# for ada: " + Token.PREFIX + "Ab-_".repeat(10) + "xyz",
             "-----BEGIN PRIVATE KEY-----")) {
       write("conf/agent.yaml", secret + "\n");
-      String said = assertThrows(AssertionError.class, this::staged, secret).getMessage();
-      assertTrue(said.contains("conf/agent.yaml holds a key, a token or a password"), said);
+      String output = assertThrows(AssertionError.class, this::staged, secret).getMessage();
+      assertTrue(output.contains("conf/agent.yaml holds a key, a token or a password"), output);
     }
     write("conf/agent.yaml", "hadoop: {fs.s3a.secret.key: \"${SECRET}\"}\n");
     assertEquals(List.of("conf/agent.yaml"), staged());

@@ -47,7 +47,7 @@ public final class CheckpointReader {
   private static final Set<String> RETAINED = Set.of("COMPLETED");
 
   private final Path scratch;
-  private final Set<String> struckFiles;
+  private final Set<String> damagedFiles;
   private final Map<Long, Audit> audits = new HashMap<>();
   private final Map<Long, ChaosJob> jobs = new TreeMap<>();
   private final Set<String> done = new HashSet<>();
@@ -59,12 +59,12 @@ public final class CheckpointReader {
   /**
    * Creates a reader that restores checkpoints below {@code scratch}.
    *
-   * @param struckFiles the names of the files that faults have deleted or damaged; the set grows
+   * @param damagedFiles the names of the files that faults have deleted or damaged; the set grows
    *     during the run
    */
-  public CheckpointReader(Path scratch, Set<String> struckFiles) {
+  public CheckpointReader(Path scratch, Set<String> damagedFiles) {
     this.scratch = scratch;
-    this.struckFiles = struckFiles;
+    this.damagedFiles = damagedFiles;
   }
 
   /** Makes the reader restore this job's checkpoints and pass them to the audit. */
@@ -130,7 +130,7 @@ public final class CheckpointReader {
       if (!retained(job, checkpoint)) {
         return; // The checkpoint was subsumed and deleted while it was being read.
       }
-      if (struckFiles.stream().anyMatch(problem.get()::contains)) {
+      if (damagedFiles.stream().anyMatch(problem.get()::contains)) {
         // A fault damaged this file. The checkpoint stays unread, so a later checkpoint that does
         // not need the file must replace it before the run ends.
         return;
@@ -192,7 +192,7 @@ public final class CheckpointReader {
     unread.forEach(each -> all.add("checkpoint " + each + " is retained and cannot be read"));
     return Verdict.of("every completed checkpoint restores", verified, all)
         .with(
-            "%d read block by block, %d of them restored and their money counted, %d gone before"
+            "%d read block by block, %d of them restored and audited, %d deleted before reading"
                 .formatted(verified, restored, Math.max(0, seen.size() - verified)));
   }
 

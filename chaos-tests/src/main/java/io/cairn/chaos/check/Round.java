@@ -1,6 +1,6 @@
 package io.cairn.chaos.check;
 
-import io.cairn.chaos.nemesis.Blast;
+import io.cairn.chaos.nemesis.BlastRadius;
 import java.util.List;
 
 /**
@@ -10,22 +10,22 @@ import java.util.List;
  * @param nemesis the name of the fault
  * @param moment a description of when the fault was injected, such as {@code a2 at before-ack}
  * @param evidence what the fault hit and how that was observed, or empty if it did not take effect
- * @param struck when the fault was injected
+ * @param injected when the fault was injected
  * @param healed when the fault was healed
  * @param recovered when every job had completed another checkpoint, or -1 if that never happened
- * @param flights the checkpoints that were in progress when the fault was injected
+ * @param checkpoints the checkpoints that were in progress when the fault was injected
  * @param attempts each job's attempt number before and after the round
  */
 public record Round(
     int number,
     String nemesis,
-    Blast blast,
+    BlastRadius blastRadius,
     String moment,
     String evidence,
-    long struck,
+    long injected,
     long healed,
     long recovered,
-    List<Flight> flights,
+    List<PendingCheckpoint> checkpoints,
     List<Attempts> attempts) {
 
   /**
@@ -34,7 +34,7 @@ public record Round(
    * @param acks how many of the {@code tasks} had acknowledged by then
    * @param outcome COMPLETED, or ABORTED followed by the reason
    */
-  public record Flight(
+  public record PendingCheckpoint(
       String job, long jobId, long checkpoint, int acks, int tasks, String outcome) {
     public boolean completed() {
       return outcome.equals("COMPLETED");
@@ -54,7 +54,7 @@ public record Round(
   public record Attempts(String job, long before, long after, long aborted) {}
 
   public Round {
-    flights = List.copyOf(flights);
+    checkpoints = List.copyOf(checkpoints);
     attempts = List.copyOf(attempts);
   }
 

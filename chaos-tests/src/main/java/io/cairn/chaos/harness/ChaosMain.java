@@ -36,7 +36,7 @@ public final class ChaosMain {
   private static int run(ChaosOptions options) throws Exception {
     System.out.println(options.command());
     options.leftOut().forEach(each -> System.out.println("left out: " + each));
-    LiveLine line = new LiveLine();
+    ProgressLine line = new ProgressLine();
     Path root = Path.of(System.getProperty("cairn.home", "")).toAbsolutePath();
     ChaosResult result = new ChaosRun(options, root, line::show).execute();
     line.end();

@@ -1,9 +1,9 @@
 package io.cairn.chaos.harness;
 
+import io.cairn.chaos.cluster.ChaosClusterPlan;
+import io.cairn.chaos.cluster.Prerequisites;
 import io.cairn.chaos.nemesis.Need;
 import io.cairn.chaos.nemesis.Nemeses;
-import io.cairn.chaos.scene.Lacks;
-import io.cairn.chaos.scene.ScenePlan;
 import io.cairn.chaos.workload.Workloads;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,23 +52,24 @@ public record ChaosOptions(
                              short (the default): six faults, a minute or two. full: every fault
                              of the cluster against its workloads, on HDFS. servers: faults of
                              Kafka and PostgreSQL, and kills, against the workload kafka-windows
-        --nemesis A,B+C,…    faults, in an order that is drawn; B+C: both at once; A@MOMENT: then
-        --workload W,…       all of them at the same time
-        --minutes M          so long after its start no further round begins
-        --rounds N           so many rounds
-        --seed N             repeats the choices of another run
+        --nemesis A,B+C,…    faults to inject, in random order; B+C injects both at once;
+                             A@MOMENT injects A at that moment
+        --workload W,…       workloads, which all run at the same time
+        --minutes M          start no further round after M minutes
+        --rounds N           the number of rounds
+        --seed N             repeats the random choices of another run
         --coordinators N     3 (the default) or 5
         --agents N           default 3
         --backend processes|containers
                              default processes: all on the loopback address. containers: of the
                              image that deploy/docker/build makes, on a network of their own
-        --interval MILLIS    between the checkpoints of each job; default 1000
+        --interval MILLIS    each job's checkpoint interval; default 1000
         --store hdfs|file    where checkpoints go; default hdfs for full in processes, else file
-        --json FILE          a summary for programs
-        --report FILE.html   a page for people
-        --keep DIR           logs, histories; default chaos-tests/target/chaos/SEED
+        --json FILE          writes a summary as JSON
+        --report FILE.html   writes a report with a timeline
+        --keep DIR           for logs and histories; default chaos-tests/target/chaos/SEED
 
-      Exit code 1, and first the invariant that broke, if one did or a fault was never hit.
+      The exit code is 1 if an invariant was violated or a fault never took effect.
       """;
 
   private static final List<String> SHORT_NEMESES =
@@ -103,8 +104,8 @@ public record ChaosOptions(
    *
    * @throws IllegalArgumentException if it is invalid; the message is one line for the user
    */
-  public static ChaosOptions parse(List<String> words) {
-    Words given = new Words(words);
+  public static ChaosOptions parse(List<String> arguments) {
+    Arguments given = new Arguments(arguments);
     String suite = given.text("--suite", "short");
     if (!Set.of("short", "full", "servers").contains(suite)) {
       throw new IllegalArgumentException("--suite is short, full or servers, not '" + suite + "'");
@@ -116,7 +117,7 @@ public record ChaosOptions(
     List<String> nemeses = given.list("--nemesis", nemesesOf(suite));
     List<String> leftOut = new ArrayList<>();
     if (nemeses.isEmpty()) {
-      nemeses = everything(new Lacks(inContainers, onHdfs), leftOut);
+      nemeses = everything(new Prerequisites(inContainers, onHdfs), leftOut);
     }
     nemeses.forEach(each -> check(each));
     boolean ofServers = needsOf(nemeses).contains(Need.SERVERS);
@@ -157,7 +158,7 @@ public record ChaosOptions(
     if (!suite.equals("servers")) {
       return suite.equals("full") ? List.of() : SHORT_NEMESES;
     }
-    List<String> all = new ArrayList<>(Lacks.faultsOf(Need.SERVERS));
+    List<String> all = new ArrayList<>(Prerequisites.faultsOf(Need.SERVERS));
     all.addAll(KILLS_BESIDE_SERVERS);
     return all;
   }
@@ -194,14 +195,16 @@ public record ChaosOptions(
    * Returns every cluster fault that this machine supports, plus some combinations. Adds the
    * skipped faults to {@code leftOut}.
    */
-  private static List<String> everything(Lacks lacks, List<String> leftOut) {
+  private static List<String> everything(Prerequisites prerequisites, List<String> leftOut) {
     List<String> all = new ArrayList<>(Nemeses.all().names());
     for (Need need : Need.values()) {
-      (need == Need.SERVERS ? Optional.of("they are in --suite servers") : lacks.reason(need))
+      (need == Need.SERVERS
+              ? Optional.of("they are in --suite servers")
+              : prerequisites.reason(need))
           .ifPresent(
               why -> {
-                all.removeAll(Lacks.faultsOf(need));
-                leftOut.add(String.join(", ", Lacks.faultsOf(need)) + ": " + why);
+                all.removeAll(Prerequisites.faultsOf(need));
+                leftOut.add(String.join(", ", Prerequisites.faultsOf(need)) + ": " + why);
               });
     }
     all.addAll(MIXES);
@@ -218,12 +221,12 @@ public record ChaosOptions(
   }
 
   /** Returns the plan of the cluster with which the run starts. */
-  ScenePlan scene() {
+  ChaosClusterPlan clusterPlan() {
     Set<Need> needs = needsOf(nemeses);
     if (workloads.contains(Workloads.KAFKA_WINDOWS)) {
       needs.add(Need.SERVERS);
     }
-    return new ScenePlan(coordinators, agents, inContainers, onHdfs, needs, seed);
+    return new ChaosClusterPlan(coordinators, agents, inContainers, onHdfs, needs, seed);
   }
 
   /** Returns the command line that repeats this run. */
@@ -245,11 +248,11 @@ public record ChaosOptions(
   }
 
   /** The arguments that have not been consumed yet. Reading an option removes it and its value. */
-  private static final class Words {
+  private static final class Arguments {
     private final List<String> left;
 
-    Words(List<String> words) {
-      left = new ArrayList<>(words);
+    Arguments(List<String> arguments) {
+      left = new ArrayList<>(arguments);
     }
 
     String text(String option, String otherwise) {

@@ -2,7 +2,7 @@ package io.cairn.chaos.harness;
 
 import io.cairn.chaos.check.Round;
 import io.cairn.chaos.check.Verdict;
-import io.cairn.chaos.scene.Chronicle;
+import io.cairn.chaos.cluster.RunHistory;
 import io.cairn.process.history.HistoryEvent;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ public record ChaosResult(
     List<Verdict> verdicts,
     Map<String, Integer> faultsHit,
     Map<String, List<HistoryEvent>> histories,
-    Chronicle chronicle,
+    RunHistory runHistory,
     long millis) {
   public ChaosResult {
     rounds = List.copyOf(rounds);

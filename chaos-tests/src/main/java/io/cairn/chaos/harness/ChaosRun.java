@@ -1,25 +1,25 @@
 package io.cairn.chaos.harness;
 
-import io.cairn.chaos.check.AcksOnce;
+import io.cairn.chaos.check.AckChecker;
+import io.cairn.chaos.check.BlastRadiusChecker;
+import io.cairn.chaos.check.CheckpointAlarmChecker;
 import io.cairn.chaos.check.CheckpointDecisions;
 import io.cairn.chaos.check.CheckpointReader;
 import io.cairn.chaos.check.FaultsHit;
 import io.cairn.chaos.check.LeaderTerms;
 import io.cairn.chaos.check.Liveness;
-import io.cairn.chaos.check.OutputComes;
+import io.cairn.chaos.check.OutputAlarmChecker;
+import io.cairn.chaos.check.OutputChecker;
 import io.cairn.chaos.check.Round;
-import io.cairn.chaos.check.StallAlarms;
-import io.cairn.chaos.check.StandstillsTold;
-import io.cairn.chaos.check.Undisturbed;
 import io.cairn.chaos.check.Verdict;
-import io.cairn.chaos.nemesis.Named;
+import io.cairn.chaos.cluster.ChaosCluster;
+import io.cairn.chaos.cluster.RunHistory;
+import io.cairn.chaos.nemesis.NamedNemesis;
 import io.cairn.chaos.nemesis.Nemeses;
 import io.cairn.chaos.nemesis.Nemesis;
-import io.cairn.chaos.scene.Chronicle;
-import io.cairn.chaos.scene.LocalScene;
 import io.cairn.chaos.workload.ChaosJob;
-import io.cairn.chaos.workload.Site;
 import io.cairn.chaos.workload.Workload;
+import io.cairn.chaos.workload.WorkloadContext;
 import io.cairn.chaos.workload.Workloads;
 import io.cairn.process.history.HistoryEvent;
 import io.cairn.process.history.HistoryReader;
@@ -75,48 +75,50 @@ public final class ChaosRun {
   public ChaosResult execute() throws Exception {
     Path keep = Files.createDirectories(options.keep().toAbsolutePath());
     Path work = Files.createTempDirectory("cairn-chaos-work-");
-    try (Chronicle chronicle = Chronicle.begin(keep.resolve("chronicle.jsonl"));
-        LocalScene scene = LocalScene.start(work, options.scene(), progress)) {
-      chronicle.add("run", Map.of("command", options.command()));
+    try (RunHistory runHistory = RunHistory.begin(keep.resolve("chronicle.jsonl"));
+        ChaosCluster cluster = ChaosCluster.start(work, options.clusterPlan(), progress)) {
+      runHistory.add("run", Map.of("command", options.command()));
       try {
-        return execute(scene, work, chronicle);
+        return execute(cluster, work, runHistory);
       } finally {
-        KeptFiles.copy(scene, keep); // The logs are kept even if a checker throws.
+        KeptFiles.copy(cluster, keep); // The logs are kept even if a checker throws.
       }
     } finally {
       KeptFiles.delete(work);
     }
   }
 
-  private ChaosResult execute(LocalScene scene, Path work, Chronicle chronicle) throws Exception {
-    CheckpointReader reader = new CheckpointReader(work, scene.struckFiles());
-    OutputComes output = new OutputComes();
-    StallAlarms movement = new StallAlarms(output);
-    Rounds rounds = new Rounds(scene, chronicle, output);
+  private ChaosResult execute(ChaosCluster cluster, Path work, RunHistory runHistory)
+      throws Exception {
+    CheckpointReader reader = new CheckpointReader(work, cluster.damagedFiles());
+    OutputChecker output = new OutputChecker();
+    OutputAlarmChecker outputAlarms = new OutputAlarmChecker(output);
+    Rounds rounds = new Rounds(cluster, runHistory, output);
     List<Verdict> verdicts = new ArrayList<>();
-    StandstillsTold standstills = new StandstillsTold(options.intervalMillis());
-    boolean whole;
+    CheckpointAlarmChecker checkpointAlarms = new CheckpointAlarmChecker(options.intervalMillis());
+    boolean recovered;
     try (Observers observers =
         new Observers(
-            scene,
-            chronicle,
+            cluster,
+            runHistory,
             workloads,
             reader,
-            new Observers.Checks(standstills, output, movement))) {
+            new Observers.Checks(checkpointAlarms, output, outputAlarms))) {
       startWorkloads(
-          new Site(scene, work, chronicle, options.intervalMillis(), options.seed()), reader);
+          new WorkloadContext(cluster, work, runHistory, options.intervalMillis(), options.seed()),
+          reader);
       observers.start();
-      whole = strike(rounds);
+      recovered = runRounds(rounds);
       output.over();
-      verdicts.addAll(finishWorkloads(whole));
+      verdicts.addAll(finishWorkloads(recovered));
     }
-    verdicts.addAll(new EndState(scene, reader).verdicts(whole));
-    Map<String, List<HistoryEvent>> coordinators = coordinators(scene);
+    verdicts.addAll(new EndState(cluster, reader).verdicts(recovered));
+    Map<String, List<HistoryEvent>> coordinators = coordinators(cluster);
     List<Verdict> all = new ArrayList<>(judge(rounds.done(), coordinators));
     all.add(output.verdict());
-    all.add(movement.verdict());
-    all.add(standstills.verdict());
-    all.add(acks(scene));
+    all.add(outputAlarms.verdict());
+    all.add(checkpointAlarms.verdict());
+    all.add(acks(cluster));
     all.addAll(verdicts);
     return new ChaosResult(
         options,
@@ -124,15 +126,15 @@ public final class ChaosRun {
         all,
         FaultsHit.count(asked(), rounds.done()),
         coordinators,
-        chronicle,
-        chronicle.now());
+        runHistory,
+        runHistory.now());
   }
 
-  private void startWorkloads(Site site, CheckpointReader reader) throws Exception {
+  private void startWorkloads(WorkloadContext context, CheckpointReader reader) throws Exception {
     for (String name : options.workloads()) {
       progress.accept("starting the workload " + name);
       Workload workload = Workloads.named(name, reader, root);
-      workload.start(site);
+      workload.start(context);
       workloads.add(workload);
     }
     for (ChaosJob job : jobs()) {
@@ -154,7 +156,7 @@ public final class ChaosRun {
    *
    * @return false if the cluster did not recover from a fault
    */
-  private boolean strike(Rounds rounds) throws Exception {
+  private boolean runRounds(Rounds rounds) throws Exception {
     Random random = new Random(options.seed());
     long until =
         options.minutes() > 0
@@ -169,50 +171,50 @@ public final class ChaosRun {
         Collections.shuffle(order, random);
       }
       String spec = order.remove(0);
-      if (!play(rounds, spec, random)) {
+      if (!runRound(rounds, spec, random)) {
         return false;
       }
       if (!rounds.done().get(rounds.done().size() - 1).hit() && missed.add(spec)) {
         order.add(spec);
       }
     }
-    Nemesis last = new Named(LAST_NAME, Nemeses.all().named(LAST));
-    return play(rounds, last, Moments.ACKS, random);
+    Nemesis last = new NamedNemesis(LAST_NAME, Nemeses.all().named(LAST));
+    return runRound(rounds, last, Moments.ACKS, random);
   }
 
-  private boolean play(Rounds rounds, String spec, Random random) throws Exception {
+  private boolean runRound(Rounds rounds, String spec, Random random) throws Exception {
     String[] parts = spec.split("@", 2);
     Nemesis nemesis = Nemeses.all().named(parts[0]);
-    String moment = parts.length == 2 ? parts[1] : Moments.drawn(nemesis.blast(), random);
-    return play(rounds, nemesis, moment, random);
+    String moment = parts.length == 2 ? parts[1] : Moments.drawn(nemesis.blastRadius(), random);
+    return runRound(rounds, nemesis, moment, random);
   }
 
-  private boolean play(Rounds rounds, Nemesis nemesis, String moment, Random random)
+  private boolean runRound(Rounds rounds, Nemesis nemesis, String moment, Random random)
       throws Exception {
     int number = rounds.done().size() + 1;
     progress.accept("round %d: %s at %s".formatted(number, nemesis.name(), moment));
-    boolean whole = rounds.play(nemesis, moment, jobs(), random);
+    boolean recovered = rounds.runRound(nemesis, moment, jobs(), random);
     Round last = rounds.done().get(number - 1);
     progress.accept(
         "round %d: %s; %s; %s"
             .formatted(
                 number,
                 last.hit() ? last.evidence() : "NOT HIT " + last.moment(),
-                last.flights().stream()
+                last.checkpoints().stream()
                     .map(each -> each.job() + " " + each.checkpoint() + " " + each.outcome())
                     .toList(),
-                whole
+                recovered
                     ? "recovered after " + (last.recovered() - last.healed()) + " ms"
                     : "NOT RECOVERED: " + last.moment()));
-    return whole;
+    return recovered;
   }
 
-  private List<Verdict> finishWorkloads(boolean whole) throws Exception {
+  private List<Verdict> finishWorkloads(boolean recovered) throws Exception {
     List<Verdict> verdicts = new ArrayList<>();
     for (Workload workload : workloads) {
       progress.accept("ending the workload " + workload.name());
       try {
-        if (whole) {
+        if (recovered) {
           verdicts.addAll(workload.finish());
         }
       } catch (AssertionError | java.util.concurrent.ExecutionException | RuntimeException e) {
@@ -228,7 +230,7 @@ public final class ChaosRun {
     return List.of(
         FaultsHit.judge(asked(), rounds),
         Liveness.judge(rounds, ChaosJob.BOUND.toMillis()),
-        Undisturbed.judge(rounds),
+        BlastRadiusChecker.judge(rounds),
         CheckpointDecisions.judge(coordinators),
         LeaderTerms.judge(coordinators));
   }
@@ -237,10 +239,10 @@ public final class ChaosRun {
    * Checks the agents' histories one at a time. After a run of half an hour, they would not all fit
    * into memory together.
    */
-  private static Verdict acks(LocalScene scene) throws IOException {
-    AcksOnce acks = new AcksOnce();
-    for (String agent : scene.agents()) {
-      acks.read(agent, HistoryReader.read(scene.history(agent)));
+  private static Verdict acks(ChaosCluster cluster) throws IOException {
+    AckChecker acks = new AckChecker();
+    for (String agent : cluster.agents()) {
+      acks.read(agent, HistoryReader.read(cluster.history(agent)));
     }
     return acks.verdict();
   }
@@ -249,10 +251,11 @@ public final class ChaosRun {
     return options.nemeses().stream().map(spec -> spec.split("@", 2)[0]).distinct().toList();
   }
 
-  private static Map<String, List<HistoryEvent>> coordinators(LocalScene scene) throws IOException {
+  private static Map<String, List<HistoryEvent>> coordinators(ChaosCluster cluster)
+      throws IOException {
     Map<String, List<HistoryEvent>> histories = new LinkedHashMap<>();
-    for (String name : scene.everCoordinators()) {
-      histories.put(name, HistoryReader.read(scene.history(name)));
+    for (String name : cluster.everCoordinators()) {
+      histories.put(name, HistoryReader.read(cluster.history(name)));
     }
     return histories;
   }

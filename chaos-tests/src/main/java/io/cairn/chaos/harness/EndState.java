@@ -6,7 +6,7 @@ import io.cairn.chaos.Await;
 import io.cairn.chaos.check.CheckpointReader;
 import io.cairn.chaos.check.StoreContents;
 import io.cairn.chaos.check.Verdict;
-import io.cairn.chaos.scene.LocalScene;
+import io.cairn.chaos.cluster.ChaosCluster;
 import io.cairn.chaos.workload.ChaosJob;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
@@ -24,11 +24,11 @@ import java.util.UUID;
 final class EndState {
   private static final Duration BOUND = Duration.ofSeconds(60);
 
-  private final LocalScene scene;
+  private final ChaosCluster cluster;
   private final CheckpointReader reader;
 
-  EndState(LocalScene scene, CheckpointReader reader) {
-    this.scene = scene;
+  EndState(ChaosCluster cluster, CheckpointReader reader) {
+    this.cluster = cluster;
     this.reader = reader;
   }
 
@@ -36,11 +36,11 @@ final class EndState {
    * Checks the cluster's health, reads the remaining retained checkpoints, and checks the contents
    * of the blob store.
    *
-   * @param whole whether the cluster has recovered; if not, only the checkpoints that were already
-   *     read are judged
+   * @param recovered whether the cluster has recovered; if not, only the checkpoints that were
+   *     already read are judged
    */
-  List<Verdict> verdicts(boolean whole) throws Exception {
-    if (!whole) {
+  List<Verdict> verdicts(boolean recovered) throws Exception {
+    if (!recovered) {
       return List.of(reader.verdict(List.of()));
     }
     List<Verdict> verdicts = new ArrayList<>();
@@ -57,7 +57,7 @@ final class EndState {
       Await.until(
           BOUND,
           () -> {
-            health[0] = scene.admin().get("health");
+            health[0] = cluster.admin().get("health");
             return health[0].path("status").asText().equals("ok");
           },
           () -> "equal states; health says " + health[0]);
@@ -76,7 +76,7 @@ final class EndState {
       Await.until(
           BOUND,
           () -> {
-            reader.look(List.of(), scene.store(), scene.hadoopSettings());
+            reader.look(List.of(), cluster.store(), cluster.hadoopSettings());
             unread.add(reader.unread());
             return unread.get(unread.size() - 1).isEmpty();
           },
@@ -95,7 +95,7 @@ final class EndState {
   private Verdict store() throws Exception {
     JsonNode swept = sweep();
     Optional<Verdict>[] last = last();
-    try (BlobStore store = BlobStores.open(URI.create(scene.store()), scene.hadoopSettings())) {
+    try (BlobStore store = BlobStores.open(URI.create(cluster.store()), cluster.hadoopSettings())) {
       List<ChaosJob> jobs = reader.jobs();
       Await.until(
           BOUND,
@@ -126,7 +126,7 @@ final class EndState {
     Await.until(
         BOUND,
         () -> {
-          swept[0] = scene.admin().postSlow("gc/run", body);
+          swept[0] = cluster.admin().postSlow("gc/run", body);
           return swept[0].path("left").asLong() == 0;
         },
         () -> "a sweep of orphans; the last said " + swept[0]);

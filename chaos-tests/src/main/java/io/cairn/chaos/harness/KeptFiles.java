@@ -1,6 +1,6 @@
 package io.cairn.chaos.harness;
 
-import io.cairn.chaos.scene.LocalScene;
+import io.cairn.chaos.cluster.ChaosCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,19 +14,19 @@ import java.util.stream.Stream;
 final class KeptFiles {
   private KeptFiles() {}
 
-  static void copy(LocalScene scene, Path keep) throws IOException {
+  static void copy(ChaosCluster cluster, Path keep) throws IOException {
     Path logs = Files.createDirectories(keep.resolve("logs"));
-    try (Stream<Path> files = Files.list(scene.home().resolve("logs"))) {
+    try (Stream<Path> files = Files.list(cluster.home().resolve("logs"))) {
       for (Path file : files.toList()) {
         copy(file, logs.resolve(String.valueOf(file.getFileName())));
       }
     }
     Path histories = Files.createDirectories(keep.resolve("histories"));
-    List<String> names = new ArrayList<>(scene.everCoordinators());
-    names.addAll(scene.agents());
+    List<String> names = new ArrayList<>(cluster.everCoordinators());
+    names.addAll(cluster.agents());
     for (String name : names) {
-      if (Files.exists(scene.history(name))) {
-        copy(scene.history(name), histories.resolve(name + ".jsonl"));
+      if (Files.exists(cluster.history(name))) {
+        copy(cluster.history(name), histories.resolve(name + ".jsonl"));
       }
     }
   }

@@ -2,10 +2,10 @@ package io.cairn.chaos.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.chaos.Await;
-import io.cairn.chaos.nemesis.Blast;
-import io.cairn.chaos.nemesis.NotHit;
-import io.cairn.chaos.scene.Gates;
-import io.cairn.chaos.scene.LocalScene;
+import io.cairn.chaos.cluster.ChaosCluster;
+import io.cairn.chaos.cluster.Gates;
+import io.cairn.chaos.nemesis.BlastRadius;
+import io.cairn.chaos.nemesis.InjectionFailed;
 import io.cairn.chaos.workload.ChaosJob;
 import io.cairn.process.failpoint.Failpoint;
 import java.time.Duration;
@@ -37,10 +37,10 @@ final class Moments {
   private static final Duration BOUND = Duration.ofSeconds(60);
   private static final int LONGEST_WAIT_MILLIS = 2_000;
 
-  private final LocalScene scene;
+  private final ChaosCluster cluster;
 
-  Moments(LocalScene scene) {
-    this.scene = scene;
+  Moments(ChaosCluster cluster) {
+    this.cluster = cluster;
   }
 
   /** Returns the names of all moments. */
@@ -55,13 +55,13 @@ final class Moments {
    * Picks a random moment that suits a fault with this blast radius. Half of the picks are {@code
    * acks}.
    */
-  static String drawn(Blast blast, Random random) {
+  static String drawn(BlastRadius blastRadius, Random random) {
     if (random.nextInt(2) == 0) {
       return ACKS;
     }
     List<String> fit = new ArrayList<>(List.of(TIME));
     Gates.OF_AGENTS.forEach(gate -> fit.add(gate.kebab()));
-    if (blast == Blast.COORDINATORS) {
+    if (blastRadius == BlastRadius.COORDINATORS) {
       Gates.OF_LEADERS.forEach(gate -> fit.add(gate.kebab()));
     }
     return fit.get(random.nextInt(fit.size()));
@@ -70,7 +70,7 @@ final class Moments {
   /**
    * Waits for the moment and returns a description of it.
    *
-   * @throws NotHit if the moment does not come within a minute
+   * @throws InjectionFailed if the moment does not come within a minute
    */
   String reach(String moment, List<ChaosJob> jobs, Random random) throws Exception {
     try {
@@ -87,22 +87,22 @@ final class Moments {
       Failpoint gate = Failpoint.valueOf(moment.toUpperCase(Locale.ROOT).replace('-', '_'));
       return Gates.OF_LEADERS.contains(gate) ? leaderAt(gate) : agentAt(job, gate, random);
     } catch (AssertionError e) {
-      scene.gates().openAll();
-      throw new NotHit("the moment did not come: " + e.getMessage());
+      cluster.gates().openAll();
+      throw new InjectionFailed("the moment did not come: " + e.getMessage());
     }
   }
 
   private String leaderAt(Failpoint gate) throws Exception {
     long before = leaderArrivals(gate);
-    scene.gates().closeForLeader(gate);
+    cluster.gates().closeForLeader(gate);
     Await.until(BOUND, () -> leaderArrivals(gate) > before, () -> "a leader at " + gate.kebab());
     return "the leader at " + gate.kebab();
   }
 
   private long leaderArrivals(Failpoint gate) throws java.io.IOException {
     long sum = 0;
-    for (String coordinator : scene.everCoordinators()) {
-      sum += scene.gates().arrivals(coordinator, gate);
+    for (String coordinator : cluster.everCoordinators()) {
+      sum += cluster.gates().arrivals(coordinator, gate);
     }
     return sum;
   }
@@ -110,11 +110,11 @@ final class Moments {
   private String agentAt(ChaosJob job, Failpoint gate, Random random) throws Exception {
     List<String> agents = agentsOf(job);
     String agent = agents.get(random.nextInt(agents.size()));
-    long before = scene.gates().arrivals(agent, gate);
-    scene.gates().close(agent, gate);
+    long before = cluster.gates().arrivals(agent, gate);
+    cluster.gates().close(agent, gate);
     Await.until(
         BOUND,
-        () -> scene.gates().arrivals(agent, gate) > before,
+        () -> cluster.gates().arrivals(agent, gate) > before,
         () -> agent + " at " + gate.kebab());
     return agent + " at " + gate.kebab();
   }
@@ -128,13 +128,13 @@ final class Moments {
     String agent = agents.get(random.nextInt(agents.size()));
     int others = tasksElsewhere(job, agent);
     int wanted = others == 0 ? 0 : 1 + random.nextInt(others);
-    long before = scene.gates().arrivals(agent, Failpoint.BEFORE_ACK);
-    scene.gates().close(agent, Failpoint.BEFORE_ACK);
+    long before = cluster.gates().arrivals(agent, Failpoint.BEFORE_ACK);
+    cluster.gates().close(agent, Failpoint.BEFORE_ACK);
     String[] seen = {""};
     Await.until(
         BOUND,
         () -> {
-          if (scene.gates().arrivals(agent, Failpoint.BEFORE_ACK) <= before) {
+          if (cluster.gates().arrivals(agent, Failpoint.BEFORE_ACK) <= before) {
             return false;
           }
           JsonNode newest = job.checkpoints().path(0);

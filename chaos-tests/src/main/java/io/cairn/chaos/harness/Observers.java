@@ -1,14 +1,14 @@
 package io.cairn.chaos.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.chaos.Typed;
+import io.cairn.chaos.CliResult;
+import io.cairn.chaos.check.CheckpointAlarmChecker;
 import io.cairn.chaos.check.CheckpointReader;
 import io.cairn.chaos.check.Flow;
-import io.cairn.chaos.check.OutputComes;
-import io.cairn.chaos.check.StallAlarms;
-import io.cairn.chaos.check.StandstillsTold;
-import io.cairn.chaos.scene.Chronicle;
-import io.cairn.chaos.scene.LocalScene;
+import io.cairn.chaos.check.OutputAlarmChecker;
+import io.cairn.chaos.check.OutputChecker;
+import io.cairn.chaos.cluster.ChaosCluster;
+import io.cairn.chaos.cluster.RunHistory;
 import io.cairn.chaos.workload.ChaosJob;
 import io.cairn.chaos.workload.Workload;
 import io.cairn.cli.admin.AdminException;
@@ -38,32 +38,35 @@ final class Observers implements AutoCloseable {
   private static final long SAMPLE_MILLIS = 1_000;
   private static final long END_SECONDS = 90;
 
-  private final LocalScene scene;
-  private final Chronicle chronicle;
+  private final ChaosCluster cluster;
+  private final RunHistory runHistory;
   private final List<Workload> workloads;
   private final CheckpointReader reader;
   private final ScheduledExecutorService probes = Executors.newSingleThreadScheduledExecutor();
   private final ScheduledExecutorService samples = Executors.newSingleThreadScheduledExecutor();
   private final ScheduledExecutorService reads = Executors.newSingleThreadScheduledExecutor();
   private final ScheduledExecutorService alarms = Executors.newSingleThreadScheduledExecutor();
-  private final StandstillsTold standstills;
-  private final OutputComes output;
-  private final StallAlarms movement;
+  private final CheckpointAlarmChecker checkpointAlarms;
+  private final OutputChecker output;
+  private final OutputAlarmChecker outputAlarms;
 
   /** The checkers to which the observers pass their observations. */
-  record Checks(StandstillsTold standstills, OutputComes output, StallAlarms movement) {}
+  record Checks(
+      CheckpointAlarmChecker checkpointAlarms,
+      OutputChecker output,
+      OutputAlarmChecker outputAlarms) {}
 
   Observers(
-      LocalScene scene,
-      Chronicle chronicle,
+      ChaosCluster cluster,
+      RunHistory runHistory,
       List<Workload> workloads,
       CheckpointReader reader,
       Checks checks) {
-    this.standstills = checks.standstills();
+    this.checkpointAlarms = checks.checkpointAlarms();
     this.output = checks.output();
-    this.movement = checks.movement();
-    this.scene = scene;
-    this.chronicle = chronicle;
+    this.outputAlarms = checks.outputAlarms();
+    this.cluster = cluster;
+    this.runHistory = runHistory;
     this.workloads = workloads;
     this.reader = reader;
   }
@@ -85,17 +88,17 @@ final class Observers implements AutoCloseable {
           try {
             task.run();
           } catch (RuntimeException e) {
-            chronicle.add("trouble", Map.of("observer", e.toString()));
+            runHistory.add("trouble", Map.of("observer", e.toString()));
           }
         };
     var unused = thread.scheduleWithFixedDelay(noting, 0, millis, TimeUnit.MILLISECONDS);
   }
 
   private void probe() {
-    long begun = chronicle.now();
+    long begun = runHistory.now();
     boolean answered;
     try {
-      var unused = scene.admin().get("jobs");
+      var unused = cluster.admin().get("jobs");
       answered = true;
     } catch (AdminException e) {
       answered = false;
@@ -103,8 +106,8 @@ final class Observers implements AutoCloseable {
       Thread.currentThread().interrupt();
       return;
     }
-    long millis = chronicle.now() - begun;
-    chronicle.addAt(begun, "probe", Map.of("millis", millis, "answered", answered ? 1 : 0));
+    long millis = runHistory.now() - begun;
+    runHistory.addAt(begun, "probe", Map.of("millis", millis, "answered", answered ? 1 : 0));
   }
 
   private void sample() {
@@ -114,31 +117,31 @@ final class Observers implements AutoCloseable {
       line.put(workload.name(), workload.progress());
       flows.addAll(workload.flows());
     }
-    chronicle.add("progress", line);
+    runHistory.add("progress", line);
     output.look(
-        chronicle.now(),
+        runHistory.now(),
         flows,
-        () -> Typed.at(scene.adminAddresses(), List.of("status", "-o", "wide")).said());
+        () -> CliResult.at(cluster.adminAddresses(), List.of("status", "-o", "wide")).output());
   }
 
   private void alarms() {
     try {
-      JsonNode jobs = scene.admin().get("jobs");
+      JsonNode jobs = cluster.admin().get("jobs");
       Map<Long, JsonNode> checkpoints = new HashMap<>();
       for (Workload workload : workloads) {
         for (ChaosJob job : workload.jobs()) {
           checkpoints.put(job.id(), job.checkpoints());
         }
       }
-      long now = chronicle.now();
-      JsonNode health = scene.admin().get("health");
-      standstills.look(now, jobs, health, checkpoints);
-      movement.look(now, health);
+      long now = runHistory.now();
+      JsonNode health = cluster.admin().get("health");
+      checkpointAlarms.look(now, jobs, health, checkpoints);
+      outputAlarms.look(now, health);
       workloads.forEach(workload -> workload.health(now, Optional.of(health)));
     } catch (AdminException noMajority) {
-      standstills.unanswered();
-      movement.unanswered();
-      workloads.forEach(workload -> workload.health(chronicle.now(), Optional.empty()));
+      checkpointAlarms.unanswered();
+      outputAlarms.unanswered();
+      workloads.forEach(workload -> workload.health(runHistory.now(), Optional.empty()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -147,7 +150,7 @@ final class Observers implements AutoCloseable {
   private void read() {
     List<ChaosJob> jobs = new ArrayList<>();
     workloads.forEach(workload -> jobs.addAll(workload.jobs()));
-    reader.look(jobs, scene.store(), scene.hadoopSettings());
+    reader.look(jobs, cluster.store(), cluster.hadoopSettings());
   }
 
   /** Stops the threads and waits for their current tasks to finish. */

@@ -2,15 +2,15 @@ package io.cairn.chaos.harness;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.chaos.Await;
-import io.cairn.chaos.check.OutputComes;
+import io.cairn.chaos.check.OutputChecker;
 import io.cairn.chaos.check.Round;
-import io.cairn.chaos.nemesis.Blast;
+import io.cairn.chaos.cluster.ChaosCluster;
+import io.cairn.chaos.cluster.Gates;
+import io.cairn.chaos.cluster.RunHistory;
+import io.cairn.chaos.nemesis.BlastRadius;
+import io.cairn.chaos.nemesis.Fault;
+import io.cairn.chaos.nemesis.InjectionFailed;
 import io.cairn.chaos.nemesis.Nemesis;
-import io.cairn.chaos.nemesis.NotHit;
-import io.cairn.chaos.nemesis.Wound;
-import io.cairn.chaos.scene.Chronicle;
-import io.cairn.chaos.scene.Gates;
-import io.cairn.chaos.scene.LocalScene;
 import io.cairn.chaos.workload.ChaosJob;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,20 +27,20 @@ import java.util.stream.Stream;
  */
 final class Rounds {
   private static final Set<String> RUNNING = Set.of("REQUESTING", "EXECUTING", "COMMITTING");
-  private static final int LONGEST_WOUND_MILLIS = 2_000;
-  private static final int ONE_WOUND_IN = 4;
+  private static final int LONGEST_EXTRA_MILLIS = 2_000;
+  private static final int PROLONG_ONE_IN = 4;
 
-  private final LocalScene scene;
-  private final Chronicle chronicle;
+  private final ChaosCluster cluster;
+  private final RunHistory runHistory;
   private final Moments moments;
-  private final OutputComes output;
+  private final OutputChecker output;
   private final List<Round> done = new ArrayList<>();
 
-  Rounds(LocalScene scene, Chronicle chronicle, OutputComes output) {
+  Rounds(ChaosCluster cluster, RunHistory runHistory, OutputChecker output) {
     this.output = output;
-    this.scene = scene;
-    this.chronicle = chronicle;
-    this.moments = new Moments(scene);
+    this.cluster = cluster;
+    this.runHistory = runHistory;
+    this.moments = new Moments(cluster);
   }
 
   List<Round> done() {
@@ -53,32 +53,33 @@ final class Rounds {
    * @param jobs the jobs that must survive the round
    * @return false if the cluster did not recover; no further round can run then
    */
-  boolean play(Nemesis nemesis, String moment, List<ChaosJob> jobs, Random random)
+  boolean runRound(Nemesis nemesis, String moment, List<ChaosJob> jobs, Random random)
       throws Exception {
-    Play play = new Play(nemesis, done.size() + 1);
-    play.moment = moment;
-    output.excuse(excuse(nemesis.blast(), moment));
+    CurrentRound current = new CurrentRound(nemesis, done.size() + 1);
+    current.moment = moment;
+    output.excuse(excuse(nemesis.blastRadius(), moment));
     try {
-      play.moment = moment + ": " + moments.reach(moment, jobs, random);
-      play.flights = flights(jobs);
-      play.jobs = jobs.stream().map(ChaosJob::name).toList();
-      play.before = standing(jobs);
-      strike(play, random);
-    } catch (NotHit missed) {
-      play.missed = String.valueOf(missed.getMessage());
-      play.struck = chronicle.now();
-      play.healed = play.struck;
+      current.moment = moment + ": " + moments.reach(moment, jobs, random);
+      current.checkpoints = checkpoints(jobs);
+      current.jobs = jobs.stream().map(ChaosJob::name).toList();
+      current.before = jobCounts(jobs);
+      inject(current, random);
+    } catch (InjectionFailed missed) {
+      current.missed = String.valueOf(missed.getMessage());
+      current.injected = runHistory.now();
+      current.healed = current.injected;
     } catch (AssertionError | RuntimeException e) {
-      play.trouble = String.valueOf(e.getMessage());
-      play.healed = chronicle.now();
+      current.trouble = String.valueOf(e.getMessage());
+      current.healed = runHistory.now();
     } finally {
-      scene.gates().openAll();
+      cluster.gates().openAll();
     }
-    boolean recovered = play.trouble.isEmpty() && recovered(play, jobs);
-    output.excuse(OutputComes.Excuse.NONE);
-    done.add(play.round(recovered ? chronicle.now() : -1));
-    chronicle.add(
-        "round", Map.of("round", play.number, "moment", play.moment, "trouble", play.trouble));
+    boolean recovered = current.trouble.isEmpty() && recovered(current, jobs);
+    output.excuse(OutputChecker.Excuse.NONE);
+    done.add(current.round(recovered ? runHistory.now() : -1));
+    runHistory.add(
+        "round",
+        Map.of("round", current.number, "moment", current.moment, "trouble", current.trouble));
     return recovered;
   }
 
@@ -86,34 +87,38 @@ final class Rounds {
    * Returns which output may be missing during a fault. Tasks must keep processing when
    * coordinators or the store fail, unless an agent is held at a gate.
    */
-  private static OutputComes.Excuse excuse(Blast blast, String moment) {
+  private static OutputChecker.Excuse excuse(BlastRadius blastRadius, String moment) {
     boolean held = Gates.OF_AGENTS.stream().anyMatch(gate -> gate.kebab().equals(moment));
-    return blast == Blast.AGENTS || held ? OutputComes.Excuse.ALL : OutputComes.Excuse.COMMITS;
+    return blastRadius == BlastRadius.AGENTS || held
+        ? OutputChecker.Excuse.ALL
+        : OutputChecker.Excuse.COMMITS;
   }
 
-  private void strike(Play play, Random random) throws Exception {
-    play.struck = chronicle.now();
-    Wound wound = play.nemesis.strike(scene, random);
+  private void inject(CurrentRound current, Random random) throws Exception {
+    current.injected = runHistory.now();
+    Fault fault = current.nemesis.inject(cluster, random);
     try {
-      play.evidence = wound.evidence();
-      chronicle.addAt(
-          play.struck, "fault", Map.of("name", play.nemesis.name(), "seen", play.evidence));
-      scene.gates().openAll();
-      if (wound.spares()) {
-        for (Round.Flight flight : play.flights) {
-          awaitDecided(flight);
+      current.evidence = fault.evidence();
+      runHistory.addAt(
+          current.injected,
+          "fault",
+          Map.of("name", current.nemesis.name(), "seen", current.evidence));
+      cluster.gates().openAll();
+      if (fault.keepsClusterAvailable()) {
+        for (Round.PendingCheckpoint pending : current.checkpoints) {
+          awaitDecided(pending);
         }
       }
-      if (!wound.lasting().isZero()) {
+      if (!fault.minDuration().isZero()) {
         // Keep the fault for its minimum duration.
-        LockSupport.parkNanos(wound.lasting().toNanos());
-      } else if (!wound.spares() && random.nextInt(ONE_WOUND_IN) == 0) {
+        LockSupport.parkNanos(fault.minDuration().toNanos());
+      } else if (!fault.keepsClusterAvailable() && random.nextInt(PROLONG_ONE_IN) == 0) {
         LockSupport.parkNanos( // Sometimes keep the fault for a random time.
-            TimeUnit.MILLISECONDS.toNanos(random.nextInt(LONGEST_WOUND_MILLIS)));
+            TimeUnit.MILLISECONDS.toNanos(random.nextInt(LONGEST_EXTRA_MILLIS)));
       }
     } finally {
-      wound.heal();
-      play.healed = chronicle.add("healed", Map.of("name", play.nemesis.name()));
+      fault.heal();
+      current.healed = runHistory.add("healed", Map.of("name", current.nemesis.name()));
     }
   }
 
@@ -121,13 +126,13 @@ final class Rounds {
    * Waits until every process serves and every job has completed another checkpoint. Returns false
    * on a timeout.
    */
-  private boolean recovered(Play play, List<ChaosJob> jobs) throws Exception {
+  private boolean recovered(CurrentRound current, List<ChaosJob> jobs) throws Exception {
     try {
       for (String name :
-          Stream.of(scene.stores(), scene.coordinators(), scene.agents())
+          Stream.of(cluster.stores(), cluster.coordinators(), cluster.agents())
               .flatMap(List::stream)
               .toList()) {
-        scene.awaitServing(name);
+        cluster.awaitServing(name);
       }
       for (ChaosJob job : jobs) {
         job.awaitRunning();
@@ -135,16 +140,16 @@ final class Rounds {
       for (ChaosJob job : jobs) {
         job.awaitCompletedAbove(newest(job));
       }
-      List<Round.Flight> decided = new ArrayList<>();
-      for (Round.Flight flight : play.flights) {
-        decided.add(awaitDecided(flight));
+      List<Round.PendingCheckpoint> decided = new ArrayList<>();
+      for (Round.PendingCheckpoint pending : current.checkpoints) {
+        decided.add(awaitDecided(pending));
       }
-      play.flights = decided;
-      play.after = standing(jobs);
+      current.checkpoints = decided;
+      current.after = jobCounts(jobs);
       awaitOutput();
       return true;
     } catch (AssertionError | RuntimeException e) {
-      play.trouble = String.valueOf(e.getMessage());
+      current.trouble = String.valueOf(e.getMessage());
       return false;
     }
   }
@@ -154,8 +159,8 @@ final class Rounds {
    * hide the stall from the checker.
    */
   private void awaitOutput() {
-    output.excuse(OutputComes.Excuse.NONE);
-    long since = chronicle.now();
+    output.excuse(OutputChecker.Excuse.NONE);
+    long since = runHistory.now();
     Await.until(
         ChaosJob.BOUND,
         () -> output.awaited(since).isEmpty(),
@@ -174,13 +179,14 @@ final class Rounds {
     return newest[0];
   }
 
-  private static List<Round.Flight> flights(List<ChaosJob> jobs) throws InterruptedException {
-    List<Round.Flight> flights = new ArrayList<>();
+  private static List<Round.PendingCheckpoint> checkpoints(List<ChaosJob> jobs)
+      throws InterruptedException {
+    List<Round.PendingCheckpoint> checkpoints = new ArrayList<>();
     for (ChaosJob job : jobs) {
       for (JsonNode row : job.checkpoints()) {
         if (RUNNING.contains(row.path("state").asText())) {
-          flights.add(
-              new Round.Flight(
+          checkpoints.add(
+              new Round.PendingCheckpoint(
                   job.name(),
                   job.id(),
                   row.path("id").asLong(),
@@ -190,16 +196,16 @@ final class Rounds {
         }
       }
     }
-    return flights;
+    return checkpoints;
   }
 
-  private Round.Flight awaitDecided(Round.Flight flight) {
+  private Round.PendingCheckpoint awaitDecided(Round.PendingCheckpoint pending) {
     String[] outcome = {""};
-    String path = "jobs/" + flight.jobId() + "/checkpoints/" + flight.checkpoint();
+    String path = "jobs/" + pending.jobId() + "/checkpoints/" + pending.checkpoint();
     Await.until(
         ChaosJob.BOUND,
         () -> {
-          JsonNode view = scene.admin().get(path);
+          JsonNode view = cluster.admin().get(path);
           String reason = view.path("cause").path("reason").asText();
           outcome[0] =
               reason.isEmpty() || reason.equals("null")
@@ -207,29 +213,30 @@ final class Rounds {
                   : "ABORTED " + reason + ": " + view.path("cause").path("detail").asText();
           return !RUNNING.contains(view.path("state").asText());
         },
-        () -> "a decision about checkpoint %d of %s".formatted(flight.checkpoint(), flight.job()));
-    return new Round.Flight(
-        flight.job(),
-        flight.jobId(),
-        flight.checkpoint(),
-        flight.acks(),
-        flight.tasks(),
+        () ->
+            "a decision about checkpoint %d of %s".formatted(pending.checkpoint(), pending.job()));
+    return new Round.PendingCheckpoint(
+        pending.job(),
+        pending.jobId(),
+        pending.checkpoint(),
+        pending.acks(),
+        pending.tasks(),
         outcome[0]);
   }
 
   /** A job's attempt number, and how many of its checkpoints have been aborted so far. */
-  private record Standing(long attempt, long aborted) {}
+  private record JobCounts(long attempt, long aborted) {}
 
-  private static List<Standing> standing(List<ChaosJob> jobs) {
-    List<Standing> all = new ArrayList<>();
+  private static List<JobCounts> jobCounts(List<ChaosJob> jobs) {
+    List<JobCounts> all = new ArrayList<>();
     for (ChaosJob job : jobs) {
-      Standing[] now = {new Standing(0, 0)};
+      JobCounts[] now = {new JobCounts(0, 0)};
       Await.until(
           ChaosJob.BOUND,
           () -> {
             JsonNode view = job.view();
             now[0] =
-                new Standing(
+                new JobCounts(
                     view.path("attempt").asLong(), view.path("counts").path("aborted").asLong());
             return now[0].attempt() > 0;
           },
@@ -240,21 +247,21 @@ final class Rounds {
   }
 
   /** Collects the observations of the current round. */
-  private static final class Play {
+  private static final class CurrentRound {
     private final Nemesis nemesis;
     private final int number;
     private String moment = "";
     private String evidence = "";
     private String missed = "";
     private String trouble = "";
-    private long struck;
+    private long injected;
     private long healed;
-    private List<Round.Flight> flights = List.of();
+    private List<Round.PendingCheckpoint> checkpoints = List.of();
     private List<String> jobs = List.of();
-    private List<Standing> before = List.of();
-    private List<Standing> after = List.of();
+    private List<JobCounts> before = List.of();
+    private List<JobCounts> after = List.of();
 
-    Play(Nemesis nemesis, int number) {
+    CurrentRound(Nemesis nemesis, int number) {
       this.nemesis = nemesis;
       this.number = number;
     }
@@ -262,8 +269,8 @@ final class Rounds {
     Round round(long recovered) {
       List<Round.Attempts> both = new ArrayList<>();
       for (int i = 0; i < Math.min(before.size(), after.size()); i++) {
-        Standing was = before.get(i);
-        Standing is = after.get(i);
+        JobCounts was = before.get(i);
+        JobCounts is = after.get(i);
         both.add(
             new Round.Attempts(
                 jobs.get(i), was.attempt(), is.attempt(), is.aborted() - was.aborted()));
@@ -272,13 +279,13 @@ final class Rounds {
       return new Round(
           number,
           nemesis.name(),
-          nemesis.blast(),
+          nemesis.blastRadius(),
           note.isEmpty() ? moment : moment + " (" + note + ")",
           evidence,
-          struck,
+          injected,
           healed,
           recovered,
-          flights,
+          checkpoints,
           both);
     }
   }

@@ -21,7 +21,7 @@ enum AgentDisks implements Nemesis {
     }
 
     @Override
-    void end(Scene scene, String victim, SmallDisk disk) throws Exception {
+    void end(Cluster cluster, String victim, SmallDisk disk) throws Exception {
       disk.free();
     }
   },
@@ -34,28 +34,28 @@ enum AgentDisks implements Nemesis {
     }
 
     @Override
-    void end(Scene scene, String victim, SmallDisk disk) throws Exception {
-      scene.kill(victim);
+    void end(Cluster cluster, String victim, SmallDisk disk) throws Exception {
+      cluster.kill(victim);
       disk.recover();
-      scene.start(victim);
+      cluster.start(victim);
     }
   };
 
-  private static final Duration TOLD_WITHIN = Duration.ofSeconds(90);
+  private static final Duration REPORTED_WITHIN = Duration.ofSeconds(90);
 
-  private final String words;
+  private final String errorText;
 
-  AgentDisks(String words) {
-    this.words = words;
+  AgentDisks(String errorText) {
+    this.errorText = errorText;
   }
 
   abstract void begin(SmallDisk disk) throws Exception;
 
-  abstract void end(Scene scene, String victim, SmallDisk disk) throws Exception;
+  abstract void end(Cluster cluster, String victim, SmallDisk disk) throws Exception;
 
   @Override
-  public Blast blast() {
-    return Blast.AGENTS;
+  public BlastRadius blastRadius() {
+    return BlastRadius.AGENTS;
   }
 
   @Override
@@ -64,49 +64,49 @@ enum AgentDisks implements Nemesis {
   }
 
   @Override
-  public Wound strike(Scene scene, Random random) throws Exception {
-    String victim = Victims.AGENT.choose(scene, random).get(0);
-    SmallDisk disk = CoordinatorDisks.disk(scene, victim);
-    Set<String> before = reasons(scene);
+  public Fault inject(Cluster cluster, Random random) throws Exception {
+    String victim = Victims.AGENT.choose(cluster, random).get(0);
+    SmallDisk disk = CoordinatorDisks.disk(cluster, victim);
+    Set<String> before = reasons(cluster);
     begin(disk);
-    scene.letGo(); // An agent that is held at a gate would write nothing.
-    String[] told = {""};
+    cluster.openGates(); // An agent that is held at a gate would write nothing.
+    String[] reported = {""};
     try {
       Await.until(
-          TOLD_WITHIN,
+          REPORTED_WITHIN,
           () -> {
-            Set<String> now = reasons(scene);
+            Set<String> now = reasons(cluster);
             now.removeAll(before);
-            told[0] = now.stream().findFirst().orElse("");
+            reported[0] = now.stream().findFirst().orElse("");
             return !now.isEmpty();
           },
-          () -> "a reason with '" + words + "', as the disk of " + victim + " is struck");
+          () -> "a reason with '" + errorText + "' after the disk fault on " + victim);
     } catch (AssertionError e) {
-      end(scene, victim, disk);
-      throw new NotHit(String.valueOf(e.getMessage()));
+      end(cluster, victim, disk);
+      throw new InjectionFailed(String.valueOf(e.getMessage()));
     }
-    return new SeenWound(
-        "the disk of " + victim + ": " + told[0], false, () -> end(scene, victim, disk));
+    return new InjectedFault(
+        "the disk of " + victim + ": " + reported[0], false, () -> end(cluster, victim, disk));
   }
 
   /**
    * Returns the reasons for aborted checkpoints and job restarts that mention this fault's error.
    */
-  private Set<String> reasons(Scene scene) throws InterruptedException {
+  private Set<String> reasons(Cluster cluster) throws InterruptedException {
     Set<String> reasons = new HashSet<>();
-    for (JsonNode job : scene.admin().get("jobs").path("jobs")) {
+    for (JsonNode job : cluster.admin().get("jobs").path("jobs")) {
       long id = job.path("id").asLong();
-      JsonNode view = scene.admin().get("jobs/" + id);
+      JsonNode view = cluster.admin().get("jobs/" + id);
       reasons.add(
           "job %d, attempt %d: %s"
               .formatted(id, view.path("attempt").asLong(), view.path("reason").asText()));
-      for (JsonNode row : scene.admin().get("jobs/" + id + "/checkpoints").path("checkpoints")) {
+      for (JsonNode row : cluster.admin().get("jobs/" + id + "/checkpoints").path("checkpoints")) {
         reasons.add(
             "checkpoint %d of job %d: %s"
                 .formatted(row.path("id").asLong(), id, row.path("reason").asText()));
       }
     }
-    reasons.removeIf(reason -> !reason.contains(words));
+    reasons.removeIf(reason -> !reason.contains(errorText));
     return reasons;
   }
 }

@@ -42,38 +42,38 @@ enum BadLinks implements NetworkNemesis {
     }
   };
 
-  private static final int LEAST_HARMED = 50;
+  private static final int LEAST_AFFECTED = 50;
   private static final int LEAST_MILLIS = 3_000;
 
   abstract LinkState drawn(Random random);
 
   @Override
-  public Blast blast() {
-    return Blast.COORDINATORS;
+  public BlastRadius blastRadius() {
+    return BlastRadius.COORDINATORS;
   }
 
   @Override
-  public Wound strike(Scene scene, FaultNetwork network, Random random) throws Exception {
+  public Fault inject(Cluster cluster, FaultNetwork network, Random random) throws Exception {
     LinkState state = drawn(random);
-    Duration lasting = Links.drawn(LEAST_MILLIS, random);
-    Set<Pair> everywhere = Partition.between(Links.everybody(scene));
-    Set<Pair> busy = this == LOSS ? Set.of() : heartbeats(scene);
+    Duration minDuration = Links.drawn(LEAST_MILLIS, random);
+    Set<Pair> everywhere = Partition.between(Links.allProcesses(cluster));
+    Set<Pair> busy = this == LOSS ? Set.of() : heartbeats(cluster);
     Links links = Links.set(network, everywhere, state);
     try {
-      links.awaitHarmed(busy, LEAST_HARMED);
+      links.awaitAffected(busy, LEAST_AFFECTED);
       String evidence =
-          "every link %s; %d pieces harmed so far".formatted(words(state), links.harmed());
-      return new SeenWound(evidence, true, lasting, network::heal);
+          "every link %s; %d chunks affected so far".formatted(describe(state), links.affected());
+      return new InjectedFault(evidence, true, minDuration, network::heal);
     } catch (Exception | AssertionError e) {
       network.heal();
       throw e;
     }
   }
 
-  private static Set<Pair> heartbeats(Scene scene) {
-    String leader = scene.leader();
+  private static Set<Pair> heartbeats(Cluster cluster) {
+    String leader = cluster.leader();
     Set<Pair> pairs = new HashSet<>();
-    for (String each : List.copyOf(scene.coordinators())) {
+    for (String each : List.copyOf(cluster.coordinators())) {
       if (!each.equals(leader)) {
         pairs.add(new Pair(leader, each));
       }
@@ -81,12 +81,12 @@ enum BadLinks implements NetworkNemesis {
     return pairs;
   }
 
-  private static String words(LinkState state) {
+  private static String describe(LinkState state) {
     if (state.loss() > 0) {
       return "loses %.0f %%".formatted(state.loss() * 100);
     }
     return state.bytesPerSecond() > 0
         ? "carries %d kB/s".formatted(state.bytesPerSecond() / 1_000)
-        : "is late by %d ms".formatted(state.delay().toMillis());
+        : "adds a delay of %d ms".formatted(state.delay().toMillis());
   }
 }

@@ -19,18 +19,18 @@ enum Clocks implements Nemesis {
   /** Sets the clock several hours ahead or behind. Healing corrects it. */
   CLOCK_JUMP {
     @Override
-    Wound strike(FakeClock clock, Victim victim, Random random) throws Exception {
+    Fault inject(FakeClock clock, Victim victim, Random random) throws Exception {
       Duration fast = hours(random);
       clock.set(fast);
       try {
         Await.until(SEEN_WITHIN, () -> victim.goesBy(fast), () -> victim + " fast by " + fast);
       } catch (AssertionError e) {
         clock.set(Duration.ZERO);
-        throw new NotHit(String.valueOf(e.getMessage()));
+        throw new InjectionFailed(String.valueOf(e.getMessage()));
       }
       String evidence = "%s, which led, wrote its history by a clock that is %s";
-      return new SeenWound(
-          evidence.formatted(victim, words(fast)),
+      return new InjectedFault(
+          evidence.formatted(victim, describe(fast)),
           true,
           Links.drawn(LEAST_MILLIS, random),
           () -> clock.set(Duration.ZERO));
@@ -43,18 +43,19 @@ enum Clocks implements Nemesis {
    */
   CLOCK_STROBE {
     @Override
-    Wound strike(FakeClock clock, Victim victim, Random random) throws Exception {
+    Fault inject(FakeClock clock, Victim victim, Random random) throws Exception {
       Duration width = hours(random);
       Strobe strobe = Strobe.start(clock, width, victim::goesBy);
       try {
         Await.until(SEEN_WITHIN, () -> strobe.jumps() >= LEAST_JUMPS, () -> strobe.jumps() + "");
       } catch (AssertionError e) {
         strobe.close();
-        throw new NotHit("too few jumps of the clock of " + victim + ": " + e.getMessage());
+        throw new InjectionFailed(
+            "too few jumps of the clock of " + victim + ": " + e.getMessage());
       }
       String evidence = "%s, which led, went by %d jumps of its clock, which is %s";
-      return new SeenWound(
-          evidence.formatted(victim, strobe.jumps(), words(width) + " and right in turn"),
+      return new InjectedFault(
+          evidence.formatted(victim, strobe.jumps(), describe(width) + " and right in turn"),
           true,
           Links.drawn(LEAST_MILLIS, random),
           strobe::close);
@@ -66,11 +67,11 @@ enum Clocks implements Nemesis {
   private static final int LEAST_MILLIS = 2_000;
   private static final int MOST_HOURS = 48;
 
-  abstract Wound strike(FakeClock clock, Victim victim, Random random) throws Exception;
+  abstract Fault inject(FakeClock clock, Victim victim, Random random) throws Exception;
 
   @Override
-  public Blast blast() {
-    return Blast.COORDINATORS;
+  public BlastRadius blastRadius() {
+    return BlastRadius.COORDINATORS;
   }
 
   @Override
@@ -79,11 +80,13 @@ enum Clocks implements Nemesis {
   }
 
   @Override
-  public Wound strike(Scene scene, Random random) throws Exception {
-    String leader = scene.leader();
+  public Fault inject(Cluster cluster, Random random) throws Exception {
+    String leader = cluster.leader();
     FakeClock clock =
-        scene.clock(leader).orElseThrow(() -> new NotHit(leader + " goes by the machine's clock"));
-    return strike(clock, new Victim(leader, scene.history(leader)), random);
+        cluster
+            .clock(leader)
+            .orElseThrow(() -> new InjectionFailed(leader + " has no adjustable clock"));
+    return inject(clock, new Victim(leader, cluster.history(leader)), random);
   }
 
   private static Duration hours(Random random) {
@@ -91,7 +94,7 @@ enum Clocks implements Nemesis {
     return random.nextBoolean() ? width : width.negated();
   }
 
-  private static String words(Duration fast) {
+  private static String describe(Duration fast) {
     return fast.abs().toHours() + (fast.isNegative() ? " h slow" : " h fast");
   }
 

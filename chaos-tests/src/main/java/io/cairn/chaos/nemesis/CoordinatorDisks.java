@@ -18,60 +18,60 @@ enum CoordinatorDisks implements Nemesis {
   /** Fills the disk of one coordinator, which must then halt. Half of the time it is the leader. */
   DISK_FULL {
     @Override
-    public Wound strike(Scene scene, Random random) throws Exception {
-      String victim = Victims.anyCoordinator(scene, random);
-      SmallDisk disk = disk(scene, victim);
+    public Fault inject(Cluster cluster, Random random) throws Exception {
+      String victim = Victims.anyCoordinator(cluster, random);
+      SmallDisk disk = disk(cluster, victim);
       String how = "%d kB filled the disk".formatted(disk.fill() / 1_000);
-      scene.letGo();
+      cluster.openGates();
       // The log file is preallocated, so appends may still succeed. A transfer of leadership forces
       // the coordinator to write a new term.
-      List<String> others = new ArrayList<>(scene.coordinators());
-      others.removeAll(List.of(victim, scene.leader()));
-      boolean unused = Moves.transferred(scene, others.get(0));
-      SeenWound.Healing again =
+      List<String> others = new ArrayList<>(cluster.coordinators());
+      others.removeAll(List.of(victim, cluster.leader()));
+      boolean unused = MaintenanceOperations.transferred(cluster, others.get(0));
+      InjectedFault.Healing healing =
           () -> {
             disk.free();
-            scene.start(victim);
+            cluster.start(victim);
           };
-      return halted(scene, victim, how, again);
+      return halted(cluster, victim, how, healing);
     }
   },
 
   /** Makes every write to one coordinator's disk fail. Unsynced data is lost. */
   DISK_ERROR {
     @Override
-    public Wound strike(Scene scene, Random random) throws Exception {
-      String victim = Victims.anyCoordinator(scene, random);
-      SmallDisk disk = disk(scene, victim);
+    public Fault inject(Cluster cluster, Random random) throws Exception {
+      String victim = Victims.anyCoordinator(cluster, random);
+      SmallDisk disk = disk(cluster, victim);
       disk.fail();
-      SeenWound.Healing again =
+      InjectedFault.Healing healing =
           () -> {
             disk.recover();
-            scene.start(victim);
+            cluster.start(victim);
           };
-      return halted(scene, victim, "the disk was shut down", again);
+      return halted(cluster, victim, "the disk was shut down", healing);
     }
   },
 
   /** Kills all coordinators at once, and discards their unsynced data. */
   POWER_CUT {
     @Override
-    public Wound strike(Scene scene, Random random) throws Exception {
-      List<String> all = List.copyOf(scene.coordinators());
+    public Fault inject(Cluster cluster, Random random) throws Exception {
+      List<String> all = List.copyOf(cluster.coordinators());
       for (String each : all) {
-        disk(scene, each).fail();
+        disk(cluster, each).fail();
       }
       for (String each : all) {
-        requireFailing(scene.directory(each));
-        scene.kill(each);
+        requireFailing(cluster.directory(each));
+        cluster.kill(each);
       }
-      return new SeenWound(
+      return new InjectedFault(
           "the disks of " + all + " took no write any more; then SIGKILL",
           false,
           () -> {
             for (String each : all) {
-              disk(scene, each).recover();
-              scene.start(each);
+              disk(cluster, each).recover();
+              cluster.start(each);
             }
           });
     }
@@ -81,8 +81,8 @@ enum CoordinatorDisks implements Nemesis {
   private static final Duration HALTS_WITHIN = Duration.ofSeconds(90);
 
   @Override
-  public Blast blast() {
-    return Blast.COORDINATORS;
+  public BlastRadius blastRadius() {
+    return BlastRadius.COORDINATORS;
   }
 
   @Override
@@ -90,46 +90,48 @@ enum CoordinatorDisks implements Nemesis {
     return Set.of(Need.DISKS);
   }
 
-  static SmallDisk disk(Scene scene, String name) throws NotHit {
-    return scene.disk(name).orElseThrow(() -> new NotHit(name + " has no disk of its own"));
+  static SmallDisk disk(Cluster cluster, String name) throws InjectionFailed {
+    return cluster
+        .disk(name)
+        .orElseThrow(() -> new InjectionFailed(name + " has no disk of its own"));
   }
 
   /**
    * Waits until the coordinator exits, and checks that its exit code and its log blame the disk.
    */
-  private static Wound halted(Scene scene, String victim, String how, SeenWound.Healing again)
-      throws Exception {
-    scene.letGo(); // A process that is held at a gate would write nothing.
+  private static Fault halted(
+      Cluster cluster, String victim, String how, InjectedFault.Healing healing) throws Exception {
+    cluster.openGates(); // A process that is held at a gate would write nothing.
     OptionalInt[] code = {OptionalInt.empty()};
     try {
       Await.until(
           HALTS_WITHIN,
           () -> {
-            code[0] = scene.exitCode(victim);
+            code[0] = cluster.exitCode(victim);
             return code[0].isPresent();
           },
           () -> victim + " halts");
     } catch (AssertionError e) {
-      scene.kill(victim);
-      again.run();
-      throw new NotHit(how + ": " + e.getMessage());
+      cluster.kill(victim);
+      healing.run();
+      throw new InjectionFailed(how + ": " + e.getMessage());
     }
-    List<String> said =
-        scene.log(victim).stream().filter(line -> line.startsWith("DISK " + victim)).toList();
-    if (code[0].getAsInt() != ExitCode.DISK_FAILED || said.isEmpty()) {
+    List<String> diskLines =
+        cluster.log(victim).stream().filter(line -> line.startsWith("DISK " + victim)).toList();
+    if (code[0].getAsInt() != ExitCode.DISK_FAILED || diskLines.isEmpty()) {
       throw new AssertionError(
           "%s ended with code %d instead of %d when %s; of its disk it says %s"
-              .formatted(victim, code[0].getAsInt(), ExitCode.DISK_FAILED, how, said));
+              .formatted(victim, code[0].getAsInt(), ExitCode.DISK_FAILED, how, diskLines));
     }
-    return new SeenWound(how + ": " + said.get(said.size() - 1), true, again);
+    return new InjectedFault(how + ": " + diskLines.get(diskLines.size() - 1), true, healing);
   }
 
-  private static void requireFailing(Path directory) throws NotHit {
+  private static void requireFailing(Path directory) throws InjectionFailed {
     try {
       var unused = Files.write(directory.resolve("probe"), new byte[] {1});
     } catch (IOException expected) {
       return;
     }
-    throw new NotHit(directory + " can be written after its disk was shut down");
+    throw new InjectionFailed(directory + " can be written after its disk was shut down");
   }
 }

@@ -30,70 +30,71 @@ record Corruption(String name, Damage damage, Damage.Target target) implements N
   private static final String RAFT = "raft";
 
   @Override
-  public Blast blast() {
-    return Blast.COORDINATORS;
+  public BlastRadius blastRadius() {
+    return BlastRadius.COORDINATORS;
   }
 
   @Override
-  public Wound strike(Scene scene, Random random) throws Exception {
-    String victim = Victims.anyCoordinator(scene, random);
-    Path data = scene.directory(victim);
+  public Fault inject(Cluster cluster, Random random) throws Exception {
+    String victim = Victims.anyCoordinator(cluster, random);
+    Path data = cluster.directory(victim);
     try {
       Await.until(
           WRITTEN_WITHIN, () -> !target.files(data).isEmpty(), () -> victim + " has " + target);
     } catch (AssertionError e) {
-      throw new NotHit(String.valueOf(e.getMessage()));
+      throw new InjectionFailed(String.valueOf(e.getMessage()));
     }
-    String led = scene.leader().equals(victim) ? ", which led," : "";
+    String led = cluster.leader().equals(victim) ? ", which led," : "";
     for (int tried = 1; tried <= TRIES; tried++) {
-      scene.kill(victim);
+      cluster.kill(victim);
       List<Path> files = target.files(data);
       Path file = files.get(random.nextInt(files.size()));
-      damage.strike(file, random);
-      scene.start(victim);
-      if (refuses(scene, victim)) {
+      damage.inject(file, random);
+      cluster.start(victim);
+      if (refuses(cluster, victim)) {
         String evidence = "%s%s refuses to start after %s in %s, try %d: %s";
-        return new SeenWound(
+        return new InjectedFault(
             evidence.formatted(
-                victim, led, damage, data.relativize(file), tried, lastWord(scene, victim)),
+                victim, led, damage, data.relativize(file), tried, lastLogLine(cluster, victim)),
             true,
-            () -> rebuild(scene, victim, data));
+            () -> rebuild(cluster, victim, data));
       }
-      awaitEqual(scene, victim + " serves after " + damage + " in " + file);
+      awaitEqual(cluster, victim + " serves after " + damage + " in " + file);
     }
-    throw new NotHit("none of " + TRIES + " damages to " + target + " of " + victim + " counted");
+    throw new InjectionFailed(
+        "none of " + TRIES + " damages to " + target + " of " + victim + " counted");
   }
 
   /**
    * Returns whether the coordinator refuses to start. It may start normally if the damage hit
    * unused bytes, such as padding.
    */
-  private static boolean refuses(Scene scene, String victim) throws IOException {
+  private static boolean refuses(Cluster cluster, String victim) throws IOException {
     OptionalInt[] code = {OptionalInt.empty()};
     Await.until(
         DECIDED_WITHIN,
         () -> {
-          code[0] = scene.exitCode(victim);
-          return code[0].isPresent() || scene.serves(victim);
+          code[0] = cluster.exitCode(victim);
+          return code[0].isPresent() || cluster.serves(victim);
         },
         () -> victim + " serves or ends");
     if (code[0].isPresent() && code[0].getAsInt() != ExitCode.DATA_DAMAGED) {
       throw new AssertionError(
           "%s, whose disk is damaged, ends with code %d instead of %d: %s"
               .formatted(
-                  victim, code[0].getAsInt(), ExitCode.DATA_DAMAGED, lastWord(scene, victim)));
+                  victim, code[0].getAsInt(), ExitCode.DATA_DAMAGED, lastLogLine(cluster, victim)));
     }
     return code[0].isPresent();
   }
 
   /** Checks that a coordinator that started despite the damage has the same state as the others. */
-  private static void awaitEqual(Scene scene, String what) {
+  private static void awaitEqual(Cluster cluster, String what) {
     String[] health = {""};
     Await.until(
         DECIDED_WITHIN,
         () -> {
-          health[0] = scene.admin().get("health").toString();
-          return scene.admin().get("health").path("status").asText().equals("ok");
+          health[0] = cluster.admin().get("health").toString();
+          return cluster.admin().get("health").path("status").asText().equals("ok");
         },
         () -> what + ", and has the state of the others; health says " + health[0]);
   }
@@ -102,20 +103,20 @@ record Corruption(String name, Damage damage, Damage.Target target) implements N
    * Rebuilds the coordinator as the manual describes: moves its Raft directory away and restarts
    * it.
    */
-  private static void rebuild(Scene scene, String victim, Path data) throws Exception {
+  private static void rebuild(Cluster cluster, String victim, Path data) throws Exception {
     int number = 1;
     while (Files.exists(data.resolve(RAFT + ".damaged-" + number))) {
       number++;
     }
     Files.move(data.resolve(RAFT), data.resolve(RAFT + ".damaged-" + number));
-    scene.start(victim);
+    cluster.start(victim);
   }
 
-  private static String lastWord(Scene scene, String victim) throws IOException {
-    List<String> words = scene.log(victim);
-    return words.isEmpty()
-        ? "it says nothing"
+  private static String lastLogLine(Cluster cluster, String victim) throws IOException {
+    List<String> lines = cluster.log(victim);
+    return lines.isEmpty()
+        ? "its log is empty"
         // Drop the advice after the semicolon, which can be read in the log.
-        : words.get(words.size() - 1).replaceFirst(";.*", "");
+        : lines.get(lines.size() - 1).replaceFirst(";.*", "");
   }
 }

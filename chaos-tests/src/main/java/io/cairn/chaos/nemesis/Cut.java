@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * A network partition and the effects that it must have. This record is immutable.
  *
- * @param words a description of which processes are separated
+ * @param description a description of which processes are separated
  * @param pairs the links to cut
  * @param busy the cut links that always have traffic, so each of them must hold back some data
  * @param serving the coordinators that must elect a leader and answer reads; empty if none can
@@ -15,7 +15,7 @@ import java.util.Set;
  * @param lost the agents that the leader must declare lost
  */
 record Cut(
-    String words,
+    String description,
     Set<Pair> pairs,
     Set<Pair> busy,
     List<String> serving,

@@ -8,36 +8,36 @@ import java.util.Set;
 /** Kills processes with SIGKILL. Healing restarts them with their existing data. */
 record Kill(String name, Victims victims) implements Nemesis {
   @Override
-  public Blast blast() {
-    return victims.blast();
+  public BlastRadius blastRadius() {
+    return victims.blastRadius();
   }
 
   @Override
   public Set<Need> needs() {
-    return victims.blast() == Blast.STORE ? Set.of(Need.HDFS) : Set.of();
+    return victims.blastRadius() == BlastRadius.STORE ? Set.of(Need.HDFS) : Set.of();
   }
 
   @Override
-  public Wound strike(Scene scene, Random random) throws Exception {
-    List<String> chosen = victims.choose(scene, random);
+  public Fault inject(Cluster cluster, Random random) throws Exception {
+    List<String> chosen = victims.choose(cluster, random);
     List<String> seen = new ArrayList<>();
     for (String victim : chosen) {
-      long pid = scene.pid(victim);
+      long pid = cluster.pid(victim);
       if (!Processes.exists(pid)) {
-        throw new NotHit(victim + " was dead before it was killed");
+        throw new InjectionFailed(victim + " was dead before it was killed");
       }
-      scene.kill(victim);
+      cluster.kill(victim);
       if (Processes.exists(pid)) {
-        throw new NotHit(victim + ", process " + pid + ", is there after SIGKILL");
+        throw new InjectionFailed(victim + ", process " + pid + ", is there after SIGKILL");
       }
       seen.add(victim + " (process " + pid + ")");
     }
-    return new SeenWound(
+    return new InjectedFault(
         "gone after SIGKILL: " + String.join(", ", seen),
-        victims.spares(scene, chosen),
+        victims.keepsClusterAvailable(cluster, chosen),
         () -> {
           for (String victim : chosen) {
-            scene.start(victim);
+            cluster.start(victim);
           }
         });
   }

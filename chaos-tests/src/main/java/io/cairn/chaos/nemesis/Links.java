@@ -26,13 +26,13 @@ final class Links {
   private Links(FaultNetwork network, Set<Pair> pairs) {
     this.network = network;
     this.pairs = pairs;
-    pairs.forEach(pair -> before.put(pair, network.harmed(Set.of(pair))));
+    pairs.forEach(pair -> before.put(pair, network.affected(Set.of(pair))));
   }
 
   /** Returns the names of all coordinators and agents. */
-  static List<String> everybody(Scene scene) {
-    List<String> all = new ArrayList<>(scene.coordinators());
-    all.addAll(scene.agents());
+  static List<String> allProcesses(Cluster cluster) {
+    List<String> all = new ArrayList<>(cluster.coordinators());
+    all.addAll(cluster.agents());
     return all;
   }
 
@@ -52,29 +52,29 @@ final class Links {
    * Returns how many chunks and connection attempts the links have held back, delayed, lost or
    * throttled since the change.
    */
-  long harmed() {
-    return pairs.stream().mapToLong(this::harmed).sum();
+  long affected() {
+    return pairs.stream().mapToLong(this::affected).sum();
   }
 
-  private long harmed(Pair pair) {
-    return network.harmed(Set.of(pair)) - before.getOrDefault(pair, 0L);
+  private long affected(Pair pair) {
+    return network.affected(Set.of(pair)) - before.getOrDefault(pair, 0L);
   }
 
   /**
    * Waits until each link in {@code busy} has affected some traffic, and the total count is {@code
    * atLeast} or more.
    *
-   * @throws NotHit if that does not happen within a minute
+   * @throws InjectionFailed if that does not happen within a minute
    */
-  void awaitHarmed(Set<Pair> busy, long atLeast) throws NotHit {
+  void awaitAffected(Set<Pair> busy, long atLeast) throws InjectionFailed {
     try {
       Await.until(
           HIT_WITHIN,
-          () -> harmed() >= atLeast && busy.stream().allMatch(pair -> harmed(pair) > 0),
-          () -> harmed() + " of " + atLeast + " harmed");
+          () -> affected() >= atLeast && busy.stream().allMatch(pair -> affected(pair) > 0),
+          () -> affected() + " of " + atLeast + " chunks affected");
     } catch (AssertionError e) {
-      List<Pair> idle = busy.stream().filter(pair -> harmed(pair) == 0).toList();
-      throw new NotHit(e.getMessage() + "; nothing was sent in " + idle);
+      List<Pair> idle = busy.stream().filter(pair -> affected(pair) == 0).toList();
+      throw new InjectionFailed(e.getMessage() + "; nothing was sent in " + idle);
     }
   }
 }

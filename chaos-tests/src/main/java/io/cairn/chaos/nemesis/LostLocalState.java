@@ -19,31 +19,32 @@ record LostLocalState(String name, Damage damage) implements Nemesis {
   private static final Duration DROPPED_WITHIN = Duration.ofSeconds(60);
 
   @Override
-  public Blast blast() {
-    return Blast.AGENTS;
+  public BlastRadius blastRadius() {
+    return BlastRadius.AGENTS;
   }
 
   @Override
-  public Wound strike(Scene scene, Random random) throws Exception {
-    String victim = withState(scene, random);
-    scene.kill(victim);
-    List<Path> files = Damage.Target.LOCAL_STATE.files(scene.directory(victim));
+  public Fault inject(Cluster cluster, Random random) throws Exception {
+    String victim = withState(cluster, random);
+    cluster.kill(victim);
+    List<Path> files = Damage.Target.LOCAL_STATE.files(cluster.directory(victim));
     for (Path file : files) {
-      damage.strike(file, random);
+      damage.inject(file, random);
     }
-    long before = dropped(scene, victim);
-    scene.start(victim);
+    long before = dropped(cluster, victim);
+    cluster.start(victim);
     try {
       Await.until(
           DROPPED_WITHIN,
-          () -> dropped(scene, victim) > before,
+          () -> dropped(cluster, victim) > before,
           () -> victim + " drops a snapshot");
     } catch (AssertionError e) {
-      throw new NotHit("%s in %d files: %s".formatted(damage, files.size(), e.getMessage()));
+      throw new InjectionFailed(
+          "%s in %d files: %s".formatted(damage, files.size(), e.getMessage()));
     }
     String evidence = "%s in each of %d files of %s, which has dropped %d snapshots or more";
-    return new SeenWound(
-        evidence.formatted(damage, files.size(), victim, dropped(scene, victim) - before),
+    return new InjectedFault(
+        evidence.formatted(damage, files.size(), victim, dropped(cluster, victim) - before),
         false,
         () -> {});
   }
@@ -52,21 +53,22 @@ record LostLocalState(String name, Damage damage) implements Nemesis {
    * Picks an agent that has local snapshots. After a restart, a single agent may hold all of them.
    * Half of the time, the agent that is held at a gate is tried first.
    */
-  private static String withState(Scene scene, Random random) throws IOException, NotHit {
-    List<String> agents = new ArrayList<>(scene.agents());
+  private static String withState(Cluster cluster, Random random)
+      throws IOException, InjectionFailed {
+    List<String> agents = new ArrayList<>(cluster.agents());
     Collections.shuffle(agents, random);
     if (random.nextBoolean()) {
-      scene.held().ifPresent(held -> agents.add(0, held));
+      cluster.held().ifPresent(held -> agents.add(0, held));
     }
     for (String agent : agents) {
-      if (!Damage.Target.LOCAL_STATE.files(scene.directory(agent)).isEmpty()) {
+      if (!Damage.Target.LOCAL_STATE.files(cluster.directory(agent)).isEmpty()) {
         return agent;
       }
     }
-    throw new NotHit("no agent has local snapshots");
+    throw new InjectionFailed("no agent has local snapshots");
   }
 
-  private static long dropped(Scene scene, String agent) throws IOException {
-    return scene.log(agent).stream().filter(line -> line.contains(DROPPED)).count();
+  private static long dropped(Cluster cluster, String agent) throws IOException {
+    return cluster.log(agent).stream().filter(line -> line.contains(DROPPED)).count();
   }
 }

@@ -17,14 +17,14 @@ public enum Need {
   /** Jobs use a Kafka broker and a PostgreSQL server that can be made to fail. */
   SERVERS("Kafka and PostgreSQL");
 
-  private final String words;
+  private final String description;
 
-  Need(String words) {
-    this.words = words;
+  Need(String description) {
+    this.description = description;
   }
 
   /** Returns a description for error messages. */
-  public String words() {
-    return words;
+  public String description() {
+    return description;
   }
 }

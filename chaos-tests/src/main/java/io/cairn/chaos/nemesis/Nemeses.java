@@ -28,18 +28,18 @@ public final class Nemeses {
     }
     all.add(new Pause("pause-leader", Victims.LEADER));
     all.add(new Pause("pause-agent", Victims.AGENT));
-    for (Moves move : Moves.values()) {
-      all.add(new Named(kebab(move), move));
+    for (MaintenanceOperations move : MaintenanceOperations.values()) {
+      all.add(new NamedNemesis(kebab(move), move));
     }
-    for (Shape shape : Shape.values()) {
+    for (PartitionShape shape : PartitionShape.values()) {
       all.add(new Partitions(kebab(shape), shape));
     }
     for (BadLinks bad : BadLinks.values()) {
-      all.add(new Named(kebab(bad), bad));
+      all.add(new NamedNemesis(kebab(bad), bad));
     }
     all.add(new Reset("reset"));
     for (Clocks clocks : Clocks.values()) {
-      all.add(new Named(kebab(clocks), clocks));
+      all.add(new NamedNemesis(kebab(clocks), clocks));
     }
     for (Damage damage : Damage.values()) {
       for (Damage.Target target : Corruption.TARGETS) {
@@ -48,13 +48,13 @@ public final class Nemeses {
       all.add(new LostLocalState("local-state-" + kebab(damage), damage));
     }
     for (CoordinatorDisks disks : CoordinatorDisks.values()) {
-      all.add(new Named(kebab(disks), disks));
+      all.add(new NamedNemesis(kebab(disks), disks));
     }
     for (AgentDisks disks : AgentDisks.values()) {
-      all.add(new Named(kebab(disks), disks));
+      all.add(new NamedNemesis(kebab(disks), disks));
     }
     for (StoreFiles files : StoreFiles.values()) {
-      all.add(new Named(kebab(files), files));
+      all.add(new NamedNemesis(kebab(files), files));
     }
     for (ServerFault.Kind kind : ServerFault.Kind.values()) {
       all.add(new ServerFault("kafka-" + kebab(kind), Servers::kafka, kind));
@@ -83,7 +83,7 @@ public final class Nemeses {
       }
       parts.add(found);
     }
-    return parts.size() == 1 ? parts.get(0) : new Together(parts);
+    return parts.size() == 1 ? parts.get(0) : new CombinedNemesis(parts);
   }
 
   private static String kebab(Enum<?> constant) {

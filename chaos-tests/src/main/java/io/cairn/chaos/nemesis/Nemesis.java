@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * Injects one kind of fault into a cluster. The term comes from Jepsen.
  *
- * <p>A nemesis is stateless. Each injection returns a {@link Wound}, which holds what is needed to
+ * <p>A nemesis is stateless. Each injection returns a {@link Fault}, which holds what is needed to
  * heal it. Only the thread that runs the rounds calls a nemesis.
  */
 public interface Nemesis {
@@ -14,7 +14,7 @@ public interface Nemesis {
   String name();
 
   /** Returns what the fault may affect. This determines which invariants must still hold. */
-  Blast blast();
+  BlastRadius blastRadius();
 
   /** Returns the optional cluster features that the fault needs. */
   default Set<Need> needs() {
@@ -25,7 +25,7 @@ public interface Nemesis {
    * Injects the fault once. Returns only after the fault's effect has been observed from outside.
    *
    * @param random the only source of randomness, so that a seed repeats the choices
-   * @throws NotHit if the fault did not take effect; nothing is left to heal in that case
+   * @throws InjectionFailed if the fault did not take effect; nothing is left to heal in that case
    */
-  Wound strike(Scene scene, Random random) throws Exception;
+  Fault inject(Cluster cluster, Random random) throws Exception;
 }

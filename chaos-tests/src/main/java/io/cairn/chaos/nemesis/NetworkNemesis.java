@@ -12,12 +12,14 @@ interface NetworkNemesis extends Nemesis {
   }
 
   @Override
-  default Wound strike(Scene scene, Random random) throws Exception {
+  default Fault inject(Cluster cluster, Random random) throws Exception {
     FaultNetwork network =
-        scene.network().orElseThrow(() -> new NotHit("the processes share a whole network"));
-    return strike(scene, network, random);
+        cluster
+            .network()
+            .orElseThrow(() -> new InjectionFailed("the processes share a whole network"));
+    return inject(cluster, network, random);
   }
 
   /** Injects the fault into the cluster's network. */
-  Wound strike(Scene scene, FaultNetwork network, Random random) throws Exception;
+  Fault inject(Cluster cluster, FaultNetwork network, Random random) throws Exception;
 }

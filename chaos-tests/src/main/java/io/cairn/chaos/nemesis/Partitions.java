@@ -16,40 +16,41 @@ import java.util.Random;
  * After healing, the data that was held back arrives. The processes that were cut off then rejoin
  * with an outdated view of the cluster.
  */
-record Partitions(String name, Shape shape) implements NetworkNemesis {
+record Partitions(String name, PartitionShape shape) implements NetworkNemesis {
   private static final Duration SEEN_WITHIN = Duration.ofSeconds(60);
 
   @Override
-  public Blast blast() {
-    return shape.blast();
+  public BlastRadius blastRadius() {
+    return shape.blastRadius();
   }
 
   @Override
-  public Wound strike(Scene scene, FaultNetwork network, Random random) throws Exception {
-    Cut cut = shape.drawn(scene, random);
+  public Fault inject(Cluster cluster, FaultNetwork network, Random random) throws Exception {
+    Cut cut = shape.drawn(cluster, random);
     if (cut.pairs().isEmpty()) {
-      throw new NotHit("there is nothing to cut for " + cut.words());
+      throw new InjectionFailed("there is nothing to cut for " + cut.description());
     }
-    Duration lasting = Links.drawn(shape.leastMillis(), random);
+    Duration minDuration = Links.drawn(shape.leastMillis(), random);
     Links links = Links.set(network, cut.pairs(), LinkState.CUT);
     try {
-      links.awaitHarmed(cut.busy(), 1);
-      String seen = effect(scene, cut);
+      links.awaitAffected(cut.busy(), 1);
+      String seen = effect(cluster, cut);
       String evidence =
-          "%s; %d pieces held in %d directions%s"
-              .formatted(cut.words(), links.harmed(), cut.pairs().size(), seen);
-      boolean spares = !cut.serving().isEmpty() && shape.blast() == Blast.COORDINATORS;
-      return new SeenWound(evidence, spares, lasting, network::heal);
+          "%s; %d chunks held back on %d links%s"
+              .formatted(cut.description(), links.affected(), cut.pairs().size(), seen);
+      boolean keepsClusterAvailable =
+          !cut.serving().isEmpty() && shape.blastRadius() == BlastRadius.COORDINATORS;
+      return new InjectedFault(evidence, keepsClusterAvailable, minDuration, network::heal);
     } catch (Exception | AssertionError e) {
       network.heal();
       throw e;
     }
   }
 
-  private static String effect(Scene scene, Cut cut) {
+  private static String effect(Cluster cluster, Cut cut) {
     StringBuilder seen = new StringBuilder();
     if (!cut.serving().isEmpty()) {
-      AdminClient majority = scene.admin(cut.serving());
+      AdminClient majority = cluster.admin(cut.serving());
       String leader = Leaders.await(SEEN_WITHIN, majority, cut.serving());
       Await.until(
           SEEN_WITHIN, () -> !majority.get("jobs").isNull(), () -> cut.serving() + " answer");
@@ -60,7 +61,7 @@ record Partitions(String name, Shape shape) implements NetworkNemesis {
       }
     }
     for (String alone : cut.cutOff()) {
-      AdminClient client = scene.admin(List.of(alone));
+      AdminClient client = cluster.admin(List.of(alone));
       Await.until(SEEN_WITHIN, () -> refuses(client), () -> alone + " answers no read");
       seen.append("; ").append(alone).append(" answers no read");
     }

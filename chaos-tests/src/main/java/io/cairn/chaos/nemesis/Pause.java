@@ -14,42 +14,44 @@ record Pause(String name, Victims victims) implements Nemesis {
   private static final Duration NOTICED_WITHIN = Duration.ofSeconds(60);
 
   @Override
-  public Blast blast() {
-    return victims.blast();
+  public BlastRadius blastRadius() {
+    return victims.blastRadius();
   }
 
   @Override
-  public Wound strike(Scene scene, Random random) throws Exception {
-    List<String> chosen = victims.choose(scene, random);
+  public Fault inject(Cluster cluster, Random random) throws Exception {
+    List<String> chosen = victims.choose(cluster, random);
     for (String victim : chosen) {
-      scene.pause(victim);
-      long pid = scene.pid(victim);
+      cluster.pause(victim);
+      long pid = cluster.pid(victim);
       Await.until(NOTICED_WITHIN, () -> Processes.stopped(pid), () -> victim + " stands still");
     }
-    SeenWound.Healing resumed =
+    InjectedFault.Healing resumed =
         () -> {
           for (String each : chosen) {
-            scene.resume(each);
+            cluster.resume(each);
           }
         };
     try {
       String seen = "in state T after SIGSTOP: " + String.join(", ", chosen);
-      return new SeenWound(
-          seen + noticed(scene, chosen.get(0)), victims.spares(scene, chosen), resumed);
+      return new InjectedFault(
+          seen + noticed(cluster, chosen.get(0)),
+          victims.keepsClusterAvailable(cluster, chosen),
+          resumed);
     } catch (Exception | AssertionError e) {
       resumed.run();
       throw e;
     }
   }
 
-  private String noticed(Scene scene, String victim) {
+  private String noticed(Cluster cluster, String victim) {
     switch (victims) {
       case LEADER -> {
         String[] now = {""};
         Await.until(
             NOTICED_WITHIN,
             () -> {
-              now[0] = scene.leader();
+              now[0] = cluster.leader();
               return !now[0].equals(victim);
             },
             () -> "another leader than " + victim);
@@ -59,7 +61,7 @@ record Pause(String name, Victims victims) implements Nemesis {
         Await.until(
             NOTICED_WITHIN,
             () -> {
-              for (var agent : scene.admin().get("agents").path("agents")) {
+              for (var agent : cluster.admin().get("agents").path("agents")) {
                 if (agent.path("id").asText().equals(victim)) {
                   return agent.path("state").asText().equals("LOST");
                 }

@@ -15,17 +15,17 @@ record Reset(String name) implements NetworkNemesis {
   private static final int MOST_TIMES = 4;
 
   @Override
-  public Blast blast() {
-    return Blast.COORDINATORS;
+  public BlastRadius blastRadius() {
+    return BlastRadius.COORDINATORS;
   }
 
   @Override
-  public Wound strike(Scene scene, FaultNetwork network, Random random) throws Exception {
-    String leader = scene.leader();
-    Set<Pair> its = Partition.isolate(leader, Links.everybody(scene));
+  public Fault inject(Cluster cluster, FaultNetwork network, Random random) throws Exception {
+    String leader = cluster.leader();
+    Set<Pair> its = Partition.isolate(leader, Links.allProcesses(cluster));
     Set<Pair> raft =
         its.stream()
-            .filter(pair -> scene.coordinators().containsAll(Set.of(pair.from(), pair.to())))
+            .filter(pair -> cluster.coordinators().containsAll(Set.of(pair.from(), pair.to())))
             .collect(Collectors.toSet());
     int times = 1 + random.nextInt(MOST_TIMES);
     int reset = 0;
@@ -36,12 +36,12 @@ record Reset(String name) implements NetworkNemesis {
             () -> raft.stream().mapToLong(network::connections).sum() >= 2,
             () -> "connections of " + leader + " with other coordinators");
       } catch (AssertionError e) {
-        throw new NotHit(String.valueOf(e.getMessage()));
+        throw new InjectionFailed(String.valueOf(e.getMessage()));
       }
       reset += network.reset(its);
     }
-    return new SeenWound(
-        "%d connections of %s, which led, reset in %d blows".formatted(reset, leader, times),
+    return new InjectedFault(
+        "%d connections of %s, which led, were reset in %d bursts".formatted(reset, leader, times),
         true,
         () -> {});
   }

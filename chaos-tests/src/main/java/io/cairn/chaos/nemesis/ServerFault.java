@@ -38,8 +38,8 @@ record ServerFault(String name, Function<Servers, FaultyServer> victim, Kind kin
   }
 
   @Override
-  public Blast blast() {
-    return Blast.STORE;
+  public BlastRadius blastRadius() {
+    return BlastRadius.STORE;
   }
 
   @Override
@@ -48,24 +48,25 @@ record ServerFault(String name, Function<Servers, FaultyServer> victim, Kind kin
   }
 
   @Override
-  public Wound strike(Scene scene, Random random) throws Exception {
-    Servers servers = scene.servers().orElseThrow(() -> new NotHit("there are no servers"));
+  public Fault inject(Cluster cluster, Random random) throws Exception {
+    Servers servers =
+        cluster.servers().orElseThrow(() -> new InjectionFailed("there are no servers"));
     FaultyServer server = victim.apply(servers);
     if (kind == Kind.REFUSES_ONE) {
-      scene.letGo();
+      cluster.openGates();
       return refuseOne(servers, server, random);
     }
-    long harmed = servers.network().harmed(Servers.linksOf(server));
+    long affected = servers.network().affected(Servers.linksOf(server));
     servers.faulty().add(server);
-    SeenWound.Healing healing =
+    InjectedFault.Healing healing =
         () -> {
           set(servers, server, false);
           servers.faulty().remove(server);
         };
     try {
       set(servers, server, true);
-      scene.letGo(); // A process that is held at a gate would not run into the fault.
-      return new SeenWound(awaitReached(servers, server, harmed), false, LASTING, healing);
+      cluster.openGates(); // A process that is held at a gate would not run into the fault.
+      return new InjectedFault(awaitReached(servers, server, affected), false, LASTING, healing);
     } catch (Exception e) {
       healing.run();
       throw e;
@@ -82,7 +83,7 @@ record ServerFault(String name, Function<Servers, FaultyServer> victim, Kind kin
         }
       }
       case UNREACHABLE ->
-          servers.network().set(Servers.linksOf(server), on ? LinkState.CUT : LinkState.WHOLE);
+          servers.network().set(Servers.linksOf(server), on ? LinkState.CUT : LinkState.HEALTHY);
       case READ_ONLY -> server.setReadOnly(on);
       case THROTTLED -> server.setThrottled(on);
       case REFUSES_ONE -> throw new IllegalStateException("a refusal does not last");
@@ -94,12 +95,12 @@ record ServerFault(String name, Function<Servers, FaultyServer> victim, Kind kin
    * that the server falls behind the other one. When Kafka is down or unreachable, neither server
    * gets results, so the evidence has to come from the proxy.
    */
-  private String awaitReached(Servers servers, FaultyServer server, long harmedBefore)
-      throws NotHit {
+  private String awaitReached(Servers servers, FaultyServer server, long affectedBefore)
+      throws InjectionFailed {
     String who = server.name() + " at " + server.address();
     if (kind == Kind.UNREACHABLE) {
       await(
-          () -> servers.network().harmed(Servers.linksOf(server)) > harmedBefore,
+          () -> servers.network().affected(Servers.linksOf(server)) > affectedBefore,
           "the job sent nothing to " + who);
       return "the proxy holds the job's traffic with " + who;
     }
@@ -116,21 +117,21 @@ record ServerFault(String name, Function<Servers, FaultyServer> victim, Kind kin
     return "%s has fallen %d results behind %s".formatted(who, BEHIND_RESULTS, other.name());
   }
 
-  private static Wound refuseOne(Servers servers, FaultyServer server, Random random)
-      throws NotHit {
+  private static Fault refuseOne(Servers servers, FaultyServer server, Random random)
+      throws InjectionFailed {
     String key = server.refusedPrefix() + "-" + Long.toHexString(random.nextLong());
     servers.events().add(key);
     await(
         () -> server.deadLetters().stream().anyMatch(letter -> letter.key().equals(key)),
         server.name() + " has no dead letter for " + key);
-    return new SeenWound(server.name() + " has a dead letter for " + key, false, () -> {});
+    return new InjectedFault(server.name() + " has a dead letter for " + key, false, () -> {});
   }
 
-  private static void await(Await.Condition reached, String otherwise) throws NotHit {
+  private static void await(Await.Condition reached, String otherwise) throws InjectionFailed {
     try {
       Await.until(REACHED_WITHIN, reached, () -> otherwise);
     } catch (AssertionError e) {
-      throw new NotHit(String.valueOf(e.getMessage()));
+      throw new InjectionFailed(String.valueOf(e.getMessage()));
     }
   }
 }

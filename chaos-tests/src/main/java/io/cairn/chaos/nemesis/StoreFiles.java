@@ -28,13 +28,13 @@ import java.util.UUID;
 enum StoreFiles implements Nemesis {
   STORE_DELETION {
     @Override
-    void strike(BlobStore store, BlobInfo file, Random random) throws IOException {
+    void inject(BlobStore store, BlobInfo file, Random random) throws IOException {
       store.delete(file.path());
     }
   },
   STORE_BIT_FLIP {
     @Override
-    void strike(BlobStore store, BlobInfo file, Random random) throws IOException {
+    void inject(BlobStore store, BlobInfo file, Random random) throws IOException {
       byte[] content;
       try (BlobInput in = store.open(file.path());
           InputStream all = in.stream(0)) {
@@ -54,76 +54,76 @@ enum StoreFiles implements Nemesis {
    * The alarms that count as reporting the fault. A job with a more serious problem, such as a lost
    * agent, shows only the alarm for that problem.
    */
-  private static final Set<String> TELL =
+  private static final Set<String> REPORTING_ALARMS =
       Set.of("files-missing", "job-held", "job-not-running", "job-keeps-failing");
 
   private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "CANCELLED");
   private static final Duration FOUND_WITHIN = Duration.ofMinutes(2);
 
-  abstract void strike(BlobStore store, BlobInfo file, Random random) throws IOException;
+  abstract void inject(BlobStore store, BlobInfo file, Random random) throws IOException;
 
   @Override
-  public Blast blast() {
-    return Blast.STORE;
+  public BlastRadius blastRadius() {
+    return BlastRadius.STORE;
   }
 
   @Override
-  public Wound strike(Scene scene, Random random) throws Exception {
-    List<String> struck = new ArrayList<>();
-    try (BlobStore store = scene.openStore()) {
+  public Fault inject(Cluster cluster, Random random) throws Exception {
+    List<String> damaged = new ArrayList<>();
+    try (BlobStore store = cluster.openStore()) {
       List<BlobInfo> segments = new ArrayList<>();
       for (BlobInfo job : store.list("jobs")) {
-        String state = scene.admin().get("jobs/" + job.name()).path("state").asText();
+        String state = cluster.admin().get("jobs/" + job.name()).path("state").asText();
         if (!ENDED.contains(state)) { // Jobs that have ended raise no alarms.
           segments.addAll(store.list(job.path() + "/segments"));
         }
       }
       Collections.shuffle(segments, random);
       for (BlobInfo file : segments.subList(0, Math.min(MOST, segments.size()))) {
-        scene.struckFiles().add(file.name());
+        cluster.damagedFiles().add(file.name());
         try {
-          strike(store, file, random);
-          struck.add(file.name());
+          inject(store, file, random);
+          damaged.add(file.name());
         } catch (IOException deletedMeanwhile) {
-          System.out.println("not struck: " + deletedMeanwhile);
+          System.out.println("no fault was injected: " + deletedMeanwhile);
         }
       }
     }
-    if (struck.isEmpty()) {
-      throw new NotHit("there is no segment in the store");
+    if (damaged.isEmpty()) {
+      throw new InjectionFailed("there is no segment in the store");
     }
-    return new SeenWound(
-        "%s of %s, %s".formatted(name(), struck, found(scene, struck)), true, () -> {});
+    return new InjectedFault(
+        "%s of %s, %s".formatted(name(), damaged, found(cluster, damaged)), true, () -> {});
   }
 
   /**
    * Repeats the search for orphaned files until an alarm reports the fault, or until none of the
    * damaged files is left in the store. Returns which of the two happened.
    */
-  private static String found(Scene scene, List<String> struck) {
+  private static String found(Cluster cluster, List<String> damaged) {
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     String[] how = {""};
     Await.until(
         FOUND_WITHIN,
         () -> {
           body.put("requestId", UUID.randomUUID().toString());
-          var unused = scene.admin().postSlow("gc/run", body);
-          for (JsonNode alarm : scene.admin().get("health").path("alarms")) {
-            if (TELL.contains(alarm.path("kind").asText())) {
-              how[0] = "which was told";
+          var unused = cluster.admin().postSlow("gc/run", body);
+          for (JsonNode alarm : cluster.admin().get("health").path("alarms")) {
+            if (REPORTING_ALARMS.contains(alarm.path("kind").asText())) {
+              how[0] = "which an alarm reported";
               return true;
             }
           }
-          how[0] = "which nothing needs now";
-          return Collections.disjoint(segments(scene), struck);
+          how[0] = "which no checkpoint needs any more";
+          return Collections.disjoint(segments(cluster), damaged);
         },
-        () -> "word of " + struck);
+        () -> "an alarm about " + damaged);
     return how[0];
   }
 
-  private static List<String> segments(Scene scene) throws IOException {
+  private static List<String> segments(Cluster cluster) throws IOException {
     List<String> names = new ArrayList<>();
-    try (BlobStore store = scene.openStore()) {
+    try (BlobStore store = cluster.openStore()) {
       for (BlobInfo job : store.list("jobs")) {
         store.list(job.path() + "/segments").forEach(file -> names.add(file.name()));
       }

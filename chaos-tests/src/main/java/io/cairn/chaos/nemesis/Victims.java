@@ -7,28 +7,28 @@ import java.util.Random;
 
 /** Selects the processes that a fault hits. Each injection makes a new selection. */
 enum Victims {
-  LEADER(Blast.COORDINATORS) {
+  LEADER(BlastRadius.COORDINATORS) {
     @Override
-    List<String> choose(Scene scene, Random random) {
-      return List.of(scene.leader());
+    List<String> choose(Cluster cluster, Random random) {
+      return List.of(cluster.leader());
     }
   },
 
-  FOLLOWER(Blast.COORDINATORS) {
+  FOLLOWER(BlastRadius.COORDINATORS) {
     @Override
-    List<String> choose(Scene scene, Random random) {
-      List<String> followers = new ArrayList<>(scene.coordinators());
-      followers.remove(scene.leader());
+    List<String> choose(Cluster cluster, Random random) {
+      List<String> followers = new ArrayList<>(cluster.coordinators());
+      followers.remove(cluster.leader());
       return drawn(followers, 1, random);
     }
   },
 
   /** The leader and one follower. In a cluster of three, this leaves no quorum. */
-  TWO_COORDINATORS(Blast.COORDINATORS) {
+  TWO_COORDINATORS(BlastRadius.COORDINATORS) {
     @Override
-    List<String> choose(Scene scene, Random random) {
-      String leader = scene.leader();
-      List<String> followers = new ArrayList<>(scene.coordinators());
+    List<String> choose(Cluster cluster, Random random) {
+      String leader = cluster.leader();
+      List<String> followers = new ArrayList<>(cluster.coordinators());
       followers.remove(leader);
       return List.of(leader, drawn(followers, 1, random).get(0));
     }
@@ -38,75 +38,76 @@ enum Victims {
    * As many followers as can fail without losing the quorum: one of three coordinators, or two of
    * five.
    */
-  MINORITY(Blast.COORDINATORS) {
+  MINORITY(BlastRadius.COORDINATORS) {
     @Override
-    List<String> choose(Scene scene, Random random) {
-      List<String> followers = new ArrayList<>(scene.coordinators());
+    List<String> choose(Cluster cluster, Random random) {
+      List<String> followers = new ArrayList<>(cluster.coordinators());
       int count = (followers.size() - 1) / 2;
-      followers.remove(scene.leader());
+      followers.remove(cluster.leader());
       return drawn(followers, count, random);
     }
   },
 
-  ALL_COORDINATORS(Blast.COORDINATORS) {
+  ALL_COORDINATORS(BlastRadius.COORDINATORS) {
     @Override
-    List<String> choose(Scene scene, Random random) {
-      return List.copyOf(scene.coordinators());
+    List<String> choose(Cluster cluster, Random random) {
+      return List.copyOf(cluster.coordinators());
     }
   },
 
   /** One agent. If an agent is held at a gate, it is preferred half of the time. */
-  AGENT(Blast.AGENTS) {
+  AGENT(BlastRadius.AGENTS) {
     @Override
-    List<String> choose(Scene scene, Random random) {
-      if (random.nextBoolean() && scene.held().isPresent()) {
-        return List.of(scene.held().get());
+    List<String> choose(Cluster cluster, Random random) {
+      if (random.nextBoolean() && cluster.held().isPresent()) {
+        return List.of(cluster.held().get());
       }
-      return drawn(scene.agents(), 1, random);
+      return drawn(cluster.agents(), 1, random);
     }
   },
 
-  ALL_AGENTS(Blast.AGENTS) {
+  ALL_AGENTS(BlastRadius.AGENTS) {
     @Override
-    List<String> choose(Scene scene, Random random) {
-      return List.copyOf(scene.agents());
+    List<String> choose(Cluster cluster, Random random) {
+      return List.copyOf(cluster.agents());
     }
   },
 
-  DATANODE(Blast.STORE) {
+  DATANODE(BlastRadius.STORE) {
     @Override
-    List<String> choose(Scene scene, Random random) throws NotHit {
-      return store(scene, Scene.DATANODE);
+    List<String> choose(Cluster cluster, Random random) throws InjectionFailed {
+      return store(cluster, Cluster.DATANODE);
     }
   },
 
-  NAMENODE(Blast.STORE) {
+  NAMENODE(BlastRadius.STORE) {
     @Override
-    List<String> choose(Scene scene, Random random) throws NotHit {
-      return store(scene, Scene.NAMENODE);
+    List<String> choose(Cluster cluster, Random random) throws InjectionFailed {
+      return store(cluster, Cluster.NAMENODE);
     }
   };
 
-  private final Blast blast;
+  private final BlastRadius blastRadius;
 
-  Victims(Blast blast) {
-    this.blast = blast;
+  Victims(BlastRadius blastRadius) {
+    this.blastRadius = blastRadius;
   }
 
-  Blast blast() {
-    return blast;
+  BlastRadius blastRadius() {
+    return blastRadius;
   }
 
   /** Returns whether a quorum and all agents remain when the chosen processes fail. */
-  boolean spares(Scene scene, List<String> chosen) {
-    return blast == Blast.COORDINATORS && 2 * chosen.size() < scene.coordinators().size();
+  boolean keepsClusterAvailable(Cluster cluster, List<String> chosen) {
+    return blastRadius == BlastRadius.COORDINATORS
+        && 2 * chosen.size() < cluster.coordinators().size();
   }
 
-  abstract List<String> choose(Scene scene, Random random) throws NotHit;
+  abstract List<String> choose(Cluster cluster, Random random) throws InjectionFailed;
 
   /** Picks the leader or a follower, with equal probability. */
-  static String anyCoordinator(Scene scene, Random random) throws NotHit {
-    return (random.nextBoolean() ? LEADER : FOLLOWER).choose(scene, random).get(0);
+  static String anyCoordinator(Cluster cluster, Random random) throws InjectionFailed {
+    return (random.nextBoolean() ? LEADER : FOLLOWER).choose(cluster, random).get(0);
   }
 
   private static List<String> drawn(List<String> from, int count, Random random) {
@@ -116,9 +117,10 @@ enum Victims {
     return List.copyOf(shuffled.subList(0, count));
   }
 
-  private static List<String> store(Scene scene, String server) throws NotHit {
-    if (!scene.stores().contains(server)) {
-      throw new NotHit("the store is a directory and has no " + server + "; use --store hdfs");
+  private static List<String> store(Cluster cluster, String server) throws InjectionFailed {
+    if (!cluster.stores().contains(server)) {
+      throw new InjectionFailed(
+          "the store is a directory and has no " + server + "; use --store hdfs");
     }
     return List.of(server);
   }

@@ -1,7 +1,7 @@
 package io.cairn.chaos.report;
 
+import io.cairn.chaos.cluster.RunHistory;
 import io.cairn.chaos.harness.ChaosResult;
-import io.cairn.chaos.scene.Chronicle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +23,7 @@ final class Curves {
 
   /** Draws a workload's progress per second, computed from consecutive samples. */
   String throughput(String workload) {
-    List<Chronicle.Entry> samples = result.chronicle().of("progress");
+    List<RunHistory.Entry> samples = result.runHistory().of("progress");
     List<double[]> points = new ArrayList<>();
     double highest = 1;
     for (int i = 1; i < samples.size(); i++) {
@@ -52,7 +52,7 @@ final class Curves {
   /** Draws the latency of each linearizable read as a dot on a logarithmic scale. */
   String reads() {
     Svg svg = scale("read, ms");
-    for (Chronicle.Entry probe : result.chronicle().of("probe")) {
+    for (RunHistory.Entry probe : result.runHistory().of("probe")) {
       boolean answered = probe.number("answered") == 1;
       svg.dot(
           probe.at(),

@@ -60,7 +60,7 @@ public final class HtmlReport {
     page.append("<div class='card'>").append(curves.reads());
     page.append(curves.checkpoints(timeline.durations())).append("</div>");
     verdicts(page, result);
-    fates(page, result);
+    outcomes(page, result);
     rounds(page, result);
     return page.append("</main></html>\n").toString();
   }
@@ -100,18 +100,18 @@ public final class HtmlReport {
     page.append("</table>");
   }
 
-  private static void fates(StringBuilder page, ChaosResult result) {
-    page.append("<h2>Checkpoints that a fault met</h2><table><tr><th>fault<th>blows");
+  private static void outcomes(StringBuilder page, ChaosResult result) {
+    page.append("<h2>Checkpoints hit by a fault</h2><table><tr><th>fault<th>injections");
     page.append(
-        " in the middle of one<th>under way<th>with some acks<th>completed<th>of these"
+        " between acks<th>in progress<th>with some acks<th>completed<th>of these"
             + " salvaged<th>aborted</tr>");
-    for (Map.Entry<String, FlightFates> each : FlightFates.of(result).entrySet()) {
-      FlightFates fate = each.getValue();
+    for (Map.Entry<String, CheckpointOutcomes> each : CheckpointOutcomes.of(result).entrySet()) {
+      CheckpointOutcomes outcome = each.getValue();
       page.append("<tr><td>").append(Svg.escape(each.getKey()));
-      page.append("<td>").append(fate.blowsMidway());
-      page.append("<td>").append(fate.underWay()).append("<td>").append(fate.midway());
-      page.append("<td>").append(fate.completed()).append("<td>").append(fate.salvaged());
-      page.append("<td>").append(Svg.escape(fate.aborted().toString())).append("</tr>");
+      page.append("<td>").append(outcome.injectionsMidway());
+      page.append("<td>").append(outcome.underWay()).append("<td>").append(outcome.midway());
+      page.append("<td>").append(outcome.completed()).append("<td>").append(outcome.salvaged());
+      page.append("<td>").append(Svg.escape(outcome.aborted().toString())).append("</tr>");
     }
     page.append("</table>");
   }
@@ -125,16 +125,16 @@ public final class HtmlReport {
       page.append("<td>").append(Svg.escape(round.moment()));
       page.append("<td>").append(Svg.escape(round.hit() ? round.evidence() : "NOT HIT"));
       page.append("<td>");
-      for (Round.Flight flight : round.flights()) {
+      for (Round.PendingCheckpoint pending : round.checkpoints()) {
         page.append(
             Svg.escape(
                 "%s %d (%d/%d): %s"
                     .formatted(
-                        flight.job(),
-                        flight.checkpoint(),
-                        flight.acks(),
-                        flight.tasks(),
-                        flight.outcome())));
+                        pending.job(),
+                        pending.checkpoint(),
+                        pending.acks(),
+                        pending.tasks(),
+                        pending.outcome())));
         page.append("<br>");
       }
       page.append("<td>");

@@ -28,7 +28,7 @@ public final class JsonSummary {
     json.put("seconds", result.millis() / 1_000);
     json.put("command", result.options().command());
     result.options().workloads().forEach(json.putArray("workloads")::add);
-    checkpoints(json.putObject("checkpointsUnderFault"), FlightFates.of(result));
+    checkpoints(json.putObject("checkpointsUnderFault"), CheckpointOutcomes.of(result));
     ArrayNode verdicts = json.putArray("verdicts");
     for (Verdict verdict : result.verdicts()) {
       ObjectNode row = verdicts.addObject();
@@ -45,27 +45,27 @@ public final class JsonSummary {
       row.put("nemesis", round.nemesis());
       row.put("moment", round.moment());
       row.put("evidence", round.evidence());
-      row.put("struckMillis", round.struck());
+      row.put("struckMillis", round.injected());
       row.put("healedMillis", round.healed());
       row.put("recoveredMillis", round.recovered());
       row.put("aborted", round.attempts().stream().mapToLong(Round.Attempts::aborted).sum());
-      ArrayNode flights = row.putArray("checkpoints");
-      round.flights().forEach(flight -> flights.addPOJO(flight));
+      ArrayNode checkpoints = row.putArray("checkpoints");
+      round.checkpoints().forEach(pending -> checkpoints.addPOJO(pending));
     }
     return JSON.writeValueAsString(json) + "\n";
   }
 
-  private static void checkpoints(ObjectNode json, Map<String, FlightFates> fates) {
-    fates.forEach(
-        (nemesis, fate) -> {
+  private static void checkpoints(ObjectNode json, Map<String, CheckpointOutcomes> outcomes) {
+    outcomes.forEach(
+        (nemesis, outcome) -> {
           ObjectNode row = json.putObject(nemesis);
-          row.put("blowsMidway", fate.blowsMidway());
-          row.put("underWay", fate.underWay());
-          row.put("midway", fate.midway());
-          row.put("completed", fate.completed());
-          row.put("salvaged", fate.salvaged());
+          row.put("blowsMidway", outcome.injectionsMidway());
+          row.put("underWay", outcome.underWay());
+          row.put("midway", outcome.midway());
+          row.put("completed", outcome.completed());
+          row.put("salvaged", outcome.salvaged());
           ObjectNode aborted = row.putObject("aborted");
-          fate.aborted().forEach(aborted::put);
+          outcome.aborted().forEach(aborted::put);
         });
   }
 }

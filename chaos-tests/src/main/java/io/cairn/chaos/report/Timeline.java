@@ -36,7 +36,7 @@ final class Timeline {
   }
 
   private void take(HistoryEvent event) {
-    long at = result.chronicle().ofWallClock(event.at());
+    long at = result.runHistory().ofWallClock(event.at());
     if (!event.kind().equals("job") && (at < 0 || at > result.millis())) {
       return; // The timestamp lies outside the run, because a fault had changed the clock.
     }
@@ -84,11 +84,11 @@ final class Timeline {
           round.recovered() < 0 ? "bad" : "recovery",
           title + ": recovery");
       svg.bar(
-          round.struck(),
-          Math.max(round.healed(), round.struck()),
+          round.injected(),
+          Math.max(round.healed(), round.injected()),
           y,
           BAR,
-          round.hit() ? "blast-" + round.blast().name() : "missed",
+          round.hit() ? "blast-" + round.blastRadius().name() : "missed",
           title + ": " + (round.hit() ? round.evidence() : "NOT HIT"));
     }
     y += LANE;
@@ -122,10 +122,10 @@ final class Timeline {
     List<HistoryEvent> order = new ArrayList<>(leaders.values());
     for (int i = 0; i < order.size(); i++) {
       HistoryEvent event = order.get(i);
-      long from = result.chronicle().ofWallClock(event.at());
+      long from = result.runHistory().ofWallClock(event.at());
       long to =
           i + 1 < order.size()
-              ? result.chronicle().ofWallClock(order.get(i + 1).at())
+              ? result.runHistory().ofWallClock(order.get(i + 1).at())
               : result.millis();
       int colour = Math.floorMod(event.node().hashCode(), 6);
       String text = event.node() + " " + event.number("term");

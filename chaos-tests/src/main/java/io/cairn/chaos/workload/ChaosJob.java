@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.api.Job;
 import io.cairn.chaos.Await;
-import io.cairn.chaos.scene.LocalScene;
+import io.cairn.chaos.cluster.ChaosCluster;
 import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.admin.JobSubmission;
 import io.cairn.cli.demo.JobJar;
@@ -39,31 +39,31 @@ public final class ChaosJob {
   private static final int ROWS = 40;
   private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "CANCELLED");
 
-  private final LocalScene scene;
+  private final ChaosCluster cluster;
   private final String name;
   private final long id;
 
-  private ChaosJob(LocalScene scene, String name, long id) {
-    this.scene = scene;
+  private ChaosJob(ChaosCluster cluster, String name, long id) {
+    this.cluster = cluster;
     this.name = name;
     this.id = id;
   }
 
   /** Submits a job and waits until it runs. This works even while coordinators are being killed. */
   static ChaosJob submit(
-      Site site,
+      WorkloadContext context,
       Class<? extends Job> code,
       String name,
       Map<String, String> arguments,
       long interval)
       throws IOException {
-    Path scratch = Files.createDirectories(site.directory().resolve("jar-" + name));
-    return submit(site, JobJar.of(code, scratch), code, name, arguments, interval);
+    Path scratch = Files.createDirectories(context.directory().resolve("jar-" + name));
+    return submit(context, JobJar.of(code, scratch), code, name, arguments, interval);
   }
 
   /** Submits a job from a jar that also contains its libraries, and waits until it runs. */
   static ChaosJob submit(
-      Site site,
+      WorkloadContext context,
       Path jar,
       Class<? extends Job> code,
       String name,
@@ -81,15 +81,15 @@ public final class ChaosJob {
         BOUND,
         () -> {
           try {
-            id[0] = submission.send(site.scene().admin()).path("jobId").asLong();
+            id[0] = submission.send(context.cluster().admin()).path("jobId").asLong();
           } catch (AdminException e) {
             // An earlier try may have succeeded although its answer was lost.
-            id[0] = site.scene().admin().get("jobs/" + name).path("id").asLong();
+            id[0] = context.cluster().admin().get("jobs/" + name).path("id").asLong();
           }
           return id[0] > 0;
         },
         () -> "the submission of " + name);
-    ChaosJob job = new ChaosJob(site.scene(), name, id[0]);
+    ChaosJob job = new ChaosJob(context.cluster(), name, id[0]);
     job.awaitRunning();
     return job;
   }
@@ -104,17 +104,17 @@ public final class ChaosJob {
 
   /** Returns the job's details from the admin API. */
   public JsonNode view() throws InterruptedException {
-    return scene.admin().get("jobs/" + id);
+    return cluster.admin().get("jobs/" + id);
   }
 
   /** Returns the job's recent checkpoints, newest first. */
   public JsonNode checkpoints() throws InterruptedException {
-    return scene.admin().get("jobs/" + id + "/checkpoints?limit=" + ROWS).path("checkpoints");
+    return cluster.admin().get("jobs/" + id + "/checkpoints?limit=" + ROWS).path("checkpoints");
   }
 
   /** Returns the details of one checkpoint, including its tasks. */
   public JsonNode checkpoint(long checkpoint) throws InterruptedException {
-    return scene.admin().get("jobs/" + id + "/checkpoints/" + checkpoint);
+    return cluster.admin().get("jobs/" + id + "/checkpoints/" + checkpoint);
   }
 
   /** Triggers a checkpoint and returns its id. */
@@ -125,7 +125,11 @@ public final class ChaosJob {
         BOUND,
         () -> {
           checkpoint[0] =
-              scene.admin().post("jobs/" + id + "/checkpoints", body).path("checkpointId").asLong();
+              cluster
+                  .admin()
+                  .post("jobs/" + id + "/checkpoints", body)
+                  .path("checkpointId")
+                  .asLong();
           return true;
         },
         () -> "a checkpoint of " + name);
@@ -136,13 +140,13 @@ public final class ChaosJob {
    * Sets the alignment timeout to 0, so that every later checkpoint is unaligned and may contain
    * in-flight records.
    */
-  void overtakeAtOnce() {
+  void useUnalignedCheckpoints() {
     ObjectNode body = request().put("who", "test");
     body.putObject("settings").put("alignmentTimeoutMillis", 0);
     Await.until(
         BOUND,
-        () -> scene.admin().post("jobs/" + id + "/settings", body).has("changeId"),
-        () -> name + " lets its barriers overtake");
+        () -> cluster.admin().post("jobs/" + id + "/settings", body).has("changeId"),
+        () -> name + " switches to unaligned checkpoints");
   }
 
   public boolean ended() throws InterruptedException {
@@ -181,7 +185,7 @@ public final class ChaosJob {
     Await.until(
         BOUND,
         () -> {
-          JsonNode unused = scene.admin().post("jobs/" + id + "/settings", body);
+          JsonNode unused = cluster.admin().post("jobs/" + id + "/settings", body);
           return true;
         },
         () -> "an answer to new settings of " + name);
@@ -196,7 +200,7 @@ public final class ChaosJob {
     Await.until(
         BOUND,
         () -> {
-          JsonNode unused = scene.admin().post("jobs/" + id + "/stop", body);
+          JsonNode unused = cluster.admin().post("jobs/" + id + "/stop", body);
           return true;
         },
         () -> "an answer to the drain of " + name);
@@ -211,7 +215,7 @@ public final class ChaosJob {
           last[0] = view().path("state").asText() + " " + view().path("reason").asText();
           return view().path("state").asText().equals("FINISHED");
         },
-        () -> name + " FINISHED; it is " + last[0] + "; dead: " + scene.dead());
+        () -> name + " FINISHED; it is " + last[0] + "; dead: " + cluster.dead());
   }
 
   private static ObjectNode request() {

@@ -42,7 +42,7 @@ public record LedgerAudit(
     Map<Long, Integer> lines = new TreeMap<>();
     Map<Long, List<Long>> counts = new HashMap<>();
     Map<Long, TreeMap<Long, Long>> order = new HashMap<>();
-    for (Path file : SinkFiles.whole(committed)) {
+    for (Path file : SinkFiles.finishedFiles(committed)) {
       for (String line : Files.readAllLines(file)) {
         String[] fields = line.split(" ", -1);
         expect(3, fields.length, file + ": '" + line + "'");
@@ -57,8 +57,9 @@ public record LedgerAudit(
     }
     Map<Long, Integer> processed = new TreeMap<>();
     Set<Long> processedLast = new TreeSet<>();
-    long last = SinkFiles.whole(witness).stream().mapToLong(LedgerAudit::attempt).max().orElse(0);
-    for (Path file : SinkFiles.whole(witness)) {
+    long last =
+        SinkFiles.finishedFiles(witness).stream().mapToLong(LedgerAudit::attempt).max().orElse(0);
+    for (Path file : SinkFiles.finishedFiles(witness)) {
       ByteBuffer numbers = ByteBuffer.wrap(Files.readAllBytes(file));
       while (numbers.remaining() >= Long.BYTES) {
         long number = numbers.getLong();
@@ -79,7 +80,7 @@ public record LedgerAudit(
   /** Returns how many numbers have been processed so far, including replays. */
   public static long processedUntilNow(Path witness) throws IOException {
     long bytes = 0;
-    for (Path file : SinkFiles.whole(witness)) {
+    for (Path file : SinkFiles.finishedFiles(witness)) {
       bytes += Files.size(file);
     }
     return bytes / Long.BYTES;

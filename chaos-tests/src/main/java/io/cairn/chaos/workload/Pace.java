@@ -12,9 +12,9 @@ import java.util.Random;
  * @param pause the sources alternately read and pause for this long; zero means that they never
  *     pause
  * @param skewed whether there are phases in which nearly all records have the same key
- * @param overtaking whether all checkpoints are unaligned
+ * @param unaligned whether all checkpoints are unaligned
  */
-record Pace(long perSecond, Duration work, Duration pause, boolean skewed, boolean overtaking) {
+record Pace(long perSecond, Duration work, Duration pause, boolean skewed, boolean unaligned) {
   static final Pace STEADY = new Pace(500, Duration.ZERO, Duration.ZERO, false, true);
 
   private static final int[] WORK_MILLIS = {10, 25, 50};

@@ -19,14 +19,14 @@ public final class SinkFiles {
 
   /** Returns the committed files in a sink's output directory. */
   static List<Path> committed(Path output) throws IOException {
-    return whole(committedDirectory(output));
+    return finishedFiles(committedDirectory(output));
   }
 
   /**
    * Returns the files of a directory in sorted order, except for hidden files, which are still
    * being written. A missing directory counts as empty.
    */
-  public static List<Path> whole(Path directory) throws IOException {
+  public static List<Path> finishedFiles(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }
@@ -51,7 +51,7 @@ public final class SinkFiles {
   static long bytesIn(Path directory) {
     try {
       long sum = 0;
-      for (Path file : whole(directory)) {
+      for (Path file : finishedFiles(directory)) {
         sum += Files.size(file);
       }
       return sum;

@@ -18,7 +18,7 @@ public interface Workload {
   String name();
 
   /** Starts the workload, and returns once it is running. */
-  void start(Site site) throws Exception;
+  void start(WorkloadContext context) throws Exception;
 
   /** Returns the workload's current jobs. Each must complete a checkpoint after every fault. */
   List<ChaosJob> jobs();

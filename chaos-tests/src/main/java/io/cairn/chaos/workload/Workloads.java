@@ -25,14 +25,14 @@ public final class Workloads {
   public static Workload named(String name, CheckpointReader reader, Path root) {
     return switch (name) {
       case "flight-delays" ->
-          new FlightDelaysLoad(root.resolve("examples/data/flights-2001-20k.csv"));
-      case "bank" -> new BankLoad(reader);
-      case "sequence" -> new SequenceLoad(name, false, 1, seed -> Pace.STEADY);
-      case "sink" -> new SequenceLoad(name, true, 1, seed -> Pace.STEADY);
-      case "parts" -> new SequenceLoad(name, false, 2, seed -> Pace.STEADY);
-      case "slow" -> new SequenceLoad(name, false, 1, Pace::slow);
-      case "registers" -> new RegistersLoad();
-      case KAFKA_WINDOWS -> new KafkaWindowsLoad();
+          new FlightDelaysWorkload(root.resolve("examples/data/flights-2001-20k.csv"));
+      case "bank" -> new BankWorkload(reader);
+      case "sequence" -> new SequenceWorkload(name, false, 1, seed -> Pace.STEADY);
+      case "sink" -> new SequenceWorkload(name, true, 1, seed -> Pace.STEADY);
+      case "parts" -> new SequenceWorkload(name, false, 2, seed -> Pace.STEADY);
+      case "slow" -> new SequenceWorkload(name, false, 1, Pace::slow);
+      case "registers" -> new RegistersWorkload();
+      case KAFKA_WINDOWS -> new KafkaWindowsWorkload();
       default ->
           throw new IllegalArgumentException("no workload '" + name + "'; there are " + NAMES);
     };

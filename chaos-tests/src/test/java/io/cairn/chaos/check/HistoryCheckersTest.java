@@ -129,7 +129,7 @@ class HistoryCheckersTest {
   }
 
   private static Verdict acks(HistoryEvent... events) {
-    AcksOnce acks = new AcksOnce();
+    AckChecker acks = new AckChecker();
     acks.read("a1", List.of(events));
     return acks.verdict();
   }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.cairn.chaos.nemesis.Blast;
+import io.cairn.chaos.nemesis.BlastRadius;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,31 +19,41 @@ class RoundCheckersTest {
 
   @Test
   void aCheckpointAbortedByACoordinatorFaultIsFound() {
-    assertTrue(Undisturbed.judge(List.of(round(Blast.COORDINATORS, "COMPLETED", 1))).holds());
+    assertTrue(
+        BlastRadiusChecker.judge(List.of(round(BlastRadius.COORDINATORS, "COMPLETED", 1))).holds());
 
-    Verdict wrong = Undisturbed.judge(List.of(round(Blast.COORDINATORS, "ABORTED TIMEOUT", 1)));
+    Verdict wrong =
+        BlastRadiusChecker.judge(List.of(round(BlastRadius.COORDINATORS, "ABORTED TIMEOUT", 1)));
     assertEquals(1, wrong.violations().size());
     assertTrue(wrong.violations().get(0).contains("checkpoint 7 of bank, which had 3 of 8 acks"));
   }
 
   @Test
   void tasksRestartedByAFaultThatIsNotOfAgentsAreFound() {
-    assertFalse(Undisturbed.judge(List.of(round(Blast.COORDINATORS, "COMPLETED", 2))).holds());
-    assertFalse(Undisturbed.judge(List.of(round(Blast.STORE, "COMPLETED", 2))).holds());
-    assertTrue(Undisturbed.judge(List.of(round(Blast.STORE, "ABORTED TIMEOUT", 1))).holds());
-    assertTrue(Undisturbed.judge(List.of(round(Blast.AGENTS, "ABORTED TASK_LOST", 2))).holds());
+    assertFalse(
+        BlastRadiusChecker.judge(List.of(round(BlastRadius.COORDINATORS, "COMPLETED", 2))).holds());
+    assertFalse(
+        BlastRadiusChecker.judge(List.of(round(BlastRadius.STORE, "COMPLETED", 2))).holds());
+    assertTrue(
+        BlastRadiusChecker.judge(List.of(round(BlastRadius.STORE, "ABORTED TIMEOUT", 1))).holds());
+    assertTrue(
+        BlastRadiusChecker.judge(List.of(round(BlastRadius.AGENTS, "ABORTED TASK_LOST", 2)))
+            .holds());
   }
 
   @Test
   void aCheckpointThatBeganUnderAFaultOfCoordinatorsAndWasAbortedIsFound() {
-    assertFalse(Undisturbed.judge(List.of(round(Blast.COORDINATORS, "COMPLETED", 1, 1))).holds());
-    assertTrue(Undisturbed.judge(List.of(round(Blast.STORE, "COMPLETED", 1, 1))).holds());
+    assertFalse(
+        BlastRadiusChecker.judge(List.of(round(BlastRadius.COORDINATORS, "COMPLETED", 1, 1)))
+            .holds());
+    assertTrue(
+        BlastRadiusChecker.judge(List.of(round(BlastRadius.STORE, "COMPLETED", 1, 1))).holds());
   }
 
   @Test
   void eachFaultOfAMixIsCounted() {
     Round mixed =
-        new Round(1, "a+b", Blast.AGENTS, "acks", "seen", 50, 100, 200, List.of(), List.of());
+        new Round(1, "a+b", BlastRadius.AGENTS, "acks", "seen", 50, 100, 200, List.of(), List.of());
     assertEquals(Map.of("a", 1, "b", 1, "a+b", 1), FaultsHit.count(List.of("a+b"), List.of(mixed)));
   }
 
@@ -68,19 +78,19 @@ class RoundCheckersTest {
               "lastCompleted":7}]}
             """);
     JsonNode health = json.readTree("{\"alarms\":[" + alarms + "]}");
-    StandstillsTold told = new StandstillsTold(2_000);
+    CheckpointAlarmChecker reported = new CheckpointAlarmChecker(2_000);
     for (int second = 0; second <= seconds; second++) {
       if (unanswered.contains(second)) {
-        told.unanswered();
+        reported.unanswered();
       } else {
-        told.look(1_000L * second, jobs, health, Map.of(1L, json.createArrayNode()));
+        reported.look(1_000L * second, jobs, health, Map.of(1L, json.createArrayNode()));
       }
     }
-    return told.verdict();
+    return reported.verdict();
   }
 
   @Test
-  void aJobThatStandsStillAndIsNotToldIsFoundOnce() throws Exception {
+  void aStalledJobWithoutAnAlarmIsFoundOnce() throws Exception {
     assertTrue(standingStill("", 15).holds());
     assertEquals(1, standingStill("", 40).violations().size());
     String alarm = "{\"severity\":\"%s\",\"subjects\":[\"%s\"]}";
@@ -93,7 +103,7 @@ class RoundCheckersTest {
   }
 
   /** Of a flow that grows only in these seconds, looked at once a second for two minutes. */
-  private static Verdict flowing(OutputComes output, boolean committed, Set<Integer> growing) {
+  private static Verdict flowing(OutputChecker output, boolean committed, Set<Integer> growing) {
     long amount = 0;
     for (int second = 0; second <= 120; second++) {
       amount += growing.contains(second) ? 100 : 0;
@@ -105,9 +115,9 @@ class RoundCheckersTest {
 
   @Test
   void aJobThatHasInputAndNoOutputIsFoundOnce() {
-    assertTrue(flowing(new OutputComes(), false, Set.of(2, 44, 86)).holds());
+    assertTrue(flowing(new OutputChecker(), false, Set.of(2, 44, 86)).holds());
 
-    Verdict stuck = flowing(new OutputComes(), false, Set.of(2));
+    Verdict stuck = flowing(new OutputChecker(), false, Set.of(2));
     assertEquals(1, stuck.violations().size());
     String found = stuck.violations().get(0);
     assertTrue(found.startsWith("slow has input, and no output since 2000 ms"), found);
@@ -116,52 +126,52 @@ class RoundCheckersTest {
 
   @Test
   void faultsOfCoordinatorsExplainOnlyThatNothingIsCommitted() {
-    assertTrue(flowing(excused(OutputComes.Excuse.COMMITS), true, Set.of()).holds());
-    assertFalse(flowing(excused(OutputComes.Excuse.COMMITS), false, Set.of()).holds());
-    assertTrue(flowing(excused(OutputComes.Excuse.ALL), false, Set.of()).holds());
+    assertTrue(flowing(excused(OutputChecker.Excuse.COMMITS), true, Set.of()).holds());
+    assertFalse(flowing(excused(OutputChecker.Excuse.COMMITS), false, Set.of()).holds());
+    assertTrue(flowing(excused(OutputChecker.Excuse.ALL), false, Set.of()).holds());
   }
 
-  private static OutputComes excused(OutputComes.Excuse excuse) {
-    OutputComes output = new OutputComes();
+  private static OutputChecker excused(OutputChecker.Excuse excuse) {
+    OutputChecker output = new OutputChecker();
     output.excuse(excuse);
     return output;
   }
 
   /** Of a job with output until a second, and an alarm from another second on. */
-  private static Verdict told(int outputUntil, int alarmFrom) throws Exception {
+  private static Verdict reported(int outputUntil, int alarmFrom) throws Exception {
     ObjectMapper json = new ObjectMapper();
     JsonNode alarm =
         json.readTree(
             """
             {"alarms":[{"kind":"job-stands-still","severity":"critical","subjects":["slow"]}]}
             """);
-    OutputComes output = new OutputComes();
-    StallAlarms told = new StallAlarms(output);
+    OutputChecker output = new OutputChecker();
+    OutputAlarmChecker reported = new OutputAlarmChecker(output);
     for (int second = 0; second <= 120; second++) {
       Flow flow = new Flow("slow", "slow", Math.min(second, outputUntil), false, Duration.ZERO);
       output.look(1_000L * second, List.of(flow), () -> "");
-      told.look(1_000L * second, second < alarmFrom ? json.createObjectNode() : alarm);
+      reported.look(1_000L * second, second < alarmFrom ? json.createObjectNode() : alarm);
     }
-    return told.verdict();
+    return reported.verdict();
   }
 
   @Test
   void anAlarmThatIsMissingOrWrongIsFound() throws Exception {
     int never = 1_000;
-    assertTrue(told(never, never).holds());
-    assertTrue(told(60, 83).holds());
-    assertFalse(told(60, never).holds());
-    assertFalse(told(never, 60).holds());
+    assertTrue(reported(never, never).holds());
+    assertTrue(reported(60, 83).holds());
+    assertFalse(reported(60, never).holds());
+    assertFalse(reported(never, 60).holds());
   }
 
   @Test
   void outputIsAwaitedUntilItCameAgainOrWasFoundMissing() {
-    OutputComes output = new OutputComes();
+    OutputChecker output = new OutputChecker();
     assertTrue(flowing(output, false, Set.of(2, 44, 86, 110)).holds());
     assertEquals("", output.awaited(109_000));
     assertEquals("slow", output.awaited(110_000));
 
-    OutputComes stuck = new OutputComes();
+    OutputChecker stuck = new OutputChecker();
     assertFalse(flowing(stuck, false, Set.of(2)).holds());
     assertEquals("", stuck.awaited(110_000));
   }
@@ -193,26 +203,36 @@ class RoundCheckersTest {
     return StoreContents.judge(new StoreContents.Found(needed, present));
   }
 
-  private static Round round(Blast blast, String outcome, long attemptAfter) {
-    return round(blast, outcome, attemptAfter, 0);
+  private static Round round(BlastRadius blastRadius, String outcome, long attemptAfter) {
+    return round(blastRadius, outcome, attemptAfter, 0);
   }
 
-  private static Round round(Blast blast, String outcome, long attemptAfter, long aborted) {
+  private static Round round(
+      BlastRadius blastRadius, String outcome, long attemptAfter, long aborted) {
     return new Round(
         1,
         "kill-leader",
-        blast,
+        blastRadius,
         "acks",
         "seen",
         50,
         100,
         200,
-        List.of(new Round.Flight("bank", 1, 7, 3, 8, outcome)),
+        List.of(new Round.PendingCheckpoint("bank", 1, 7, 3, 8, outcome)),
         List.of(new Round.Attempts("bank", 1, attemptAfter, aborted)));
   }
 
   private static Round recovered(long at) {
     return new Round(
-        1, "kill-leader", Blast.COORDINATORS, "acks", "seen", 50, 100, at, List.of(), List.of());
+        1,
+        "kill-leader",
+        BlastRadius.COORDINATORS,
+        "acks",
+        "seen",
+        50,
+        100,
+        at,
+        List.of(),
+        List.of());
   }
 }

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class AgentDiskIT {
   private static final int DISK_MEGABYTES = 256;
-  private static final String STRUCK = "a1";
+  private static final String TARGET = "a1";
 
   @TempDir Path root;
 
   /** What befalls the disk of one agent while the job runs. */
-  private interface Blow {
-    void strike(SmallDisk disk, FaultyCluster cluster, FlightsUnderFault flights) throws Exception;
+  private interface DiskFault {
+    void inject(SmallDisk disk, FaultyCluster cluster, FlightsUnderFault flights) throws Exception;
   }
 
   @Test
@@ -43,18 +43,18 @@ class AgentDiskIT {
         (disk, cluster, flights) -> {
           disk.fail();
           awaitReason(flights, "nput/output error");
-          cluster.node(STRUCK).kill();
+          cluster.node(TARGET).kill();
         });
   }
 
-  private void underWay(Blow blow) throws Exception {
+  private void underWay(DiskFault fault) throws Exception {
     Optional<String> missing = SmallDisk.missing();
     assumeTrue(missing.isEmpty(), "skipped: " + missing.orElse(""));
     try (SmallDisk disk = SmallDisk.create(root.resolve("disk"), DISK_MEGABYTES);
         FaultyCluster cluster = started(disk)) {
       FlightsUnderFault flights = FlightsUnderFault.submit(cluster, 8);
       flights.awaitProgress(cluster.coordinators());
-      blow.strike(disk, cluster, flights);
+      fault.inject(disk, cluster, flights);
       flights.awaitProgress(cluster.coordinators());
       flights.assertExact();
     }
@@ -62,7 +62,7 @@ class AgentDiskIT {
 
   private FaultyCluster started(SmallDisk disk) throws Exception {
     FaultyCluster cluster = new FaultyCluster(root, 3, 2, 0);
-    cluster.place(STRUCK, disk.path().resolve("data"));
+    cluster.place(TARGET, disk.path().resolve("data"));
     cluster.startAll();
     return cluster;
   }

@@ -109,15 +109,15 @@ class DiskFaultsIT {
     }
   }
 
-  /** Strikes until it refuses: damage to what does not count, as padding, need not be seen. */
+  /** Damages files until the process refuses to start. Damaged padding may go unnoticed. */
   private static void assertRefused(
       FaultyCluster cluster, String victim, Damage.Target target, Damage damage, Random random)
       throws Exception {
-    String said = "";
+    String output = "";
     for (int tried = 0; tried < TRIES; tried++) {
       List<Path> files = target.files(cluster.directory(victim));
       Path file = files.get(random.nextInt(files.size()));
-      damage.strike(file, random);
+      damage.inject(file, random);
       int before = cluster.node(victim).log().size();
       cluster.start(victim);
       ChildProcess node = cluster.node(victim);
@@ -125,9 +125,9 @@ class DiskFaultsIT {
           FaultyCluster.BOUND,
           () -> !node.alive() || node.ready(),
           () -> victim + " ends or serves");
-      said = damage + " in " + file + ", seed " + SEED + ": " + cluster.node(victim).log();
+      output = damage + " in " + file + ", seed " + SEED + ": " + cluster.node(victim).log();
       if (!node.alive()) {
-        assertEquals(ExitCode.DATA_DAMAGED, node.awaitExitCode(FaultyCluster.BOUND), said);
+        assertEquals(ExitCode.DATA_DAMAGED, node.awaitExitCode(FaultyCluster.BOUND), output);
         List<String> lines = node.log().subList(before, node.log().size());
         String last = lines.get(lines.size() - 1);
         assertTrue(last.startsWith("the coordinator cannot start: "), last);
@@ -138,7 +138,7 @@ class DiskFaultsIT {
       cluster.awaitEqual(); // it had all that it should have
       node.kill();
     }
-    throw new AssertionError("none of " + TRIES + " damages was refused; the last: " + said);
+    throw new AssertionError("none of " + TRIES + " damages was refused; the last: " + output);
   }
 
   @Test
@@ -156,7 +156,7 @@ class DiskFaultsIT {
         assertFalse(files.isEmpty(), "there is local state");
         long droppedBefore = dropped(cluster, agent);
         for (Path file : files) {
-          damage.strike(file, random);
+          damage.inject(file, random);
         }
         cluster.start(agent);
         cluster.awaitServing(List.of(agent));

@@ -40,7 +40,7 @@ class NetworkFaultsIT {
       // From the agents too: what it knows of the rest of the world is nothing.
       List<String> all = new java.util.ArrayList<>(cluster.coordinators());
       all.addAll(cluster.agents());
-      strike(cluster, Partition.isolate(old, all), LinkState.CUT);
+      inject(cluster, Partition.isolate(old, all), LinkState.CUT);
 
       List<String> majority = others(cluster, old);
       String next = cluster.leader(majority);
@@ -70,32 +70,32 @@ class NetworkFaultsIT {
       flights.awaitProgress(all);
 
       String leader = cluster.leader();
-      strike(cluster, Partition.mute(leader, all), LinkState.CUT);
+      inject(cluster, Partition.mute(leader, all), LinkState.CUT);
       flights.awaitProgress(others(cluster, leader));
       cluster.network().heal();
 
       flights.awaitProgress(all);
       leader = cluster.leader();
-      strike(cluster, Partition.deaf(leader, all), LinkState.CUT);
+      inject(cluster, Partition.deaf(leader, all), LinkState.CUT);
       cluster.network().heal();
       flights.awaitProgress(all);
 
       String follower = others(cluster, cluster.leader()).get(0);
-      strike(cluster, Partition.isolate(follower, all), LinkState.CUT);
+      inject(cluster, Partition.isolate(follower, all), LinkState.CUT);
       flights.awaitProgress(others(cluster, follower));
       cluster.network().heal();
       flights.awaitProgress(all);
 
       leader = cluster.leader();
-      strike(cluster, Partition.bridge(others(cluster, leader).get(0), all), LinkState.CUT);
+      inject(cluster, Partition.bridge(others(cluster, leader).get(0), all), LinkState.CUT);
       flights.awaitProgress(all);
       cluster.network().heal();
 
-      strike(cluster, Partition.majorityRing(all), LinkState.CUT);
+      inject(cluster, Partition.majorityRing(all), LinkState.CUT);
       cluster.network().heal();
       flights.awaitProgress(all);
 
-      strike(cluster, Partition.halves(all), LinkState.CUT);
+      inject(cluster, Partition.halves(all), LinkState.CUT);
       flights.awaitProgress(all.subList(1, 3));
       cluster.network().heal();
       flights.assertUnharmed();
@@ -116,7 +116,7 @@ class NetworkFaultsIT {
               LinkState.late(Duration.ofMillis(40)),
               LinkState.lossy(3),
               LinkState.narrow(100_000))) {
-        strike(cluster, everywhere, bad);
+        inject(cluster, everywhere, bad);
         flights.awaitProgress(all);
         cluster.network().heal();
         flights.awaitProgress(all);
@@ -132,13 +132,13 @@ class NetworkFaultsIT {
   }
 
   /** Returns when each of the links has harmed something: heartbeats go over all that are used. */
-  private static void strike(FaultyCluster cluster, Set<Pair> pairs, LinkState state) {
+  private static void inject(FaultyCluster cluster, Set<Pair> pairs, LinkState state) {
     FaultNetwork network = cluster.network();
-    long before = network.harmed(pairs);
+    long before = network.affected(pairs);
     network.set(pairs, state);
     io.cairn.chaos.Await.until(
         FaultyCluster.BOUND,
-        () -> network.harmed(pairs) >= before + pairs.size(),
+        () -> network.affected(pairs) >= before + pairs.size(),
         () -> "the fault " + state + " between " + pairs + " is hit");
   }
 }

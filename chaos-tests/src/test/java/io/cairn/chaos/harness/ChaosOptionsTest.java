@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.chaos.nemesis.Blast;
+import io.cairn.chaos.cluster.Prerequisites;
+import io.cairn.chaos.nemesis.BlastRadius;
 import io.cairn.chaos.nemesis.Need;
 import io.cairn.chaos.nemesis.Nemeses;
-import io.cairn.chaos.scene.Lacks;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -46,47 +46,51 @@ class ChaosOptionsTest {
   @Test
   void theSuiteOfServersHasAllTheirFaultsAndTheirWorkload() {
     ChaosOptions servers = parse("--suite servers");
-    assertEquals(10, Lacks.faultsOf(Need.SERVERS).size());
-    assertTrue(servers.nemeses().containsAll(Lacks.faultsOf(Need.SERVERS)));
+    assertEquals(10, Prerequisites.faultsOf(Need.SERVERS).size());
+    assertTrue(servers.nemeses().containsAll(Prerequisites.faultsOf(Need.SERVERS)));
     assertEquals(List.of("kafka-windows"), servers.workloads());
     assertEquals(List.of("kafka-windows"), parse("--nemesis kafka-down").workloads());
-    assertEquals(Set.of(Need.SERVERS), parse("--workload kafka-windows").scene().needs());
+    assertEquals(Set.of(Need.SERVERS), parse("--workload kafka-windows").clusterPlan().needs());
     assertWrong("--nemesis kafka-down --workload bank", "faults of Kafka and PostgreSQL need the");
   }
 
   @Test
   void faultsTogetherMayHarmWhatEitherMay() {
-    assertEquals(Blast.AGENTS, Nemeses.all().named("kill-leader+kill-agent").blast());
-    assertEquals(Blast.STORE, Nemeses.all().named("kill-datanode+pause-leader").blast());
+    assertEquals(BlastRadius.AGENTS, Nemeses.all().named("kill-leader+kill-agent").blastRadius());
+    assertEquals(
+        BlastRadius.STORE, Nemeses.all().named("kill-datanode+pause-leader").blastRadius());
   }
 
   @Test
   void aSceneHasWhatItsFaultsNeedAndNothingElse() {
-    assertEquals(Set.of(), parse("--suite short").scene().needs());
-    assertEquals(Set.of(Need.NETWORK), parse("--nemesis kill-leader+delay@acks").scene().needs());
-    assertEquals(Set.of(Need.CLOCKS), parse("--nemesis clock-jump").scene().needs());
-    assertEquals(Set.of(Need.DISKS), parse("--nemesis disk-full,vote-bit-flip").scene().needs());
+    assertEquals(Set.of(), parse("--suite short").clusterPlan().needs());
+    assertEquals(
+        Set.of(Need.NETWORK), parse("--nemesis kill-leader+delay@acks").clusterPlan().needs());
+    assertEquals(Set.of(Need.CLOCKS), parse("--nemesis clock-jump").clusterPlan().needs());
+    assertEquals(
+        Set.of(Need.DISKS), parse("--nemesis disk-full,vote-bit-flip").clusterPlan().needs());
     Set<Need> possible = EnumSet.allOf(Need.class);
-    possible.removeIf(need -> new Lacks(false, true).reason(need).isPresent());
+    possible.removeIf(need -> new Prerequisites(false, true).reason(need).isPresent());
     possible.remove(Need.SERVERS);
-    assertEquals(possible, parse("--suite full").scene().needs());
-    assertEquals(Set.of(Need.NETWORK), parse("--suite full --backend containers").scene().needs());
-    assertEquals(5, parse("--coordinators 5").scene().coordinators());
+    assertEquals(possible, parse("--suite full").clusterPlan().needs());
+    assertEquals(
+        Set.of(Need.NETWORK), parse("--suite full --backend containers").clusterPlan().needs());
+    assertEquals(5, parse("--coordinators 5").clusterPlan().coordinators());
   }
 
   @Test
   void faultsOfAgentsLinksMayHarmMoreThanThoseOfCoordinators() {
     for (String name : List.of("isolate-leader", "one-way", "reset", "delay", "clock-strobe")) {
-      assertEquals(Blast.COORDINATORS, Nemeses.all().named(name).blast());
+      assertEquals(BlastRadius.COORDINATORS, Nemeses.all().named(name).blastRadius());
     }
     for (String name : List.of("vote-truncation", "disk-full", "disk-error", "power-cut")) {
-      assertEquals(Blast.COORDINATORS, Nemeses.all().named(name).blast());
+      assertEquals(BlastRadius.COORDINATORS, Nemeses.all().named(name).blastRadius());
     }
     for (String name : List.of("local-state-bit-flip", "agent-disk-full", "agent-disk-error")) {
-      assertEquals(Blast.AGENTS, Nemeses.all().named(name).blast());
+      assertEquals(BlastRadius.AGENTS, Nemeses.all().named(name).blastRadius());
     }
     for (String name : List.of("halves", "isolate-agent", "cut-agents")) {
-      assertEquals(Blast.AGENTS, Nemeses.all().named(name).blast());
+      assertEquals(BlastRadius.AGENTS, Nemeses.all().named(name).blastRadius());
     }
   }
 

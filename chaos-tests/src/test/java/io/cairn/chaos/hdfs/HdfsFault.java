@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * One fault: when so much of an upload is done, a server is killed or stopped, and when its time is
  * over, or the checkpoint, it is there again. Drawn from a seed.
  */
-final class HdfsFault implements StruckUploads.Blow {
+final class HdfsFault implements UploadsUnderFault.UploadFault {
   private final HdfsServers servers;
   private final Role role;
   private final boolean kill;
@@ -47,7 +47,7 @@ final class HdfsFault implements StruckUploads.Blow {
   }
 
   @Override
-  public void strike() throws Exception {
+  public void inject() throws Exception {
     if (!due.await(60, TimeUnit.SECONDS)) {
       return;
     }

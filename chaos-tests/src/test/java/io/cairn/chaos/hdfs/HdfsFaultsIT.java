@@ -48,7 +48,7 @@ class HdfsFaultsIT {
         BlobStore store = BlobStores.open(servers.uri().resolve("/cairn"), client);
         SegmentUploader uploader = new SegmentUploader(store, RETRYING)) {
       uploader.start();
-      new StruckUploads(dir, store, uploader)
+      new UploadsUnderFault(dir, store, uploader)
           .run(uploads, random, () -> HdfsFault.draw(random, servers), servers::awaitWritable);
     }
   }

@@ -72,7 +72,7 @@ final class HdfsPair implements AutoCloseable {
   }
 
   /** The directory of {@code hdfs-site.xml}, as Hadoop's clients have it. */
-  Path site() {
+  Path context() {
     return directory.resolve("site");
   }
 
@@ -154,13 +154,13 @@ final class HdfsPair implements AutoCloseable {
   }
 
   private void writeSite() throws IOException {
-    Configuration site = new Configuration(false);
+    Configuration context = new Configuration(false);
     for (Map.Entry<String, String> each : common) {
       if (each.getKey().contains(SERVICE) || each.getKey().equals("dfs.nameservices")) {
-        site.set(each.getKey(), each.getValue());
+        context.set(each.getKey(), each.getValue());
       }
     }
-    write(site, site().resolve("hdfs-site.xml"));
+    write(context, context().resolve("hdfs-site.xml"));
   }
 
   private static void write(Configuration conf, Path file) throws IOException {

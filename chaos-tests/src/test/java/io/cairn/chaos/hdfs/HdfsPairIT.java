@@ -29,7 +29,7 @@ class HdfsPairIT {
   @TempDir Path dir;
 
   /** The active NameNode dies at half of an upload, and the standby takes over. */
-  private static final class FailOver implements StruckUploads.Blow {
+  private static final class FailOver implements UploadsUnderFault.UploadFault {
     private final HdfsPair pair;
     private final CountDownLatch half = new CountDownLatch(1);
     private volatile boolean reached;
@@ -46,7 +46,7 @@ class HdfsPairIT {
     }
 
     @Override
-    public void strike() throws Exception {
+    public void inject() throws Exception {
       if (half.await(60, TimeUnit.SECONDS)) {
         pair.failOver();
         reached = true;
@@ -76,22 +76,22 @@ class HdfsPairIT {
                 URI.create(pair.uri() + "/cairn"),
                 Map.of(
                     BlobStores.HADOOP_CONF_DIR,
-                    pair.site().toString(),
+                    pair.context().toString(),
                     "dfs.replication",
                     "1",
                     "dfs.blocksize",
                     "1048576"));
         SegmentUploader uploader = new SegmentUploader(store, HdfsFaultsIT.RETRYING)) {
       uploader.start();
-      StruckUploads struck = new StruckUploads(dir, store, uploader);
+      UploadsUnderFault uploads = new UploadsUnderFault(dir, store, uploader);
       for (int round = 0; round < ROUNDS; round++) {
-        CheckpointId id = struck.checkpoint(random, new FailOver(pair));
+        CheckpointId id = uploads.checkpoint(random, new FailOver(pair));
         pair.restartStandby();
-        struck.restore(id);
+        uploads.restore(id);
       }
-      assertEquals(ROUNDS, struck.reached(), "each kill met an upload");
-      assertEquals(ROUNDS, struck.completed(), "each checkpoint outlived it");
-      struck.cleanUp();
+      assertEquals(ROUNDS, uploads.reached(), "each kill met an upload");
+      assertEquals(ROUNDS, uploads.completed(), "each checkpoint outlived it");
+      uploads.cleanUp();
     }
   }
 }

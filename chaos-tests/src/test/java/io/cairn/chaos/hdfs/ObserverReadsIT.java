@@ -46,7 +46,7 @@ class ObserverReadsIT {
         URI.create(pair.uri() + "/cairn"),
         Map.of(
             BlobStores.HADOOP_CONF_DIR,
-            pair.site().toString(),
+            pair.context().toString(),
             "dfs.replication",
             "1",
             "dfs.client.failover.proxy.provider.pair",

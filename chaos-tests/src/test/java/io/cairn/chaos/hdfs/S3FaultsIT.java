@@ -50,7 +50,7 @@ class S3FaultsIT {
   }
 
   /** Ends all connections when so much of an upload is done, and lets none in for a while. */
-  private static final class Cut implements StruckUploads.Blow {
+  private static final class Cut implements UploadsUnderFault.UploadFault {
     private final double share;
     private final long millis;
     private final CountDownLatch due = new CountDownLatch(1);
@@ -70,7 +70,7 @@ class S3FaultsIT {
     }
 
     @Override
-    public void strike() throws Exception {
+    public void inject() throws Exception {
       if (due.await(60, TimeUnit.SECONDS)) {
         server.cut();
         reached = true;
@@ -113,7 +113,7 @@ class S3FaultsIT {
     try (BlobStore store = open("/uploads-" + uploads);
         SegmentUploader uploader = new SegmentUploader(store, HdfsFaultsIT.RETRYING)) {
       uploader.start();
-      new StruckUploads(dir.resolve("uploads-" + uploads), store, uploader)
+      new UploadsUnderFault(dir.resolve("uploads-" + uploads), store, uploader)
           .run(uploads, random, () -> new Cut(random), () -> {});
     }
   }

@@ -9,6 +9,7 @@ class NemesesTest {
   @Test
   void aFaultOfSomebodyElseIsFoundByItsNameAndGoesWithOurs() {
     assertInstanceOf(PauseFollower.class, Nemeses.all().named("pause-follower"));
-    assertEquals(Blast.AGENTS, Nemeses.all().named("pause-follower+kill-agent").blast());
+    assertEquals(
+        BlastRadius.AGENTS, Nemeses.all().named("pause-follower+kill-agent").blastRadius());
   }
 }

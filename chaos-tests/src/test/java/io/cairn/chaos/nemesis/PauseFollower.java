@@ -12,16 +12,16 @@ public final class PauseFollower implements Nemesis {
   }
 
   @Override
-  public Blast blast() {
-    return Blast.COORDINATORS;
+  public BlastRadius blastRadius() {
+    return BlastRadius.COORDINATORS;
   }
 
   @Override
-  public Wound strike(Scene scene, Random random) throws Exception {
-    List<String> followers = new ArrayList<>(scene.coordinators());
-    followers.remove(scene.leader());
+  public Fault inject(Cluster cluster, Random random) throws Exception {
+    List<String> followers = new ArrayList<>(cluster.coordinators());
+    followers.remove(cluster.leader());
     String victim = followers.get(random.nextInt(followers.size()));
-    scene.pause(victim);
-    return new SeenWound(victim + " stands still", true, () -> scene.resume(victim));
+    cluster.pause(victim);
+    return new InjectedFault(victim + " stands still", true, () -> cluster.resume(victim));
   }
 }

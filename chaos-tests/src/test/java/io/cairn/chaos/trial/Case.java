@@ -41,7 +41,7 @@ record Case(String name, Job job, Map<String, String> arguments, String ignored)
 
   /** Those of {@link HonestJob}. */
   static List<Case> shapes() {
-    return Arrays.stream(HonestJob.Shape.values())
+    return Arrays.stream(HonestJob.PartitionShape.values())
         .map(
             shape ->
                 new Case(shape.name(), new HonestJob(), Map.of("shape", shape.name()), NOTHING))

@@ -29,11 +29,11 @@ import picocli.CommandLine;
 class ChaosCommandIT {
   @TempDir Path directory;
 
-  private final StringWriter said = new StringWriter();
+  private final StringWriter output = new StringWriter();
 
   private int chaos(Class<? extends Job> job, String... more) throws Exception {
     CommandLine line = CairnMain.commandLine();
-    line.setOut(new PrintWriter(said, true));
+    line.setOut(new PrintWriter(output, true));
     List<String> words = new ArrayList<>(List.of("chaos"));
     words.add(JobJar.of(job, directory).toString());
     words.addAll(List.of("--class", job.getName()));
@@ -43,14 +43,14 @@ class ChaosCommandIT {
 
   @Test
   @Tag("full")
-  void anHonestJobIsExactOnAClusterThatIsStruck() throws Exception {
+  void anHonestJobIsExactOnAClusterUnderFaults() throws Exception {
     Path words = directory.resolve("words & <b>");
     Files.write(words, Collections.nCopies(2_000, "to be or not to be that is the question"));
     Path page = directory.resolve("page.html");
     int code = chaos(WordCount.class, "--set=input=" + words, "--minutes=0.5", "--report=" + page);
-    assertEquals(0, code, said::toString);
-    assertTrue(said.toString().strip().endsWith("VERDICT: exact"), said::toString);
-    assertTrue(said.toString().contains("run 2 on the cluster"), said::toString);
+    assertEquals(0, code, output::toString);
+    assertTrue(output.toString().strip().endsWith("VERDICT: exact"), output::toString);
+    assertTrue(output.toString().contains("run 2 on the cluster"), output::toString);
     assertTrue(Files.readString(page).contains("none is missing, none is there twice"));
   }
 
@@ -73,11 +73,11 @@ class ChaosCommandIT {
 
   @Test
   void whoeverDrawsRandomNumbersIsNamed() throws Exception {
-    assertEquals(1, chaos(Lottery.class), said::toString);
+    assertEquals(1, chaos(Lottery.class), output::toString);
     assertTrue(
-        said.toString().contains("operator 'draw' does not say the same of the same records"),
-        said::toString);
-    said.getBuffer().setLength(0);
-    assertEquals(0, chaos(Lottery.class, "--ignore=wins .*", "--minutes=0"), said::toString);
+        output.toString().contains("operator 'draw' does not say the same of the same records"),
+        output::toString);
+    output.getBuffer().setLength(0);
+    assertEquals(0, chaos(Lottery.class, "--ignore=wins .*", "--minutes=0"), output::toString);
   }
 }

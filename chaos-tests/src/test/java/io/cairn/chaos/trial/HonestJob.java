@@ -41,7 +41,7 @@ public final class HonestJob implements Job {
   }
 
   /** Each begins with numbers and ends with lines. */
-  enum Shape {
+  enum PartitionShape {
     NOTHING_BUT_A_SINK {
       @Override
       Stream<String> of(JobBuilder job) {
@@ -234,7 +234,7 @@ public final class HonestJob implements Job {
 
   @Override
   public void define(JobBuilder job, JobArguments arguments) {
-    Shape.valueOf(arguments.text("shape"))
+    PartitionShape.valueOf(arguments.text("shape"))
         .of(job)
         .sink(
             "lines",

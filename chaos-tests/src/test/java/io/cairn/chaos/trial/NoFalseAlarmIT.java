@@ -37,26 +37,28 @@ class NoFalseAlarmIT {
   /** Ten seeds, and two minutes in a cluster, for each; {@code -Dcairn.jobs=REGEX} chooses some. */
   @TestFactory
   @Tag("full")
-  Stream<DynamicTest> allAreExactInAClusterThatIsStruck() throws IOException {
+  Stream<DynamicTest> allAreExactInAClusterUnderFaults() throws IOException {
     Stream<Case> all = Stream.concat(Case.examples(directory).stream(), Case.shapes().stream());
     String chosen = System.getProperty("cairn.jobs", ".*");
     return DynamicTest.stream(
-        all.filter(one -> one.name().matches(chosen)), Case::name, this::strike);
+        all.filter(one -> one.name().matches(chosen)), Case::name, this::inject);
   }
 
-  private void strike(Case one) throws IOException {
+  private void inject(Case one) throws IOException {
     Class<?> job = one.job().getClass();
     List<String> words = new ArrayList<>(List.of("chaos", JobJar.of(job, directory).toString()));
     words.addAll(List.of("--class=" + job.getName(), "--ignore=" + one.ignored(), "--minutes=2"));
     words.add("--seed=" + one.name().hashCode());
     words.add("--report=target/trial-" + one.name() + ".html");
     one.arguments().forEach((name, value) -> words.add("--set=" + name + "=" + value));
-    StringWriter said = new StringWriter();
+    StringWriter output = new StringWriter();
 
     int code =
-        CairnMain.commandLine().setOut(new PrintWriter(said)).execute(words.toArray(String[]::new));
+        CairnMain.commandLine()
+            .setOut(new PrintWriter(output))
+            .execute(words.toArray(String[]::new));
 
-    System.out.println(one.name() + ": " + said);
-    assertEquals(0, code, said::toString);
+    System.out.println(one.name() + ": " + output);
+    assertEquals(0, code, output::toString);
   }
 }

@@ -25,12 +25,12 @@ class WorkloadCheckersTest {
 
   @Test
   void moneyThatIsLostOrMadeIsFound() {
-    BankBooks.Sum give = new BankBooks.Sum(2, 2 * Bank.INITIAL - 30);
-    assertTrue(BankBooks.problem(give, new BankBooks.Sum(1, 30)).isEmpty());
+    BankAudit.Sum give = new BankAudit.Sum(2, 2 * Bank.INITIAL - 30);
+    assertTrue(BankAudit.problem(give, new BankAudit.Sum(1, 30)).isEmpty());
     assertEquals(
         "the accounts hold 499990 together, not 500000",
-        BankBooks.problem(give, new BankBooks.Sum(1, 20)).orElseThrow());
-    assertTrue(BankBooks.problem(give, new BankBooks.Sum(2, 60)).isPresent());
+        BankAudit.problem(give, new BankAudit.Sum(1, 20)).orElseThrow());
+    assertTrue(BankAudit.problem(give, new BankAudit.Sum(2, 60)).isPresent());
   }
 
   @Test
@@ -39,15 +39,15 @@ class WorkloadCheckersTest {
     for (long number = 0; number < 10; number++) {
       receipts.put(number, Bank.Transfer.of(number).receipt());
     }
-    assertEquals(List.of(), BankLoad.wrongReceipts(receipts));
+    assertEquals(List.of(), BankWorkload.wrongReceipts(receipts));
 
     Map<Long, String> missing = new TreeMap<>(receipts);
     missing.remove(4L);
-    assertEquals(List.of("transfer 4 has no receipt, 6 has"), BankLoad.wrongReceipts(missing));
+    assertEquals(List.of("transfer 4 has no receipt, 6 has"), BankWorkload.wrongReceipts(missing));
 
     Map<Long, String> forged = new TreeMap<>(receipts);
     forged.put(4L, "4 1 2 1000000");
-    assertEquals(1, BankLoad.wrongReceipts(forged).size());
+    assertEquals(1, BankWorkload.wrongReceipts(forged).size());
   }
 
   @Test
@@ -86,7 +86,7 @@ class WorkloadCheckersTest {
   }
 
   @Test
-  void recordsOfOneSourceThatOvertakeEachOtherAreFound() throws Exception {
+  void recordsOfOneSourceThatAreOutOfOrderAreFound() throws Exception {
     long first = 0;
     long second = RecordLedger.PARALLELISM;
     while (RecordLedger.key(second) != RecordLedger.key(first)) {

@@ -13,7 +13,7 @@ public enum Damage {
   /** Inverts one bit. */
   BIT_FLIP {
     @Override
-    void strike(RandomAccessFile file, Random random) throws IOException {
+    void inject(RandomAccessFile file, Random random) throws IOException {
       long at = (long) (random.nextDouble() * file.length());
       file.seek(at);
       int old = file.read();
@@ -25,7 +25,7 @@ public enum Damage {
   /** Cuts off at least the last third of the file. */
   TRUNCATION {
     @Override
-    void strike(RandomAccessFile file, Random random) throws IOException {
+    void inject(RandomAccessFile file, Random random) throws IOException {
       file.setLength((long) (random.nextDouble() * file.length() * 2 / 3));
     }
   };
@@ -60,12 +60,12 @@ public enum Damage {
     }
   }
 
-  abstract void strike(RandomAccessFile file, Random random) throws IOException;
+  abstract void inject(RandomAccessFile file, Random random) throws IOException;
 
   /** Damages this file. */
-  public void strike(Path file, Random random) throws IOException {
+  public void inject(Path file, Random random) throws IOException {
     try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
-      strike(open, random);
+      inject(open, random);
     }
   }
 }

@@ -83,7 +83,7 @@ public final class FaultNetwork implements AutoCloseable {
         Socket client = listening.accept();
         // Identify the client right after accepting. A client that has already closed its socket
         // cannot be identified, which does no harm.
-        String from = whose(client);
+        String from = ownerOf(client);
         Link there = link(from, to);
         Link back = link(to, from);
         Connection[] self = {null};
@@ -110,7 +110,7 @@ public final class FaultNetwork implements AutoCloseable {
     }
   }
 
-  private String whose(Socket client) throws IOException {
+  private String ownerOf(Socket client) throws IOException {
     InetSocketAddress remote = (InetSocketAddress) client.getRemoteSocketAddress();
     if (remote == null) {
       return OUTSIDE;
@@ -140,7 +140,7 @@ public final class FaultNetwork implements AutoCloseable {
 
   /** Makes all links healthy. The data that they have held back is then delivered. */
   public void heal() {
-    links.values().forEach(link -> link.set(LinkState.WHOLE));
+    links.values().forEach(link -> link.set(LinkState.HEALTHY));
   }
 
   /** Resets every connection of these pairs on both sides, and returns how many there were. */
@@ -159,8 +159,8 @@ public final class FaultNetwork implements AutoCloseable {
    * Returns how many chunks and connection attempts these links have held back, delayed, lost or
    * throttled so far.
    */
-  public long harmed(Set<Pair> pairs) {
-    return pairs.stream().mapToLong(pair -> link(pair.from(), pair.to()).harmed()).sum();
+  public long affected(Set<Pair> pairs) {
+    return pairs.stream().mapToLong(pair -> link(pair.from(), pair.to()).affected()).sum();
   }
 
   /** Returns how many connections the pair's first process has open to the second. */

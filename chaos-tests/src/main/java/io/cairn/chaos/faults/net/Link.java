@@ -17,8 +17,8 @@ public final class Link {
 
   private final Random random;
   private final AtomicLong passed = new AtomicLong();
-  private final AtomicLong harmed = new AtomicLong();
-  private LinkState state = LinkState.WHOLE;
+  private final AtomicLong affected = new AtomicLong();
+  private LinkState state = LinkState.HEALTHY;
 
   Link(long seed) {
     this.random = new Random(seed);
@@ -30,8 +30,8 @@ public final class Link {
   }
 
   /** Returns how many chunks and connection attempts were held back, delayed, lost or throttled. */
-  public long harmed() {
-    return harmed.get();
+  public long affected() {
+    return affected.get();
   }
 
   synchronized void set(LinkState next) {
@@ -54,7 +54,7 @@ public final class Link {
       again *= 2;
     }
     if (late > 0) {
-      harmed.incrementAndGet();
+      affected.incrementAndGet();
     }
     return now + late;
   }
@@ -65,7 +65,7 @@ public final class Link {
     for (long left = due - System.nanoTime(); !state.open() || left > 0; ) {
       if (!state.open() && !held) {
         held = true;
-        harmed.incrementAndGet();
+        affected.incrementAndGet();
       }
       if (state.open()) {
         wait(left / 1_000_000, (int) (left % 1_000_000));
@@ -81,7 +81,7 @@ public final class Link {
     passed.addAndGet(bytes);
     long perSecond = state().bytesPerSecond();
     if (perSecond > 0) {
-      harmed.incrementAndGet();
+      affected.incrementAndGet();
       long end = System.nanoTime() + (long) (bytes * 1e9 / perSecond);
       synchronized (this) {
         // Stop waiting when the bandwidth changes, for example because the link was healed.

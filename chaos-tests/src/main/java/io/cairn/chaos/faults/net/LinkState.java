@@ -14,7 +14,7 @@ import java.time.Duration;
  */
 public record LinkState(boolean open, Duration delay, double loss, long bytesPerSecond) {
   /** A link that forwards all data without delay. */
-  public static final LinkState WHOLE = new LinkState(true, Duration.ZERO, 0, 0);
+  public static final LinkState HEALTHY = new LinkState(true, Duration.ZERO, 0, 0);
 
   /** A link that holds back all data. */
   public static final LinkState CUT = new LinkState(false, Duration.ZERO, 0, 0);

@@ -14,8 +14,8 @@ import java.util.concurrent.BlockingQueue;
  * window.
  */
 final class Pump {
-  private static final int PIECE_BYTES = 16 * 1024;
-  private static final int PIECES_ON_THE_WAY = 64;
+  private static final int CHUNK_BYTES = 16 * 1024;
+  private static final int MAX_QUEUED_CHUNKS = 64;
 
   private enum Kind {
     BYTES,
@@ -23,13 +23,13 @@ final class Pump {
     RESET
   }
 
-  private record Piece(Kind kind, ByteBuffer bytes, long due) {}
+  private record Chunk(Kind kind, ByteBuffer bytes, long due) {}
 
   private final Connection connection;
   private final Socket from;
   private final Socket to;
   private final Link link;
-  private final BlockingQueue<Piece> onTheWay = new ArrayBlockingQueue<>(PIECES_ON_THE_WAY);
+  private final BlockingQueue<Chunk> queue = new ArrayBlockingQueue<>(MAX_QUEUED_CHUNKS);
 
   Pump(Connection connection, Socket from, Socket to, Link link) {
     this.connection = connection;
@@ -39,7 +39,7 @@ final class Pump {
   }
 
   void take() throws InterruptedException {
-    byte[] buffer = new byte[PIECE_BYTES];
+    byte[] buffer = new byte[CHUNK_BYTES];
     try {
       for (int n = from.getInputStream().read(buffer); n >= 0; ) {
         put(Kind.BYTES, Arrays.copyOf(buffer, n));
@@ -52,18 +52,18 @@ final class Pump {
   }
 
   private void put(Kind kind, byte... bytes) throws InterruptedException {
-    onTheWay.put(new Piece(kind, ByteBuffer.wrap(bytes), link.arrival(System.nanoTime())));
+    queue.put(new Chunk(kind, ByteBuffer.wrap(bytes), link.arrival(System.nanoTime())));
   }
 
   void deliver() throws InterruptedException {
     try {
       while (true) {
-        Piece piece = onTheWay.take();
-        link.awaitOpen(piece.due());
-        switch (piece.kind()) {
+        Chunk chunk = queue.take();
+        link.awaitOpen(chunk.due());
+        switch (chunk.kind()) {
           case BYTES -> {
-            link.carry(piece.bytes().remaining());
-            to.getOutputStream().write(piece.bytes().array());
+            link.carry(chunk.bytes().remaining());
+            to.getOutputStream().write(chunk.bytes().array());
           }
           case END -> {
             to.shutdownOutput();

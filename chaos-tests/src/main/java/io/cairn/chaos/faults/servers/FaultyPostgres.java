@@ -100,7 +100,7 @@ public final class FaultyPostgres implements FaultyServer {
   public void setThrottled(boolean throttled) {
     network.set(
         Servers.linksOf(this),
-        throttled ? LinkState.narrow(THROTTLED_BYTES_PER_SECOND) : LinkState.WHOLE);
+        throttled ? LinkState.narrow(THROTTLED_BYTES_PER_SECOND) : LinkState.HEALTHY);
   }
 
   @Override

@@ -74,10 +74,10 @@ class DiskTest {
   void aBitFlipsAndTheRestStays() throws Exception {
     Path file = root.resolve("file");
     Files.write(file, BLOCK);
-    Damage.BIT_FLIP.strike(file, new Random(3));
+    Damage.BIT_FLIP.inject(file, new Random(3));
     int bits = 0;
-    for (byte octet : Files.readAllBytes(file)) {
-      bits += Integer.bitCount(octet & 0xff);
+    for (byte value : Files.readAllBytes(file)) {
+      bits += Integer.bitCount(value & 0xff);
     }
     assertEquals(1, bits);
     assertEquals(BLOCK.length, Files.size(file));
@@ -87,7 +87,7 @@ class DiskTest {
   void theEndIsCutOff() throws Exception {
     Path file = root.resolve("file");
     Files.write(file, BLOCK);
-    Damage.TRUNCATION.strike(file, new Random(3));
+    Damage.TRUNCATION.inject(file, new Random(3));
     assertTrue(Files.size(file) < BLOCK.length * 2 / 3);
   }
 

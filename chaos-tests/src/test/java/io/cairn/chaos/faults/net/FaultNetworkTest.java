@@ -77,7 +77,7 @@ class FaultNetworkTest {
     assertEquals(1, hear(served, BOUND));
     say(served, 2);
     assertEquals(2, hear(client, BOUND));
-    assertEquals(0, network.link("me", "server").harmed());
+    assertEquals(0, network.link("me", "server").affected());
     assertEquals(1, network.link("me", "server").passedBytes());
     client.shutdownOutput();
     assertEquals(-1, hear(served, BOUND));
@@ -92,8 +92,9 @@ class FaultNetworkTest {
     assertSilent(served);
     say(served, 2);
     assertEquals(2, hear(client, BOUND));
-    Await.until(BOUND, () -> network.link("me", "server").harmed() == 1, () -> "it is held up");
-    assertEquals(0, network.link("server", "me").harmed());
+    Await.until(
+        BOUND, () -> network.link("me", "server").affected() == 1, () -> "the data is held back");
+    assertEquals(0, network.link("server", "me").affected());
     network.heal();
     assertEquals(1, hear(served, BOUND));
   }
@@ -139,7 +140,7 @@ class FaultNetworkTest {
     client.getOutputStream().write(new byte[3_000]);
     assertEquals(3_000, served.getInputStream().readNBytes(3_000).length);
     assertTrue(System.nanoTime() - before >= 300_000_000L, "slow");
-    assertEquals(3, network.link("me", "server").harmed());
+    assertEquals(3, network.link("me", "server").affected());
   }
 
   @Test

@@ -14,13 +14,13 @@ class PartitionTest {
   private static final List<String> FIVE = List.of("c1", "c2", "c3", "c4", "c5");
 
   private static Set<String> hears(String who, List<String> all, Set<Pair> cut) {
-    Set<String> heard = new HashSet<>();
+    Set<String> received = new HashSet<>();
     for (String from : all) {
       if (from.equals(who) || !cut.contains(new Pair(from, who))) {
-        heard.add(from);
+        received.add(from);
       }
     }
-    return heard;
+    return received;
   }
 
   @Test
@@ -52,9 +52,9 @@ class PartitionTest {
       Set<Pair> cut = Partition.majorityRing(all);
       Set<Set<String>> majorities = new HashSet<>();
       for (String who : all) {
-        Set<String> heard = hears(who, all, cut);
-        assertEquals(all.size() / 2 + 1, heard.size());
-        majorities.add(heard);
+        Set<String> received = hears(who, all, cut);
+        assertEquals(all.size() / 2 + 1, received.size());
+        majorities.add(received);
       }
       assertEquals(all.size(), majorities.size());
     }

@@ -1,0 +1,77 @@
+package io.cairn.benchmarks.coordinator;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.benchmarks.report.BenchReport;
+import io.cairn.benchmarks.report.Target;
+import io.cairn.cli.admin.AdminClient;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Measures the time from killing the leader with SIGKILL until the next write is committed.
+ *
+ * <p>The write changes a job's settings. It is sent right after the kill by the same client that
+ * the {@code cairn} command uses, and a coordinator holds it until there is a new leader. The
+ * cluster has agents and a running job, which takes some checkpoints before each kill.
+ */
+final class FailoverBenchmark {
+  private static final int CHECKPOINTS_BEFORE = 20;
+
+  private final Coordinators cluster;
+  private final AdminClient client;
+  private final long job;
+  private long value = 60_000;
+
+  private FailoverBenchmark(Coordinators cluster, long job) {
+    this.cluster = cluster;
+    this.client = cluster.client();
+    this.job = job;
+  }
+
+  static void measure(BenchPlan plan, BenchReport report)
+      throws IOException, InterruptedException, TimeoutException {
+    try (Coordinators cluster = plan.cluster("failover");
+        Fleet fleet = Fleet.connect(cluster)) {
+      long job = fleet.job("steady", 100);
+      FailoverBenchmark benchmark = new FailoverBenchmark(cluster, job);
+      List<Double> millis = new ArrayList<>();
+      for (int i = 0; i < plan.failovers(); i++) {
+        for (int k = 0; k < CHECKPOINTS_BEFORE; k++) {
+          fleet.checkpoint(job);
+        }
+        IdleMachine.await();
+        millis.add(benchmark.once());
+        fleet.watch().awaitConnected(Fleet.AGENTS, 30_000);
+      }
+      Numbers numbers = new Numbers(millis);
+      report.figure("failoverP50Ms", numbers.percentile(50), Target.atMost(200));
+      report.figure("failoverMaxMs", numbers.max(), Target.atMost(500));
+      report.setting("failovers", plan.failovers());
+      report.detail("failoverMs", numbers.summary());
+      report.detail("eachFailoverMs", millis);
+    }
+  }
+
+  private double once() throws IOException, InterruptedException {
+    int leader = cluster.leader().index();
+    write();
+    long killed = System.nanoTime();
+    cluster.kill(leader);
+    write();
+    double millis = (System.nanoTime() - killed) / 1e6;
+    cluster.restart(leader);
+    return millis;
+  }
+
+  /** Changes a setting and waits until the change is committed. */
+  private void write() throws InterruptedException {
+    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");
+    body.putObject("settings").put("timeoutMillis", value++);
+    var unused = client.post("jobs/" + job + "/settings", body);
+  }
+}

@@ -1,0 +1,131 @@
+package io.cairn.benchmarks.coordinator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.benchmarks.report.BenchReport;
+import io.cairn.benchmarks.report.Target;
+import io.cairn.cli.admin.AdminClient;
+import io.cairn.cli.admin.AdminException;
+import io.cairn.process.launch.ChildProcess;
+import io.cairn.process.launch.Launch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Measures how a cluster starts and runs on an overloaded machine. The benchmark runs {@code cairn
+ * dev} while fifty busy loops use the processors. Each loop runs in its own process session, so the
+ * kernel gives it as much processor time as a coordinator. If etcd is installed, it runs at the
+ * same time for comparison.
+ */
+final class OverloadBenchmark {
+  private static final int BUSY = 50;
+  private static final Duration START_BOUND = Duration.ofMinutes(10);
+  private static final Duration WATCHED = Duration.ofMinutes(5);
+  private static final long INTERVAL_MILLIS = 10_000;
+
+  /** The states that a completed checkpoint can have. */
+  private static final Set<String> KEPT = Set.of("COMPLETED", "SUBSUMED", "DISCARDED");
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private OverloadBenchmark() {}
+
+  static void measure(BenchPlan plan, BenchReport report)
+      throws IOException, InterruptedException, TimeoutException {
+    Path directory = Files.createDirectories(plan.directory().resolve("pressure"));
+    List<ChildProcess> all = new ArrayList<>();
+    try (EtcdCluster etcd = EtcdCluster.in(directory)) {
+      String bound = String.valueOf(START_BOUND.plus(WATCHED).plusMinutes(1).toSeconds());
+      for (int i = 0; i < BUSY; i++) {
+        all.add(start(directory, "timeout", bound, "sh", "-c", "while :; do :; done"));
+      }
+      etcd.start();
+      measure(directory, all, report);
+      etcd.report(report);
+    } finally {
+      all.forEach(ChildProcess::terminate);
+      for (ChildProcess process : all) {
+        process.stop(Duration.ofMinutes(1));
+      }
+    }
+  }
+
+  private static void measure(Path directory, List<ChildProcess> all, BenchReport report)
+      throws IOException, InterruptedException, TimeoutException {
+    Path card = directory.resolve("cluster.json");
+    String cairn = Path.of(System.getProperty("cairn.home"), "bin", "cairn").toString();
+    long begun = System.nanoTime();
+    ChildProcess dev = start(directory, cairn, "dev", "--store", "file", "--file", card.toString());
+    all.add(0, dev);
+    await(begun, () -> Files.exists(card) || !dev.alive(), "a cluster");
+    if (!dev.alive()) {
+      throw new IOException("cairn dev has ended; see " + directory.resolve("output"));
+    }
+    String addresses = JSON.readTree(card.toFile()).path("env").path("CAIRN_COORDINATORS").asText();
+    AdminClient client = AdminClient.parse(addresses).within(Duration.ofSeconds(30));
+    await(begun, () -> get(client, "jobs/1").path("state").asText().equals("RUNNING"), "a job");
+    report.figure("busyUntilRunningS", (System.nanoTime() - begun) / 1e9, Target.atMost(240));
+
+    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");
+    body.putObject("settings").put("intervalMillis", INTERVAL_MILLIS);
+    var unused = client.post("jobs/1/settings", body);
+    long leaders = get(client, "leaders").path("changes").asLong();
+    long since = System.currentTimeMillis();
+    TimeUnit.MILLISECONDS.sleep(WATCHED.toMillis());
+
+    long changes = get(client, "leaders").path("changes").asLong() - leaders;
+    report.figure("busyLeaderChanges", (double) changes, Target.atMost(2));
+    long completed = 0;
+    List<Long> millis = new ArrayList<>();
+    for (JsonNode each : get(client, "jobs/1/checkpoints?limit=1000").path("checkpoints")) {
+      boolean done =
+          KEPT.contains(each.path("state").asText()) && each.path("reason").asText().isEmpty();
+      if (done && each.path("requestedAt").asLong() >= since) {
+        completed++;
+        millis.add(each.path("durationMillis").asLong());
+      }
+    }
+    long due = WATCHED.toMillis() / INTERVAL_MILLIS;
+    report.figure("busyCheckpointsOfDue", (double) completed / due, Target.atLeast(0.9));
+    report.detail("busyCheckpointMs", millis);
+  }
+
+  private static JsonNode get(AdminClient client, String path) throws InterruptedException {
+    try {
+      return client.get(path + (path.contains("?") ? "&" : "?") + "consistency=stale");
+    } catch (AdminException busy) { // The machine is overloaded, so treat this as an empty answer.
+      return JsonNodeFactory.instance.objectNode();
+    }
+  }
+
+  private interface Condition {
+    boolean holds() throws InterruptedException;
+  }
+
+  private static void await(long begun, Condition condition, String what)
+      throws InterruptedException, TimeoutException {
+    while (!condition.holds()) {
+      if (System.nanoTime() - begun > START_BOUND.toNanos()) {
+        throw new TimeoutException("there is not " + what + " after " + START_BOUND);
+      }
+      TimeUnit.MILLISECONDS.sleep(500);
+    }
+  }
+
+  /** Starts a command in its own process session. */
+  static ChildProcess start(Path directory, String... command) throws IOException {
+    String name = String.valueOf(Path.of(command[0]).getFileName());
+    return Launch.of(command).inOwnSession().startUnread(name, directory.resolve("output"));
+  }
+}

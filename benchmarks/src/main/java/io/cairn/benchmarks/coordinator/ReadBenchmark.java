@@ -1,0 +1,126 @@
+package io.cairn.benchmarks.coordinator;
+
+import io.cairn.benchmarks.report.BenchReport;
+import io.cairn.benchmarks.report.Target;
+import io.cairn.cli.admin.AdminClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Measures how much reads of the admin API slow down checkpoints. A job of 1,000 tasks takes two
+ * checkpoints per second, alternately with and without a read load on each replica. The benchmark
+ * also measures how long it takes to read the details of a checkpoint of 10,000 tasks.
+ */
+final class ReadBenchmark {
+  private static final int TASKS = 1_000;
+  private static final int MANY_TASKS = 10_000;
+  private static final int DETAILS = 30;
+  private static final long MIN_PAUSE_MILLIS = 375;
+  private static final long MAX_PAUSE_MILLIS = 625;
+  private static final Duration TURN = Duration.ofSeconds(5);
+
+  /**
+   * Randomizes the pauses between checkpoints. Replicas answer readers in batches, 50 and 250 ms
+   * apart. With a fixed pause, each checkpoint would start at the same point of that cycle.
+   */
+  private static final Random PAUSES = new Random(54);
+
+  private ReadBenchmark() {}
+
+  static void measure(BenchPlan plan, BenchReport report)
+      throws IOException, InterruptedException, TimeoutException {
+    try (Coordinators cluster = plan.cluster("reads");
+        Fleet fleet = Fleet.connect(cluster)) {
+      long job = fleet.job("tasks-" + TASKS, TASKS);
+      try (ReadLoad reads = reads(cluster, fleet, job)) {
+        // Raise the rate gradually, because requests would pile up before the JIT compiler has run.
+        // A replica must answer thousands of requests of each kind until that code is fully
+        // compiled.
+        Duration half = plan.warmup().dividedBy(2);
+        for (int rate = 1; rate <= ReadLoad.FULL; rate++) {
+          reads.go(rate);
+          turn(fleet, job, half.dividedBy(ReadLoad.FULL), new ArrayList<>());
+        }
+        turn(fleet, job, half, new ArrayList<>());
+      }
+      try (ReadLoad reads = reads(cluster, fleet, job)) {
+        compare(plan, report, fleet, job, reads);
+      }
+      fleet.cancel(job);
+      details(report, fleet, cluster.client());
+    }
+  }
+
+  /**
+   * Creates a load that reads everything about the job. It reads the details of the newest
+   * checkpoint, because older ones drop out of the history.
+   */
+  private static ReadLoad reads(Coordinators cluster, Fleet fleet, long job)
+      throws InterruptedException, TimeoutException {
+    fleet.checkpoint(job);
+    String of = "jobs/" + job;
+    String all = of + "/checkpoints";
+    long newest =
+        cluster.client().get(all + "?limit=1").path("checkpoints").path(0).path("id").asLong();
+    return new ReadLoad(
+        cluster, List.of("cluster", "jobs", of, all, all + "/" + newest, "members"));
+  }
+
+  private static void compare(
+      BenchPlan plan, BenchReport report, Fleet fleet, long job, ReadLoad reads)
+      throws InterruptedException, TimeoutException {
+    List<Double> without = new ArrayList<>();
+    List<Double> with = new ArrayList<>();
+    for (long left = plan.measure().toNanos(); left > 0; left -= TURN.toNanos()) {
+      reads.go(0);
+      turn(fleet, job, TURN, without);
+      reads.go(ReadLoad.FULL);
+      turn(fleet, job, TURN, with);
+    }
+    reads.go(0);
+    Numbers unloaded = new Numbers(without);
+    Numbers read = new Numbers(with);
+    report.figure(
+        "checkpointWithReadsOverWithout",
+        read.percentile(50) / unloaded.percentile(50),
+        Target.atMost(1.2));
+    report.detail("checkpointWithoutReadsMs", unloaded.summary());
+    report.detail("checkpointWithReadsMs", read.summary());
+    report.detail("reads", reads.summary());
+  }
+
+  private static void turn(Fleet fleet, long job, Duration turn, List<Double> millis)
+      throws InterruptedException, TimeoutException {
+    long end = System.nanoTime() + turn.toNanos();
+    for (long next = afterPause(System.nanoTime()); next < end; next = afterPause(next)) {
+      TimeUnit.NANOSECONDS.sleep(next - System.nanoTime());
+      millis.add(fleet.checkpoint(job) / 1e6);
+    }
+  }
+
+  private static long afterPause(long nanos) {
+    return nanos
+        + TimeUnit.MILLISECONDS.toNanos(PAUSES.nextLong(MIN_PAUSE_MILLIS, MAX_PAUSE_MILLIS));
+  }
+
+  private static void details(BenchReport report, Fleet fleet, AdminClient client)
+      throws InterruptedException, TimeoutException {
+    long job = fleet.job("tasks-" + MANY_TASKS, MANY_TASKS);
+    fleet.checkpoint(job);
+    List<Double> millis = new ArrayList<>();
+    for (int i = 0; i < DETAILS; i++) {
+      long begun = System.nanoTime();
+      client.get("jobs/" + job + "/checkpoints/1");
+      millis.add((System.nanoTime() - begun) / 1e6);
+    }
+    Numbers numbers = new Numbers(millis);
+    report.figure("detail10000TasksP50Ms", numbers.percentile(50), Target.atMost(200));
+    report.detail("detail10000TasksMs", numbers.summary());
+    fleet.cancel(job);
+  }
+}

@@ -1,0 +1,150 @@
+package io.cairn.chaos.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks that a running job has a critical alarm when it has completed no checkpoint for longer
+ * than the manual allows.
+ *
+ * <p>The checker times the API's answers with its own clock. It shares no code with the rules by
+ * which coordinators raise alarms. This class is not thread-safe.
+ */
+public final class CheckpointAlarmChecker {
+  private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "CANCELLED");
+  private static final long AT_LEAST_MILLIS = 10_000;
+  private static final int INTERVALS = 3;
+
+  /**
+   * How long an alarm may be missing. The jobs and the alarms are fetched by separate requests, and
+   * the checkpoint that ends a long outage may complete between the two.
+   */
+  private static final long PATIENCE_MILLIS = 5_000;
+
+  private final long intervalMillis;
+  private final Map<Long, JobProgress> jobs = new HashMap<>();
+  private final List<String> violations = new ArrayList<>();
+  private long looks;
+  private long alarmed;
+  private long lookedAtMillis;
+  private boolean unanswered;
+
+  /**
+   * What the checker knows about one job.
+   *
+   * @param completed the id of the job's newest completed checkpoint
+   * @param sinceMillis when the checker first saw that checkpoint
+   * @param alarmMissingMillis since when the required alarm has been missing, or -1 if none is
+   *     missing
+   * @param found whether the missing alarm has already been reported as a violation
+   */
+  private record JobProgress(
+      long completed, long sinceMillis, long alarmMissingMillis, boolean found) {
+    JobProgress withAlarmMissing(long millis) {
+      return new JobProgress(completed, sinceMillis, millis, found);
+    }
+
+    JobProgress later(long millis) {
+      return new JobProgress(completed, sinceMillis + millis, -1, found);
+    }
+  }
+
+  /** Creates a checker for jobs that all have this checkpoint interval. */
+  public CheckpointAlarmChecker(long intervalMillis) {
+    this.intervalMillis = intervalMillis;
+  }
+
+  /**
+   * Checks one set of answers from the API.
+   *
+   * @param jobs the answer of {@code GET jobs}
+   * @param health the answer of {@code GET health}, requested after {@code jobs}
+   * @param checkpoints each job's checkpoints by job id, newest first; a job without an entry is
+   *     not checked
+   */
+  public void look(
+      long nowMillis, JsonNode jobs, JsonNode health, Map<Long, JsonNode> checkpoints) {
+    looks++;
+    if (unanswered) {
+      long away = nowMillis - lookedAtMillis;
+      this.jobs.replaceAll((id, progress) -> progress.later(away));
+    }
+    unanswered = false;
+    lookedAtMillis = nowMillis;
+    for (JsonNode job : jobs.path("jobs")) {
+      long id = job.path("id").asLong();
+      long completed = job.path("lastCompleted").asLong();
+      JobProgress before = this.jobs.get(id);
+      boolean counts =
+          !ENDED.contains(job.path("state").asText())
+              && job.path("checkpointing").asText().equals("ON")
+              && checkpoints.containsKey(id);
+      if (before == null || before.completed() != completed || !counts) {
+        this.jobs.put(id, new JobProgress(completed, nowMillis, -1, false));
+        continue;
+      }
+      long stalledMillis = nowMillis - before.sinceMillis();
+      if (stalledMillis <= allowed(checkpoints.getOrDefault(id, MissingNode.getInstance()))) {
+        continue;
+      }
+      if (hasCriticalAlarm(job.path("name").asText(), health)) {
+        alarmed++;
+        this.jobs.put(id, before.withAlarmMissing(-1));
+      } else if (before.alarmMissingMillis() < 0) {
+        this.jobs.put(id, before.withAlarmMissing(nowMillis));
+      } else if (!before.found() && nowMillis - before.alarmMissingMillis() > PATIENCE_MILLIS) {
+        violations.add(
+            "%s stood still for %d ms at %d ms, and health said: %s"
+                .formatted(
+                    job.path("name").asText(), stalledMillis, nowMillis, health.path("alarms")));
+        this.jobs.put(id, new JobProgress(completed, before.sinceMillis(), nowMillis, true));
+      }
+    }
+  }
+
+  /**
+   * Records that no majority of the coordinators answered. That error informs the operator. The
+   * outage is not counted as time without a checkpoint, because coordinators that were all down
+   * cannot know how long it lasted.
+   */
+  public void unanswered() {
+    unanswered = true;
+  }
+
+  private long allowed(JsonNode checkpoints) {
+    List<Long> durations = new ArrayList<>();
+    for (JsonNode checkpoint : checkpoints) {
+      if (Set.of("COMPLETED", "SUBSUMED").contains(checkpoint.path("state").asText())) {
+        durations.add(checkpoint.path("durationMillis").asLong());
+      }
+    }
+    Collections.sort(durations);
+    long usual = durations.isEmpty() ? 0 : durations.get(durations.size() / 2);
+    return Math.max(AT_LEAST_MILLIS, INTERVALS * Math.max(intervalMillis, usual));
+  }
+
+  private static boolean hasCriticalAlarm(String job, JsonNode health) {
+    for (JsonNode alarm : health.path("alarms")) {
+      if (alarm.path("severity").asText().equals("critical")) {
+        for (JsonNode subject : alarm.path("subjects")) {
+          if (subject.asText().equals(job)) {
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Returns the verdict on all answers so far. */
+  public Verdict verdict() {
+    return Verdict.of("a job without checkpoints has an alarm", looks, violations)
+        .with(alarmed + " checks found an overdue checkpoint and its alarm");
+  }
+}

@@ -1,0 +1,105 @@
+package io.cairn.chaos.check;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks the alarms about missing output against what {@link OutputChecker} has measured. A job
+ * that has input but no output must have a critical alarm. A job whose output is steady must not
+ * have the alarm {@code job-stands-still}. This class is not thread-safe.
+ */
+public final class OutputAlarmChecker {
+  private static final String KIND = "job-stands-still";
+
+  /**
+   * How long an alarm may be late. The output and the alarms are read at different times, and
+   * agents report to the leader only periodically.
+   */
+  private static final long PATIENCE_MILLIS = 5_000;
+
+  /** Output counts as steady while no gap is longer than this. */
+  private static final long GAP_MILLIS = 5_000;
+
+  /**
+   * After steady output for this long, the alarm must have cleared. This is longer than the period
+   * that the alarm considers.
+   */
+  private static final long STEADY_MILLIS = 30_000;
+
+  private final OutputChecker output;
+  private final Map<String, Long> steadySince = new HashMap<>();
+
+  /** For each stalled job, the time since when all answers have lacked its alarm. */
+  private final Map<String, Long> alarmMissingSince = new HashMap<>();
+
+  private final Set<String> found = new HashSet<>();
+  private final List<String> violations = new ArrayList<>();
+  private long looks;
+  private long stallAlarms;
+
+  /** Creates a checker that takes its measurements from {@code output}. */
+  public OutputAlarmChecker(OutputChecker output) {
+    this.output = output;
+  }
+
+  /** Checks an answer of {@code GET /health}. */
+  public void look(long nowMillis, JsonNode health) {
+    looks++;
+    for (OutputChecker.Stall job : output.stalls(nowMillis)) {
+      if (job.excused() || job.millis() > GAP_MILLIS) {
+        steadySince.put(job.job(), nowMillis);
+      }
+      long steady = nowMillis - steadySince.computeIfAbsent(job.job(), first -> nowMillis);
+      JsonNode alarm = alarm(job.job(), health);
+      boolean stalls = alarm.path("kind").asText().equals(KIND);
+      stallAlarms += stalls ? 1 : 0;
+      if (stalls && steady > STEADY_MILLIS) {
+        find(job, "its output comes, and at %d ms health said: %s", nowMillis, alarm);
+      }
+      if (!alarm.isMissingNode() || job.millis() <= job.allowedMillis()) {
+        alarmMissingSince.remove(job.job());
+      } else if (nowMillis - alarmMissingSince.computeIfAbsent(job.job(), first -> nowMillis)
+          > PATIENCE_MILLIS) {
+        find(job, "it stands still, and at %d ms health said: %s", nowMillis, health);
+      }
+    }
+  }
+
+  /**
+   * Records that no majority of the coordinators answered. That error also informs the operator, so
+   * it counts like an alarm.
+   */
+  public void unanswered() {
+    alarmMissingSince.clear();
+  }
+
+  private void find(OutputChecker.Stall job, String what, long nowMillis, JsonNode answer) {
+    if (found.add(job.job())) {
+      violations.add(job.job() + ": " + what.formatted(nowMillis, answer));
+    }
+  }
+
+  /** Returns the job's critical alarm, or a missing node. A job has at most one critical alarm. */
+  private static JsonNode alarm(String job, JsonNode health) {
+    for (JsonNode alarm : health.path("alarms")) {
+      for (JsonNode subject : alarm.path("subjects")) {
+        if (alarm.path("severity").asText().equals("critical") && subject.asText().equals(job)) {
+          return alarm;
+        }
+      }
+    }
+    return MissingNode.getInstance();
+  }
+
+  /** Returns the verdict on all answers so far. */
+  public Verdict verdict() {
+    return Verdict.of("exactly the jobs without output have an alarm", looks, violations)
+        .with(stallAlarms + " checks found an alarm about a stalled job");
+  }
+}

@@ -1,0 +1,41 @@
+package io.cairn.chaos.cluster;
+
+import io.cairn.chaos.faults.clock.FakeClock;
+import io.cairn.chaos.faults.disk.SmallDisk;
+import io.cairn.chaos.faults.net.FaultNetwork;
+import io.cairn.cli.cluster.Surroundings;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Provides the network, clocks and disks with which the cluster's processes run. There is one
+ * implementation for local processes and one for containers. Only the thread that starts the
+ * processes may use a backend.
+ */
+public interface Backend extends Surroundings, AutoCloseable {
+  /** Returns the proxy between the processes, or empty if no network fault was requested. */
+  Optional<FaultNetwork> network();
+
+  /** Returns a coordinator's adjustable wall clock, or empty if it uses the machine's clock. */
+  default Optional<FakeClock> clock(String coordinator) {
+    return Optional.empty();
+  }
+
+  /** Returns a process's data disk, or empty if it has no disk that can be made to fail. */
+  default Optional<SmallDisk> disk(String process) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the current or last known id of a Cairn process on this machine.
+   *
+   * @param child the id of the child process that the harness started; for a container, this is
+   *     only the Docker client
+   */
+  default long pid(String id, long child) {
+    return child;
+  }
+
+  @Override
+  void close() throws IOException;
+}

@@ -1,0 +1,407 @@
+package io.cairn.chaos.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.cairn.chaos.Await;
+import io.cairn.chaos.faults.clock.FakeClock;
+import io.cairn.chaos.faults.disk.SmallDisk;
+import io.cairn.chaos.faults.net.FaultNetwork;
+import io.cairn.chaos.faults.servers.Servers;
+import io.cairn.chaos.nemesis.Cluster;
+import io.cairn.chaos.nemesis.Need;
+import io.cairn.cli.admin.AdminClient;
+import io.cairn.cli.cluster.ClusterPlan;
+import io.cairn.cli.cluster.LocalCluster;
+import io.cairn.cli.hdfs.HdfsServers;
+import io.cairn.process.HostPort;
+import io.cairn.process.launch.Jvm;
+import io.cairn.process.launch.Signal;
+import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.BlobStores;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster that a chaos run starts and injects faults into. Its coordinators and agents are
+ * local processes or containers, depending on the {@link Backend}. This class also owns the HDFS
+ * servers, Kafka and PostgreSQL, if the run needs them.
+ */
+public final class ChaosCluster implements Cluster, AutoCloseable {
+  public static final Duration BOUND = Duration.ofMinutes(2);
+
+  private static final int SLOTS = 24;
+  private static final Duration REPLACED_WITHIN = Duration.ofSeconds(90);
+  private static final List<String> AGENT_JVM = Jvm.quickStart(384);
+
+  private final LocalCluster processes;
+  private final Backend backend;
+  private final Gates gates;
+  private final @Nullable HdfsServers hdfs;
+  private final Map<String, List<HostPort>> members = new LinkedHashMap<>();
+  private final List<String> everStarted = new ArrayList<>();
+  private final Set<String> damagedFiles = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable Servers servers;
+  private volatile AdminClient admin;
+  private int addedCount;
+
+  private ChaosCluster(
+      LocalCluster processes, Backend backend, Gates gates, @Nullable HdfsServers hdfs) {
+    this.processes = processes;
+    this.backend = backend;
+    this.gates = gates;
+    this.hdfs = hdfs;
+    this.admin = processes.admin();
+  }
+
+  /**
+   * Starts the cluster and the servers that the plan needs.
+   *
+   * @param directory a new directory for the gates and the servers' data
+   * @throws IllegalArgumentException if this machine cannot provide what the plan needs
+   */
+  public static ChaosCluster start(
+      Path directory, ChaosClusterPlan chaosPlan, Consumer<String> progress) throws Exception {
+    List<String> names = chaosPlan.agentNames();
+    Backend backend =
+        chaosPlan.inContainers()
+            ? ContainerBackend.of(chaosPlan, directory)
+            : ProcessBackend.of(chaosPlan, directory);
+    HdfsServers hdfs = null;
+    LocalCluster processes = null;
+    try {
+      if (chaosPlan.onHdfs()) {
+        progress.accept("starting HDFS");
+        hdfs = HdfsServers.start(directory.resolve("hdfs"), Map.of());
+      }
+      Path gateFiles = directory.resolve("gates");
+      Gates template = Gates.create(gateFiles, directory, names);
+      List<String> jvm = new ArrayList<>(AGENT_JVM);
+      jvm.add(template.agentOption());
+      ClusterPlan plan =
+          ClusterPlan.small("cairn-chaos", ClusterPlan.Store.FILE, false)
+              .withCoordinators(chaosPlan.coordinatorNames())
+              .withAgents(names, SLOTS, jvm)
+              .withStoreAt(hdfs == null ? "" : hdfs.uri() + "/cairn");
+      processes = LocalCluster.create(plan, backend, progress);
+      Gates gates = Gates.create(gateFiles, processes.directory().resolve("logs"), names);
+      processes.start();
+      ChaosCluster cluster = new ChaosCluster(processes, backend, gates, hdfs);
+      cluster.learnMembers();
+      if (chaosPlan.needs().contains(Need.SERVERS)) {
+        progress.accept("starting Kafka and PostgreSQL");
+        cluster.servers = Servers.start(directory, chaosPlan.seed());
+      }
+      return cluster;
+    } catch (Exception | AssertionError e) {
+      if (processes != null) {
+        processes.close();
+      }
+      backend.close();
+      if (hdfs != null) {
+        hdfs.close();
+      }
+      throw e;
+    }
+  }
+
+  private void learnMembers() {
+    Await.until(
+        BOUND,
+        () -> {
+          for (JsonNode member : processes.admin().get("cluster").path("members")) {
+            String id = member.path("id").asText();
+            List<HostPort> addresses = new ArrayList<>();
+            for (String each : List.of("raft", "session", "admin")) {
+              addresses.add(HostPort.parse(member.path(each).asText()));
+            }
+            members.put(id, addresses);
+          }
+          return members.size() == processes.coordinators().size();
+        },
+        () -> "all coordinators as members, there are " + members.keySet());
+    everStarted.addAll(members.keySet());
+    admin = AdminClient.of(adminAddresses());
+  }
+
+  /** Returns the gates that hold the cluster's processes at failpoints. */
+  public Gates gates() {
+    return gates;
+  }
+
+  /** Returns the directory that holds the processes' logs, data and histories. */
+  public Path home() {
+    return processes.directory();
+  }
+
+  /** Returns the root URI of the blob store. Open it with {@link #hadoopSettings}. */
+  public String store() {
+    return processes.store();
+  }
+
+  public Map<String, String> hadoopSettings() {
+    return hdfs == null ? Map.of() : processes.hadoopSettings();
+  }
+
+  @Override
+  public BlobStore openStore() throws IOException {
+    return BlobStores.open(URI.create(store()), hadoopSettings());
+  }
+
+  @Override
+  public Set<String> damagedFiles() {
+    return damagedFiles;
+  }
+
+  /** Returns every coordinator that is or has been a member. */
+  public List<String> everCoordinators() {
+    return List.copyOf(everStarted);
+  }
+
+  @Override
+  public Path history(String process) {
+    return processes.history(process);
+  }
+
+  /** Returns the names of the processes that have exited without being killed by the harness. */
+  public List<String> dead() {
+    return processes.dead();
+  }
+
+  /** Returns the admin addresses of the current members. These addresses bypass network faults. */
+  public List<HostPort> adminAddresses() {
+    return members.keySet().stream().map(processes::adminAddress).toList();
+  }
+
+  @Override
+  public List<String> coordinators() {
+    return List.copyOf(members.keySet());
+  }
+
+  @Override
+  public List<String> agents() {
+    return processes.agents();
+  }
+
+  @Override
+  public List<String> stores() {
+    return hdfs == null ? List.of() : List.of(NAMENODE, DATANODE);
+  }
+
+  @Override
+  public String leader() {
+    String[] leader = {""};
+    Await.until(
+        BOUND,
+        () -> {
+          leader[0] = admin.get("cluster").path("leader").path("id").asText("");
+          return !leader[0].isEmpty();
+        },
+        () -> "a leader");
+    return leader[0];
+  }
+
+  @Override
+  public long pid(String name) {
+    if (hdfs != null && stores().contains(name)) {
+      return hdfs.pid(role(name));
+    }
+    return backend.pid(name, processes.pids().getOrDefault(name, 0L));
+  }
+
+  @Override
+  public Path directory(String name) {
+    return processes.dataDir(name);
+  }
+
+  @Override
+  public List<HostPort> addresses(String coordinator) {
+    return members.getOrDefault(coordinator, List.of());
+  }
+
+  @Override
+  public void kill(String name) throws Exception {
+    if (hdfs != null && stores().contains(name)) {
+      hdfs.kill(role(name));
+      return;
+    }
+    if (backend.pid(name, processes.child(name).pid()) != processes.child(name).pid()) {
+      // The child process is only the Docker client. Kill the process in the container, and wait
+      // until the client has noticed.
+      ProcessHandle.of(pid(name)).ifPresent(ProcessHandle::destroyForcibly);
+      Await.until(BOUND, () -> !processes.child(name).alive(), () -> name + " is gone");
+    }
+    processes.kill(name);
+  }
+
+  @Override
+  public void stop(String name) throws Exception {
+    ProcessHandle process =
+        ProcessHandle.of(pid(name))
+            .orElseThrow(() -> new IOException(name + " does not run, so it cannot be ended"));
+    process.destroy();
+    try {
+      var unused = process.onExit().get(BOUND.toSeconds(), TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      throw new IOException(name + " lives " + BOUND.toSeconds() + " s after SIGTERM", e);
+    }
+    kill(name); // This waits until the process has been reaped.
+  }
+
+  @Override
+  public void start(String name) throws Exception {
+    if (hdfs != null && stores().contains(name)) {
+      hdfs.start(role(name));
+    } else {
+      processes.restart(name);
+    }
+  }
+
+  @Override
+  public void pause(String name) throws Exception {
+    Signal.STOP.send(pid(name));
+  }
+
+  @Override
+  public void resume(String name) throws Exception {
+    Signal.CONT.send(pid(name));
+  }
+
+  @Override
+  public void awaitServing(String name) throws Exception {
+    if (hdfs != null && stores().contains(name)) {
+      hdfs.awaitWritable();
+    } else {
+      awaitReady(name);
+      Path rebuilding = directory(name).resolve("raft").resolve("rebuilding");
+      Await.until(
+          BOUND,
+          () -> !Files.exists(rebuilding), // A replica does not vote while it is being rebuilt.
+          () -> name + " has been rebuilt from the other members");
+    }
+  }
+
+  private void awaitReady(String name) {
+    Await.until(BOUND, () -> processes.ready(name), () -> name + " serves");
+  }
+
+  @Override
+  public boolean serves(String name) {
+    return exitCode(name).isEmpty() && processes.ready(name);
+  }
+
+  @Override
+  public OptionalInt exitCode(String name) {
+    return processes.child(name).exitCode();
+  }
+
+  @Override
+  public List<String> log(String name) throws IOException {
+    byte[] bytes = Files.readAllBytes(home().resolve("logs").resolve(name + ".log"));
+    return new String(bytes, StandardCharsets.UTF_8).lines().toList();
+  }
+
+  @Override
+  public String replace(String removed) throws Exception {
+    addedCount++;
+    String added = "c" + (processes.coordinators().size() + addedCount);
+    List<HostPort> addresses = processes.startAddedCoordinator(added);
+    awaitReady(added);
+    var body =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("id", added)
+            .put("raft", addresses.get(0).toString())
+            .put("session", addresses.get(1).toString())
+            .put("admin", addresses.get(2).toString())
+            .put("who", "chaos");
+    String[] state = {""};
+    Await.until(
+        REPLACED_WITHIN,
+        () -> {
+          state[0] = admin.post("members/" + removed + "/replace", body).path("state").asText();
+          return state[0].equals("DONE");
+        },
+        () -> added + " in the place of " + removed + "; last answer " + state[0]);
+    members.remove(removed);
+    members.put(added, addresses);
+    everStarted.add(added);
+    admin = AdminClient.of(adminAddresses());
+    processes.kill(removed); // The removed member keeps running if it never learns of its removal.
+    awaitServing(added);
+    return added;
+  }
+
+  @Override
+  public Optional<String> held() {
+    return gates.held();
+  }
+
+  @Override
+  public void openGates() throws IOException {
+    gates.openAll();
+  }
+
+  private static HdfsServers.Role role(String name) {
+    return HdfsServers.Role.valueOf(name.toUpperCase(Locale.ROOT));
+  }
+
+  @Override
+  public AdminClient admin() {
+    return admin;
+  }
+
+  @Override
+  public AdminClient admin(List<String> coordinators) {
+    return AdminClient.of(coordinators.stream().map(processes::adminAddress).toList());
+  }
+
+  @Override
+  public Optional<FaultNetwork> network() {
+    return backend.network();
+  }
+
+  @Override
+  public Optional<FakeClock> clock(String coordinator) {
+    return backend.clock(coordinator);
+  }
+
+  @Override
+  public Optional<SmallDisk> disk(String name) {
+    return backend.disk(name);
+  }
+
+  @Override
+  public Optional<Servers> servers() {
+    return Optional.ofNullable(servers);
+  }
+
+  @Override
+  public void close() throws IOException {
+    gates.remove();
+    processes.close();
+    if (servers != null) {
+      servers.close();
+    }
+    backend.close();
+    if (hdfs != null) {
+      hdfs.close();
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package io.cairn.chaos.cluster;
+
+import io.cairn.process.failpoint.Failpoint;
+import io.cairn.process.failpoint.FailpointPlan;
+import io.cairn.process.history.LineTail;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Holds real processes at failpoints. A gate is a file that belongs to one failpoint. While the
+ * file is missing, the gate is closed, and a thread that reaches the failpoint waits. Each agent
+ * has its own gates. The coordinators share theirs, because only the leader reaches those
+ * failpoints. This class is not thread-safe.
+ *
+ * <p>A kill at a random time rarely hits a checkpoint that has only some of its acks, and the test
+ * cannot tell whether it did. With a gate, every kill hits the intended moment. If that moment
+ * never comes, the run fails.
+ */
+public final class Gates {
+  /** The failpoints at which an agent can be held. */
+  public static final List<Failpoint> OF_AGENTS =
+      List.of(
+          Failpoint.AFTER_BARRIER,
+          Failpoint.AFTER_LOCAL,
+          Failpoint.DURING_UPLOAD,
+          Failpoint.BEFORE_ACK,
+          Failpoint.BEFORE_SINK_COMMIT,
+          Failpoint.AFTER_SINK_COMMIT);
+
+  /**
+   * The failpoints at which the leader can be held. All are on threads that access the blob store,
+   * so a held leader keeps its leadership.
+   */
+  public static final List<Failpoint> OF_LEADERS =
+      List.of(
+          Failpoint.BEFORE_PENDING,
+          Failpoint.BETWEEN_PENDING_AND_COMMIT,
+          Failpoint.AFTER_COMPLETED_BEFORE_RENAME,
+          Failpoint.AFTER_RENAME,
+          Failpoint.DURING_DELETION);
+
+  private static final String COORDINATORS = "coordinators";
+
+  private final Path directory;
+  private final Path logs;
+  private final List<String> agents;
+  private final Map<String, Arrivals> arrivals = new HashMap<>();
+  private Optional<String> held = Optional.empty();
+
+  private Gates(Path directory, Path logs, List<String> agents) {
+    this.directory = directory;
+    this.logs = logs;
+    this.agents = agents;
+  }
+
+  /**
+   * Creates the gates, all open. Until {@link #remove} is called, every coordinator that this JVM
+   * starts uses them.
+   *
+   * @param logs the directory of the processes' logs
+   */
+  public static Gates create(Path directory, Path logs, List<String> agents) throws IOException {
+    Files.createDirectories(directory);
+    Gates gates = new Gates(directory, logs, agents);
+    gates.openAll();
+    System.setProperty(FailpointPlan.PROPERTY, gates.plan(OF_LEADERS, COORDINATORS));
+    return gates;
+  }
+
+  void remove() throws IOException {
+    System.clearProperty(FailpointPlan.PROPERTY);
+    openAll();
+  }
+
+  /**
+   * Returns the JVM option that makes an agent use its gates. The placeholder {@code {agent}} in it
+   * stands for the agent's name.
+   */
+  String agentOption() {
+    return "-D" + FailpointPlan.PROPERTY + "=" + plan(OF_AGENTS, "{agent}");
+  }
+
+  private String plan(List<Failpoint> places, String who) {
+    return places.stream()
+        .map(gate -> gate.kebab() + ":hold=" + directory.resolve(who + "-" + gate.kebab()))
+        .collect(Collectors.joining(","));
+  }
+
+  public void close(String agent, Failpoint gate) throws IOException {
+    held = Optional.of(agent);
+    Files.deleteIfExists(file(agent, gate));
+  }
+
+  public void closeForLeader(Failpoint gate) throws IOException {
+    Files.deleteIfExists(file(COORDINATORS, gate));
+  }
+
+  public void openAll() throws IOException {
+    held = Optional.empty();
+    for (Failpoint gate : OF_LEADERS) {
+      open(COORDINATORS, gate);
+    }
+    for (String agent : agents) {
+      for (Failpoint gate : OF_AGENTS) {
+        open(agent, gate);
+      }
+    }
+  }
+
+  /**
+   * Returns the agent whose gate was closed most recently, or empty if the agents' gates are all
+   * open.
+   */
+  Optional<String> held() {
+    return held;
+  }
+
+  private void open(String who, Failpoint gate) throws IOException {
+    if (!Files.exists(file(who, gate))) {
+      Files.createFile(file(who, gate));
+    }
+  }
+
+  /**
+   * Returns how often a process has reached a failpoint, whether the gate was open or closed. The
+   * count includes arrivals before a restart.
+   */
+  public long arrivals(String process, Failpoint gate) throws IOException {
+    Arrivals of = arrivals.computeIfAbsent(process, p -> new Arrivals(log(p)));
+    of.read();
+    return of.counts.getOrDefault(gate.kebab(), 0L);
+  }
+
+  private Path log(String process) {
+    return logs.resolve(process + ".log");
+  }
+
+  /**
+   * Counts the arrivals in one process's log. Each read continues where the previous one stopped.
+   */
+  private static final class Arrivals {
+    private static final Pattern LINE = Pattern.compile("failpoint ([a-z-]+) hit");
+
+    private final Map<String, Long> counts = new HashMap<>();
+    private final LineTail log;
+
+    Arrivals(Path log) {
+      this.log = new LineTail(log);
+    }
+
+    void read() throws IOException {
+      for (String text : log.poll()) {
+        Matcher line = LINE.matcher(text);
+        if (line.lookingAt()) {
+          counts.merge(String.valueOf(line.group(1)), 1L, Long::sum);
+        }
+      }
+    }
+  }
+
+  private Path file(String who, Failpoint gate) {
+    return directory.resolve(who + "-" + gate.kebab());
+  }
+}

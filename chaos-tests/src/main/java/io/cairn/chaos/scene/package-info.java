@@ -1,8 +1,0 @@
-/**
- * Starts and controls the cluster under test, as local processes or as containers. The package does
- * not decide which faults are injected. Begin reading at {@link io.cairn.chaos.scene.LocalScene}.
- */
-@NullMarked
-package io.cairn.chaos.scene;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,15 @@
+package io.cairn.chaos.workload;
+
+import io.cairn.chaos.cluster.ChaosCluster;
+import io.cairn.chaos.cluster.RunHistory;
+import java.nio.file.Path;
+
+/**
+ * Holds what a {@link Workload} needs from the run.
+ *
+ * @param directory the directory for the workload's files
+ * @param intervalMillis the checkpoint interval of the workload's jobs
+ * @param seed the seed for the workload's random choices
+ */
+public record WorkloadContext(
+    ChaosCluster cluster, Path directory, RunHistory runHistory, long intervalMillis, long seed) {}

@@ -1,0 +1,321 @@
+package io.cairn.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.chaos.workload.LedgerAudit;
+import io.cairn.chaos.workload.RecordLedger;
+import io.cairn.cli.hdfs.HdfsServers;
+import io.cairn.process.failpoint.Failpoint;
+import io.cairn.process.history.HistoryEvent;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * A fault hits a checkpoint of real processes: an agent dies at a moment of it, a process dies that
+ * has no part in it, one task delays it, strangers talk to an agent. It completes under its id
+ * wherever it must, the job goes on from the newest that is complete, and what it has committed in
+ * the end is exact. One cluster is enough for all, as each test has a job of its own.
+ */
+@Tag("slow")
+class CheckpointUnderFaultIT {
+  private static final long TRIES = 3;
+
+  @TempDir static Path directory;
+
+  private static GatedCluster cluster;
+
+  @BeforeAll
+  static void start() throws Exception {
+    cluster = GatedCluster.start("struck", "", Files.createDirectory(directory.resolve("gates")));
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  /** Of each kind of outcome one; the build runs these. */
+  @ParameterizedTest
+  @EnumSource(
+      names = {"WHILE_ALIGNING", "AT_HALF_OF_THE_UPLOAD", "BETWEEN_COMMIT_AND_NOTIFICATION"})
+  void anAgentDies(KillMoment moment) throws Exception {
+    outlives(moment);
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @EnumSource(names = {"BEFORE_THE_BARRIER", "IN_THE_LOCAL_STAGE", "AFTER_THE_ACK"})
+  void anAgentDiesAtTheOtherMoments(KillMoment moment) throws Exception {
+    outlives(moment);
+  }
+
+  private static void outlives(KillMoment moment) throws Exception {
+    String name = moment.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    for (int tried = 1; ; tried++) {
+      LedgerRun run = cluster.submit(name + "-" + tried);
+      Kill kill = kill(run, moment);
+      boolean tooSlow = moment.cut() == KillMoment.Cut.COMMITTED && !kill.completed;
+      if (!tooSlow || tried == TRIES) {
+        assertOutlived(run, moment, kill);
+        return;
+      }
+      // The lease of the agent that stood still had ended before the last ack was there.
+      run.awaitRunning();
+      run.drain().assertExact();
+    }
+  }
+
+  private static void assertOutlived(LedgerRun run, KillMoment moment, Kill kill) throws Exception {
+    assertOutcome(run, moment, kill.checkpoint, kill.completed);
+    run.awaitRunning();
+    run.awaitRecords(KillMoment.AT_STAKE);
+    assertEquals(
+        Set.of(kill.completed ? kill.checkpoint : kill.before),
+        run.restoredFrom(kill.attempt + 1),
+        "what the next attempt was restored from");
+    run.awaitCompleted(run.trigger());
+    LedgerAudit audit = run.drain();
+    audit.assertExact();
+    assertTrue(audit.replayed() > 0, "something was at stake");
+    System.out.printf(
+        "%s: checkpoint %d %s; %d records committed, %d replayed%n",
+        moment,
+        kill.checkpoint,
+        kill.completed ? "completed" : "was aborted",
+        audit.lines().size(),
+        audit.replayed());
+  }
+
+  /**
+   * What a kill met.
+   *
+   * @param attempt that it ended
+   * @param before the newest completed checkpoint before the one that it disturbed
+   * @param completed whether that one completed
+   */
+  private record Kill(long attempt, long before, long checkpoint, boolean completed) {}
+
+  private static Kill kill(LedgerRun run, KillMoment moment) throws Exception {
+    long before = firstCheckpoint(run);
+    long attempt = run.attempt();
+    long checkpoint = moment.reach(cluster, run);
+    if (moment.cut() == KillMoment.Cut.LOCAL) {
+      cluster.restartInTime("a1");
+    } else {
+      cluster.processes().kill("a1");
+      cluster.openAll();
+      cluster.processes().restart("a1");
+    }
+    boolean completed = run.awaitDecided(checkpoint);
+    cluster.awaitWhole();
+    Await.until(
+        FlightDelaysRun.BOUND,
+        () -> run.attempt() > attempt,
+        () -> "another attempt after " + attempt);
+    return new Kill(attempt, before, checkpoint, completed);
+  }
+
+  /** Takes one, and returns when the next has something to upload: most keys have come again. */
+  private static long firstCheckpoint(LedgerRun run) throws Exception {
+    run.awaitRecords(RecordLedger.KEYS);
+    long id = run.checkpoint();
+    run.awaitRecords(2 * RecordLedger.KEYS);
+    return id;
+  }
+
+  private static void assertOutcome(
+      LedgerRun run, KillMoment moment, long checkpoint, boolean completed) throws Exception {
+    assertEquals(moment.cut() != KillMoment.Cut.LOST, completed, run.shown(checkpoint));
+    if (!completed) {
+      JsonNode cause = run.checkpoint(checkpoint).path("cause");
+      assertEquals("TASK_LOST", cause.path("reason").asText(), run.shown(checkpoint));
+      assertTrue(cause.path("detail").asText().contains("a1"), run.shown(checkpoint));
+    }
+    if (moment == KillMoment.AT_HALF_OF_THE_UPLOAD) {
+      assertSalvaged(run, checkpoint);
+    }
+  }
+
+  /** The agent went on with its upload, and the job waited for that. */
+  private static void assertSalvaged(LedgerRun run, long checkpoint) throws IOException {
+    List<HistoryEvent> job = new ArrayList<>();
+    List<HistoryEvent> ends = new ArrayList<>();
+    for (String coordinator : cluster.processes().coordinators()) {
+      job.addAll(run.events(coordinator, "job"));
+      run.events(coordinator, "checkpoint").stream()
+          .filter(e -> e.number("checkpoint") == checkpoint && e.text("state").equals("COMPLETED"))
+          .forEach(ends::add);
+    }
+    assertTrue(job.stream().anyMatch(e -> e.text("state").equals("SALVAGING")), "" + job);
+    assertFalse(ends.isEmpty(), "it completed");
+    ends.forEach(e -> assertTrue(e.text("salvage").contains("a1"), e.text("salvage")));
+    assertTrue(
+        run.events("a1", "resume").stream().anyMatch(e -> e.number("checkpoint") == checkpoint),
+        "an upload was resumed");
+  }
+
+  @Test
+  @Tag("full")
+  void anAgentThatStaysAwayIsNotWaitedForWithoutEnd() throws Exception {
+    LedgerRun run = cluster.submit("stays-away");
+    long before = firstCheckpoint(run);
+    long id = KillMoment.AT_HALF_OF_THE_UPLOAD.reach(cluster, run);
+    cluster.processes().kill("a1");
+    try {
+      cluster.openAll();
+      assertFalse(run.awaitDecided(id), run.shown(id));
+      String detail = run.checkpoint(id).path("cause").path("detail").asText();
+      assertTrue(detail.contains("not salvaged"), detail);
+      run.awaitRunning();
+      run.awaitRecords(KillMoment.AT_STAKE);
+      assertEquals(Set.of(before), run.restoredFrom(2), "what was restored without it");
+      run.drain().assertExact();
+    } finally {
+      cluster.processes().restart("a1");
+    }
+  }
+
+  @Test
+  void aFollowerDies() throws Exception {
+    LedgerRun run = cluster.submit("follower");
+    outlives(run, cluster.followers().get(0));
+  }
+
+  @Tag("full")
+  @Test
+  void theLeaderDies() throws Exception {
+    LedgerRun run = cluster.submit("leader");
+    outlives(run, cluster.leader());
+  }
+
+  private static void outlives(LedgerRun run, String coordinator) throws Exception {
+    long id = halfUploaded(cluster, run);
+    cluster.processes().kill(coordinator);
+    cluster.openAll();
+    run.awaitCompleted(id);
+    cluster.processes().restart(coordinator);
+    cluster.awaitWhole();
+    assertUndisturbed(run);
+  }
+
+  @Tag("full")
+  @Test
+  void theDataNodeDies() throws Exception {
+    Path hdfs = Files.createDirectory(directory.resolve("hdfs"));
+    Path gates = Files.createDirectory(directory.resolve("gates-hdfs"));
+    try (HdfsServers servers = HdfsServers.start(hdfs, Map.of());
+        GatedCluster other = GatedCluster.start("datanode-kill", servers.uri() + "/cairn", gates)) {
+      LedgerRun run = other.submit("datanode");
+      long id = halfUploaded(other, run);
+      servers.kill(HdfsServers.Role.DATANODE);
+      other.openAll();
+      // The upload fails and is tried again, from its beginning, until it finds a DataNode.
+      run.awaitRecords(KillMoment.AT_STAKE);
+      servers.start(HdfsServers.Role.DATANODE);
+      run.awaitCompleted(id);
+      assertUndisturbed(run);
+    }
+  }
+
+  private static long halfUploaded(GatedCluster in, LedgerRun run) throws Exception {
+    long unused = firstCheckpoint(run);
+    return KillMoment.held(in, run, List.of("a1"), Failpoint.DURING_UPLOAD);
+  }
+
+  private static void assertUndisturbed(LedgerRun run) throws Exception {
+    run.awaitCompleted(run.trigger());
+    assertEquals(1, run.attempt(), "no task was restarted");
+    LedgerAudit audit = run.drain();
+    audit.assertExact();
+    assertEquals(0, audit.replayed(), "no record was processed twice");
+  }
+
+  /** An operator sees which task delays a checkpoint and aborts it. The next completes. */
+  @Test
+  void oneThatIsStuckIsReportedAndAborted() throws Exception {
+    LedgerRun run = cluster.submit("stuck");
+    run.checkpoint();
+    cluster.close("a2", Failpoint.BEFORE_ACK);
+    long id = run.trigger();
+    Await.until(
+        FlightDelaysRun.BOUND, () -> run.allAcked(id, "a1"), () -> "a1 has acked " + run.shown(id));
+
+    String alarm = run.name() + ": checkpoint " + id + " is late: waits for ";
+    String[] status = {""};
+    Await.until(
+        FlightDelaysRun.BOUND,
+        () -> {
+          status[0] = CliResult.at(cluster.processes(), List.of("status")).output();
+          return status[0].contains(alarm);
+        },
+        () -> alarm + ", in:\n" + status[0]);
+    assertTrue(status[0].contains(" on a2, which uploads"), status[0]);
+    String shown = cairn("checkpoint show " + run.name() + " " + id);
+    assertTrue(shown.contains("a2") && shown.contains("LOCAL"), shown);
+
+    cairn("checkpoint abort " + run.name() + " " + id + " --reason stuck --yes");
+    assertEquals("PERSON", run.checkpoint(id).path("cause").path("reason").asText());
+    cluster.openAll();
+    assertTrue(run.checkpoint() > id);
+    assertUndisturbed(run);
+  }
+
+  private static String cairn(String command) {
+    CliResult result = CliResult.at(cluster.processes(), List.of(command.split(" ", -1)));
+    assertEquals(0, result.exit(), result.toString());
+    return result.output();
+  }
+
+  /** Each ends its connection with one line in the agent's log, and nothing else happens. */
+  @Test
+  void strangersSendBadBytesToADataPort() throws Exception {
+    LedgerRun run = cluster.submit("bad-data");
+    run.awaitRecords(RecordLedger.KEYS);
+    long id = KillMoment.held(cluster, run, List.of("a1"), Failpoint.BEFORE_ACK);
+
+    JsonNode view = cluster.processes().admin().get("cluster");
+    Map<String, byte[]> bad = BadBytes.forData(view.path("clusterId").asText());
+    Map<String, Integer> ports = BadBytes.sendAll(dataPort(view, "a1"), bad);
+    Path log = cluster.processes().directory().resolve("logs").resolve("a1.log");
+    for (Map.Entry<String, Integer> sent : ports.entrySet()) {
+      String closed = ".*data connection with .*:" + sent.getValue() + "\\) closed: .*";
+      Await.until(
+          FlightDelaysRun.BOUND,
+          () -> Files.readAllLines(log).stream().filter(l -> l.matches(closed)).count() == 1,
+          () -> "a line about " + sent + "; tail: " + cluster.processes().lastWords("a1"));
+    }
+
+    run.awaitRecords(KillMoment.AT_STAKE);
+    cluster.openAll();
+    run.awaitCompleted(id);
+    assertUndisturbed(run);
+  }
+
+  private static InetSocketAddress dataPort(JsonNode view, String agent) {
+    for (JsonNode each : view.path("agents")) {
+      if (each.path("id").asText().equals(agent)) {
+        return new InetSocketAddress(each.path("host").asText(), each.path("port").asInt());
+      }
+    }
+    throw new AssertionError("no agent " + agent + " in " + view);
+  }
+}
