@@ -15,13 +15,21 @@ import java.util.concurrent.CountDownLatch;
 public final class GreedyJob implements Job {
   static final String WANTS_THREADS = "threads";
 
+  /**
+   * Starting a thread waits until that thread runs. On a busy machine, a single thread would need a
+   * minute to start thousands, so each record's thread starts further ones.
+   */
+  private static final int THREADS_PER_RECORD = 20;
+
   @Override
   public void define(JobBuilder job, JobArguments arguments) {
     boolean threads = arguments.bool(WANTS_THREADS, false);
     job.source(
             "input",
             1,
-            () -> new GeneratorSource<Long>(number -> number, 0, threads ? 2_000 : 200),
+            () ->
+                new GeneratorSource<Long>(
+                    number -> number, 0, threads ? 2_000 / THREADS_PER_RECORD : 200),
             Serializers.longs())
         .process("greedy", 1, () -> new Greedy(threads), Serializers.longs());
   }
@@ -37,10 +45,17 @@ public final class GreedyJob implements Job {
     @Override
     public void process(Long record, Output<Long> out) {
       if (threads) {
-        new Thread(Greedy::sleep).start();
+        new Thread(Greedy::startMore).start();
       } else {
         taken.add(new byte[1 << 20]);
       }
+    }
+
+    private static void startMore() {
+      for (int started = 1; started < THREADS_PER_RECORD; started++) {
+        new Thread(Greedy::sleep).start();
+      }
+      sleep();
     }
 
     private static void sleep() {
