@@ -4,6 +4,7 @@ import io.cairn.benchmarks.coordinator.CoordinatorBench;
 import io.cairn.benchmarks.formats.FormatsCommand;
 import io.cairn.benchmarks.kafka.KafkaCommand;
 import io.cairn.benchmarks.nexmark.NexmarkCommand;
+import io.cairn.benchmarks.release.FormsCommand;
 import io.cairn.benchmarks.release.ReleaseCommand;
 import io.cairn.benchmarks.runtime.RuntimeCommand;
 import io.cairn.benchmarks.storage.StorageCommand;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Command;
       RuntimeCommand.class,
       NexmarkCommand.class,
       ReleaseCommand.class,
+      FormsCommand.class,
       FormatsCommand.class,
       KafkaCommand.class
     })

@@ -4,6 +4,7 @@ import static io.cairn.api.Serializers.records;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.cairn.api.Job;
+import io.cairn.api.JobBuilder;
 import io.cairn.api.Sink;
 import io.cairn.api.Stream;
 import io.cairn.api.TaskContext;
@@ -12,6 +13,7 @@ import io.cairn.examples.nexmark.Bid;
 import io.cairn.examples.nexmark.Event;
 import io.cairn.examples.nexmark.Events;
 import io.cairn.examples.nexmark.JoinQueries;
+import io.cairn.examples.nexmark.LongFormQueries;
 import io.cairn.examples.nexmark.Queries;
 import io.cairn.local.LocalJob;
 import java.lang.management.ManagementFactory;
@@ -22,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Runs a query in this process, several times, and prints what each time took: a line {@code ran
+ * Runs a Nexmark query several times in this process. For each run it prints the line {@code ran
  * RESULTS WALL-NANOS PROCESSOR-NANOS}.
  */
 final class CairnNexmark {
@@ -32,10 +34,11 @@ final class CairnNexmark {
   private CairnNexmark() {}
 
   /**
-   * Runs them.
+   * Makes the runs.
    *
-   * @param args query; how many events happen in a second of their own time; a directory; and for
-   *     each run its events, and whether there is a checkpoint each second
+   * @param args the query's number, the number of events in each second of event time, and a
+   *     directory; then, for each run, its number of events and whether it takes a checkpoint each
+   *     second
    */
   public static void main(String[] args) throws Exception {
     int query = Integer.parseInt(args[0]);
@@ -60,15 +63,7 @@ final class CairnNexmark {
   static Job job(int query, long count, Events events) {
     return (builder, arguments) -> {
       Queries queries = new Queries(PARALLELISM);
-      Stream<Event> all =
-          builder
-              .recordsNeverChange()
-              .source(
-                  "events",
-                  PARALLELISM,
-                  () -> new GeneratorSource<>(events::event, count, 0),
-                  records(Event.class))
-              .withWatermarksMillis(Event::at, Duration.ZERO);
+      Stream<Event> all = events(builder, count, events);
       if (query == 8 || query == 20) {
         JoinQueries joins = new JoinQueries(PARALLELISM, all);
         Stream<?> results = query == 8 ? joins.q8() : joins.q20();
@@ -86,11 +81,37 @@ final class CairnNexmark {
     };
   }
 
+  /** Returns query 0, 5 or 7 in the long form of the job API. */
+  static Job longForm(int query, long count, Events events) {
+    return (builder, arguments) -> {
+      LongFormQueries queries = new LongFormQueries(PARALLELISM);
+      Stream<Bid> bids = queries.bids(events(builder, count, events));
+      switch (query) {
+        case 0 -> counted(bids);
+        case 5 -> counted(queries.q5(bids));
+        case 7 -> counted(queries.q7(bids));
+        default -> throw new IllegalArgumentException("query " + query);
+      }
+    };
+  }
+
+  @SuppressWarnings("deprecation") // bin/bench release runs this class with an older release's jars
+  private static Stream<Event> events(JobBuilder builder, long count, Events events) {
+    return builder
+        .recordsNeverChange()
+        .source(
+            "events",
+            PARALLELISM,
+            () -> new GeneratorSource<>(events::event, count, 0),
+            records(Event.class))
+        .timedMillis(Event::at, Duration.ZERO);
+  }
+
   private static <R> void counted(Stream<R> results) {
     results.sink("counted", PARALLELISM, Counted::new);
   }
 
-  /** Counts what it is given. */
+  /** A sink that only counts its records. */
   private static final class Counted<R> implements Sink<R> {
     @Override
     public void open(TaskContext context) {}

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code bin/bench nexmark}. */
+/** The command {@code bin/bench nexmark}, which compares Cairn with Flink on Nexmark queries. */
 @Command(
     name = "nexmark",
     description = {

@@ -10,8 +10,9 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * A {@link Worker} that runs the request {@code QUERY EVENTS} with a checkpoint each second. Its
- * rates are events for each second that a processor works.
+ * A {@link Worker} that runs a Nexmark query with a checkpoint each second. A request is {@code
+ * QUERY EVENTS}, followed by {@code long} for the long form of the job API. The answer is the
+ * number of events for each second of processor time.
  */
 public final class NexmarkWorker {
   /** How many events happen in a second of event time. */
@@ -25,7 +26,12 @@ public final class NexmarkWorker {
 
   private static double measure(String[] request) throws Exception {
     long events = Long.parseLong(request[1]);
-    Job job = CairnNexmark.job(Integer.parseInt(request[0]), events, new Events(PER_SECOND));
+    int query = Integer.parseInt(request[0]);
+    Events input = new Events(PER_SECOND);
+    Job job =
+        request.length > 2
+            ? CairnNexmark.longForm(query, events, input)
+            : CairnNexmark.job(query, events, input);
     var process = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     long before = process.getProcessCpuTime();
     LocalJob.run(job, Map.of(), Duration.ofSeconds(1));

@@ -9,19 +9,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A query, as each side runs it in a process that ends by itself.
+ * The measurement of one query. Cairn and Flink each run it in a process of their own.
  *
- * @param perSecond events that happen in a second of their own time
- * @param warmup runs before those that count
+ * @param perSecond the number of events in each second of event time
+ * @param warmup the number of runs before those that count
  */
 record QueryRun(int query, long events, long perSecond, int warmup) {
-  /** A run of so many costs what it costs to start and end a job, which is taken off. */
+  /**
+   * A run with so few events measures the cost of starting and ending a job, which is subtracted.
+   */
   private static final long FEW_EVENTS = 100;
 
-  /** The slowest query takes minutes. */
+  /** The time limit of a process. It is generous, because the slowest query takes minutes. */
   private static final Duration BOUND = Duration.ofHours(2);
 
-  /** Events for each second that a processor works, and how many results they gave. */
+  /** The measured rates, in events for each second of processor time, and the number of results. */
   record Rates(double withoutCheckpoints, double withCheckpoints, long results) {}
 
   Rates by(List<String> java, Path work) throws IOException, InterruptedException {

@@ -1,6 +1,6 @@
 /**
- * Queries of Nexmark, measured in processes of their own, in turn with Apache Flink, whose side is
- * the module {@code benchmarks/flink}. Begin with {@link
+ * Measures Nexmark queries on Cairn and on Apache Flink in turn, each in a process of its own.
+ * Flink's side is in the module {@code benchmarks/flink}. Begin reading at {@link
  * io.cairn.benchmarks.nexmark.NexmarkCommand}.
  */
 @NullMarked

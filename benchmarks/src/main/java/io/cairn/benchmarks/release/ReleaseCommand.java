@@ -2,6 +2,7 @@ package io.cairn.benchmarks.release;
 
 import io.cairn.benchmarks.kafka.KafkaWorker;
 import io.cairn.benchmarks.nexmark.NexmarkWorker;
+import io.cairn.benchmarks.release.AlternatingPairs.Side;
 import io.cairn.benchmarks.report.BenchReport;
 import io.cairn.benchmarks.report.Contender;
 import io.cairn.benchmarks.report.ReportOptions;
@@ -11,14 +12,13 @@ import io.cairn.benchmarks.report.Worker;
 import io.cairn.servers.KafkaServer;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code bin/bench release}. */
+/** The command {@code bin/bench release}, which compares this build with an older release. */
 @Command(
     name = "release",
     description = {
@@ -29,14 +29,8 @@ import picocli.CommandLine.Option;
 public final class ReleaseCommand implements Callable<Integer> {
   private static final double LEAST_RATIO = 0.95;
 
-  /** Two JVMs compile the same code differently, so new ones are started after so many pairs. */
-  private static final int PAIRS_PER_PROCESS = 6;
-
-  /** Runs in each process before those that count. */
-  private static final int WARM_UP = 2;
-
-  /** The workloads. */
-  enum Part {
+  /** The workloads that can be compared: three Nexmark queries, and reading and writing Kafka. */
+  enum Workload {
     Q5,
     Q7,
     Q11,
@@ -59,7 +53,7 @@ public final class ReleaseCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "Q5,Q7,Q11,READ,WRITE",
       description = "Which workloads (default ${DEFAULT-VALUE}).")
-  private List<Part> parts = List.of();
+  private List<Workload> workloads = List.of();
 
   @Option(names = "--rounds", defaultValue = "12", description = "Pairs of runs (default 12).")
   private int rounds;
@@ -75,9 +69,6 @@ public final class ReleaseCommand implements Callable<Integer> {
 
   private final BenchReport report = new BenchReport("release");
 
-  /** The rates of two runs that followed each other. */
-  private record Pair(double older, double present) {}
-
   @Override
   public Integer call() throws Exception {
     report.setting("rounds", rounds);
@@ -90,10 +81,10 @@ public final class ReleaseCommand implements Callable<Integer> {
   }
 
   private void measure(Path work) throws Exception {
-    for (Part query : List.of(Part.Q5, Part.Q7, Part.Q11)) {
+    for (Workload query : List.of(Workload.Q5, Workload.Q7, Workload.Q11)) {
       compare(query, NexmarkWorker.class, query.name().substring(1) + " " + events, work);
     }
-    if (!parts.contains(Part.READ) && !parts.contains(Part.WRITE)) {
+    if (!workloads.contains(Workload.READ) && !workloads.contains(Workload.WRITE)) {
       return;
     }
     try (KafkaServer server = KafkaServer.start(work)) {
@@ -101,38 +92,24 @@ public final class ReleaseCommand implements Callable<Integer> {
           new Worker(Contender.cairn(KafkaWorker.class, work), work.resolve("fill.log"))) {
         var unused = filling.run(server.address() + " fill " + messages);
       }
-      compare(Part.READ, KafkaWorker.class, server.address() + " read", work);
-      compare(Part.WRITE, KafkaWorker.class, server.address() + " write " + written, work);
+      compare(Workload.READ, KafkaWorker.class, server.address() + " read", work);
+      compare(Workload.WRITE, KafkaWorker.class, server.address() + " write " + written, work);
     }
   }
 
-  private void compare(Part part, Class<?> main, String request, Path work) throws IOException {
-    if (!parts.contains(part)) {
+  private void compare(Workload workload, Class<?> main, String request, Path work)
+      throws IOException {
+    if (!workloads.contains(workload)) {
       return;
     }
-    List<Pair> pairs = new ArrayList<>();
-    while (pairs.size() < rounds) {
-      try (Worker before = new Worker(Contender.older(older, main, work), work.resolve("old.log"));
-          Worker now = new Worker(Contender.cairn(main, work), work.resolve("new.log"))) {
-        for (int turn = -WARM_UP; turn < PAIRS_PER_PROCESS && pairs.size() < rounds; turn++) {
-          Pair pair = pair(before, now, request, turn % 2 == 0);
-          if (turn >= 0) {
-            pairs.add(pair);
-            System.err.println(part + " " + pair);
-          }
-        }
-      }
-    }
-    double ratio =
-        Contender.median(pairs.stream().map(one -> one.present() / one.older()).toList());
-    report.figure(part + " overOlder", ratio, Target.atLeast(LEAST_RATIO));
-    report.detail(part.name(), pairs);
-  }
-
-  private static Pair pair(Worker before, Worker now, String request, boolean olderFirst)
-      throws IOException {
-    double first = (olderFirst ? before : now).run(request);
-    double second = (olderFirst ? now : before).run(request);
-    return olderFirst ? new Pair(first, second) : new Pair(second, first);
+    AlternatingPairs measured =
+        AlternatingPairs.measure(
+            workload.name(),
+            new Side(Contender.older(older, main, work), request),
+            new Side(Contender.cairn(main, work), request),
+            rounds,
+            work);
+    report.figure(workload + " overOlder", measured.medianRatio(), Target.atLeast(LEAST_RATIO));
+    report.detail(workload.name(), measured.pairs());
   }
 }

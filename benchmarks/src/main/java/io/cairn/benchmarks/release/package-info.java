@@ -1,8 +1,9 @@
 /**
- * Compares this release with an older one, in alternating pairs of runs.
+ * Compares this build with an older release, and the short form of the job API with the long form,
+ * in alternating pairs of runs.
  *
- * <p>The workloads belong to the suites that they come from. Begin reading at {@link
- * io.cairn.benchmarks.release.ReleaseCommand}.
+ * <p>The workloads are defined in the packages of the Nexmark and Kafka benchmarks. Begin reading
+ * at {@link io.cairn.benchmarks.release.ReleaseCommand}.
  */
 @NullMarked
 package io.cairn.benchmarks.release;

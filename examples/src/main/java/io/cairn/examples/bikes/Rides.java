@@ -3,7 +3,6 @@ package io.cairn.examples.bikes;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
-import io.cairn.api.Serializers;
 import io.cairn.api.Stream;
 import io.cairn.api.files.FileSource;
 import io.cairn.api.files.TransactionalFileSink;
@@ -14,16 +13,16 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Puts each trip of a bike-share system together with the weather that it had: what was last
- * measured when it began.
+ * An example of a temporal join. The job joins each trip of a bike-share system with the weather
+ * that was last measured before the trip began.
  *
- * <p>Arguments: {@code trips} and {@code weather}, tables with the columns of {@link Trip} and
- * {@link Weather}, about in the order of time; {@code output}, a directory for tables of {@link
- * Ride}.
+ * <p>The arguments {@code trips} and {@code weather} are CSV files with the columns of {@link Trip}
+ * and {@link Weather}, roughly in the order of time. The argument {@code output} is a directory for
+ * CSV files of {@link Ride}.
  */
 public final class Rides implements Job {
 
-  /** What was measured. */
+  /** One measurement of the weather. */
   public record Weather(Instant at, double celsius, double rain) {}
 
   /** A trip and its weather. */
@@ -36,22 +35,18 @@ public final class Rides implements Job {
   @Override
   public void define(JobBuilder job, JobArguments arguments) {
     URI output = arguments.location("output");
-    Stream<Trip> trips = table(job, "trips", arguments, Trip.class);
-    Stream<Weather> weather = table(job, "weather", arguments, Weather.class);
+    Stream<Trip> trips =
+        job.source("trips", FileSource.records(arguments.location("trips"), Csv.of(Trip.class)));
+    Stream<Weather> weather =
+        job.source(
+            "weather", FileSource.records(arguments.location("weather"), Csv.of(Weather.class)));
     rides(trips.withWatermarks(Trip::started, Duration.ofMinutes(1)), weather)
-        .sink("rides", 1, () -> new TransactionalFileSink<>(output, Csv.of(Ride.class)));
-  }
-
-  private static <T extends Record> Stream<T> table(
-      JobBuilder job, String name, JobArguments arguments, Class<T> type) {
-    URI file = arguments.location(name);
-    return job.source(
-        name, 1, () -> FileSource.records(file, Csv.of(type)).build(), Serializers.records(type));
+        .sink("rides", () -> new TransactionalFileSink<>(output, Csv.of(Ride.class)));
   }
 
   static Stream<Ride> rides(Stream<Trip> trips, Stream<Weather> weather) {
     return trips
         .asOf(weather.withWatermarks(Weather::at, Duration.ZERO))
-        .map("with-weather", 1, Ride::of, Serializers.records(Ride.class));
+        .map("with-weather", Ride::of, Ride.class);
   }
 }

@@ -7,7 +7,6 @@ import io.cairn.api.JobBuilder;
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Output;
-import io.cairn.api.Serializers;
 import io.cairn.api.Stream;
 import io.cairn.api.Timer;
 import io.cairn.api.Window;
@@ -20,21 +19,22 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Watches the stations of a bike-share system: how many trips begin at each in each hour, and which
- * ones have been silent for so long that a dock may be broken. Both by the time of the trips, so a
- * year can be read in a minute.
+ * An example of tumbling windows and event-time timers. The job counts the trips that begin at each
+ * station of a bike-share system in each hour. It also reports each station that has had no trip
+ * for so long that a dock may be broken. Both use event time, so the trips of a year can be
+ * processed in a minute.
  *
- * <p>Arguments: {@code input}, a table with the columns of {@link Trip}, about in the order of
- * {@code started}; {@code output}, a directory for tables of {@link Departures}; {@code alerts},
- * one for lines.
+ * <p>The argument {@code input} is a CSV file with the columns of {@link Trip}, roughly in the
+ * order of {@code started}. The argument {@code output} is a directory for CSV files of {@link
+ * Departures}, and {@code alerts} is a directory for the reports.
  */
 public final class Stations implements Job {
   private static final Duration SILENCE = Duration.ofHours(2);
 
-  /** Somebody takes a bike. */
+  /** The start of a trip at a station. */
   public record Trip(Instant started, String station) {}
 
-  /** What a station has in an hour that begins then. */
+  /** The number of trips that began at a station in the hour that starts at {@code hour}. */
   public record Departures(String station, Instant hour, long trips) {
     static Departures of(String station, Window hour, long trips) {
       return new Departures(station, hour.start(), trips);
@@ -47,31 +47,29 @@ public final class Stations implements Job {
     URI output = arguments.location("output");
     URI alerts = arguments.location("alerts");
     Stream<Trip> trips =
-        job.source(
-                "trips",
-                2,
-                () -> FileSource.records(input, Csv.of(Trip.class)).build(),
-                Serializers.records(Trip.class))
+        job.parallelism(2)
+            .source("trips", FileSource.records(input, Csv.of(Trip.class)))
             .withWatermarks(Trip::started, Duration.ofMinutes(1));
     hourly(trips)
-        .sink("departures", 2, () -> new TransactionalFileSink<>(output, Csv.of(Departures.class)));
+        .sink("departures", () -> new TransactionalFileSink<>(output, Csv.of(Departures.class)));
     trips
-        .keyBy(Trip::station, Serializers.string())
-        .process("silence", 2, Silence::new, Serializers.string())
-        .sink("alerts", 2, () -> new TransactionalFileSink<>(alerts, line -> line));
+        .keyBy(Trip::station, String.class)
+        .process("silence", Silence::new, String.class)
+        .sink("alerts", () -> new TransactionalFileSink<>(alerts, line -> line));
   }
 
   static Stream<Departures> hourly(Stream<Trip> trips) {
     return trips
-        .keyBy(Trip::station, Serializers.string())
+        .keyBy(Trip::station, String.class)
         .window(Windows.tumbling(Duration.ofHours(1)))
-        .aggregate(
-            "hourly", 2, Aggregates.count(), Departures::of, Serializers.records(Departures.class));
+        .aggregate("hourly", Aggregates.count(), Departures::of, Departures.class);
   }
 
-  /** Says once that a station is silent, until it has a trip again. */
+  /**
+   * Reports a station once when it has had no trip for two hours. A new trip sets the timer again.
+   */
   static final class Silence implements KeyedOperator<String, Trip, String> {
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets it before any other call
     private Timer silence;
 
     @Override

@@ -1,4 +1,7 @@
-/** The stations of a bike-share system, by the hour; {@link io.cairn.examples.bikes.Stations}. */
+/**
+ * Two jobs in event time on the trips of a bike-share system. Begin reading at {@link
+ * io.cairn.examples.bikes.Stations}.
+ */
 @NullMarked
 package io.cairn.examples.bikes;
 

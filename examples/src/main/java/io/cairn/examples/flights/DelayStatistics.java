@@ -9,7 +9,8 @@ import io.cairn.api.ValueState;
 import java.util.List;
 
 /**
- * Counts and sums the flights of each key, and keeps the greatest delays. See {@link ResultLine}.
+ * Counts the flights of each key, sums their delays, and keeps the greatest delays. {@link
+ * ResultLine} describes what this operator emits.
  */
 final class DelayStatistics implements KeyedOperator<String, Flight, String> {
 
@@ -18,7 +19,7 @@ final class DelayStatistics implements KeyedOperator<String, Flight, String> {
 
   private final KeyKind kind;
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private ValueState<Totals> totals;
 
   @SuppressWarnings("NullAway.Init")
@@ -31,7 +32,7 @@ final class DelayStatistics implements KeyedOperator<String, Flight, String> {
   @Override
   public void open(KeyedContext context) {
     totals = context.value(TOTALS, Totals.SERIALIZER);
-    // A state of its own: it changes seldom, and so is seldom written.
+    // The greatest delays rarely change, so a state of their own is rarely written.
     worst = context.value(WORST, Serializers.listOf(Serializers.integers()));
   }
 

@@ -11,24 +11,24 @@ import java.time.DateTimeException;
 import java.time.LocalDateTime;
 
 /**
- * One flight: a row of the input file.
+ * One flight, which is a row of the input file.
  *
- * @param departureLocal local time at the origin, {@code yyyy-MM-ddTHH:mm}
- * @param delayMinutes negative if early
- * @param distanceMiles above 0
- * @param origin an airport's code, three capital letters
- * @param destination an airport's code
+ * @param departureLocal the local time at the origin, as {@code yyyy-MM-ddTHH:mm}
+ * @param delayMinutes the delay, which is negative if the flight left early
+ * @param distanceMiles the distance, which is above 0
+ * @param origin an airport code of three capital letters
+ * @param destination an airport code of three capital letters
  */
 public record Flight(
     String departureLocal, int delayMinutes, int distanceMiles, String origin, String destination) {
 
-  /** How flights lie in the input file: a column for each component. */
+  /** The format of the input file: CSV with a column for each component. */
   public static final ReadFormat<Flight> FORMAT = Csv.of(Flight.class).as(Flight::checked);
 
-  /** A flight with more than this is late. */
+  /** A flight is late if its delay is greater than this. */
   public static final int LATE_ABOVE_MINUTES = 15;
 
-  /** How flights travel between tasks. */
+  /** The serializer of flights on their way between tasks. */
   static final Serializer<Flight> SERIALIZER =
       Serializers.of("flight/1", Flight::write, Flight::read);
 
@@ -37,9 +37,9 @@ public record Flight(
   private static final String DEPARTURE = "0000-00-00T00:00";
 
   /**
-   * This flight, with its time written as all others.
+   * Returns this flight with its departure time in the standard spelling.
    *
-   * @throws IllegalArgumentException if it makes no sense; the message says what is wrong with it
+   * @throws IllegalArgumentException if a value is invalid; the message names the column
    */
   private Flight checked() {
     within("delay_minutes", delayMinutes, -MAX_DELAY_MINUTES, MAX_DELAY_MINUTES);
@@ -52,12 +52,12 @@ public record Flight(
         : new Flight(departure, delayMinutes, distanceMiles, origin, destination);
   }
 
-  /** The key of the route: {@code DTW-LAS}. */
+  /** Returns the key of the flight's route, such as {@code DTW-LAS}. */
   public String route() {
     return origin + "-" + destination;
   }
 
-  /** Whether it left more than {@value #LATE_ABOVE_MINUTES} minutes late. */
+  /** Returns whether the flight left more than {@value #LATE_ABOVE_MINUTES} minutes late. */
   public boolean late() {
     return delayMinutes > LATE_ABOVE_MINUTES;
   }
@@ -75,14 +75,14 @@ public record Flight(
                 Integer.parseInt(field, 14, 16, 10));
         return field;
       } catch (DateTimeException e) {
-        // The answer is the same as for a wrong shape.
+        // An impossible date gets the same message as a malformed one, below.
       }
     }
     throw new IllegalArgumentException(
         "departure_local is '" + field + "', not a time like 2001-01-31T23:59");
   }
 
-  /** By hand: Java's parser of times would be most of what reading a line takes. */
+  /** Checks the shape of a time by hand, because Java's parser would take most of a line's time. */
   private static boolean isShapedAsDeparture(String field) {
     boolean shaped = field.length() == DEPARTURE.length();
     for (int i = 0; shaped && i < field.length(); i++) {

@@ -5,19 +5,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** Reads an input file in order, in the form that the job reads. */
+/** Reads a file of flights outside of a job, in the same format as the job does. */
 public final class FlightFile {
 
   private FlightFile() {}
 
-  /** Told of a line that holds no flight. */
+  /** Receives the lines that cannot be parsed as a flight. */
   @FunctionalInterface
   public interface Broken {
-    /** Takes it; the reason is in words for a person. */
+    /** Receives the number of such a line, and a description of what is wrong with it. */
     void line(long number, String why);
   }
 
-  /** Passes on every flight, and every line that is broken. */
+  /** Passes each flight and each bad line of the file to its consumer, in the order of the file. */
   public static void forEach(Path file, Consumer<Flight> flights, Broken broken)
       throws IOException {
     Records.forEach(

@@ -6,20 +6,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What a check of an input file found. Immutable.
+ * The result of checking an input file before a job reads it.
  *
- * @param flights lines that can be read, at least 1
- * @param brokenLines lines that cannot; 0 if the policy was {@link BrokenLines#FAIL}
- * @param firstBroken where the first of them is and what is wrong with it; empty if there is none
+ * @param flights the number of lines that can be parsed, which is at least 1
+ * @param brokenLines the number of lines that cannot be parsed; 0 if the policy was to fail
+ * @param firstBroken the number of the first bad line and what is wrong with it, or empty if there
+ *     is none
  */
 public record FlightsCsv(long flights, long brokenLines, String firstBroken) {
 
   /**
-   * Reads a file once, before any process is started for it.
+   * Reads a file once, so that a mistake is reported before any process is started.
    *
-   * @param policy what to do about a line that cannot be read
-   * @throws FlightsCsvException if it is missing, empty, without its columns, without any flight,
-   *     or if a line is broken and the policy is to fail; the message is one line for a person
+   * @param policy what to do about a line that cannot be parsed
+   * @throws FlightsCsvException if the file is missing or empty, lacks a column, holds no flight,
+   *     or has a bad line and the policy is to fail
    */
   public static FlightsCsv check(Path file, BrokenLines policy) throws FlightsCsvException {
     if (!Files.exists(file)) {

@@ -1,8 +1,6 @@
 package io.cairn.examples.flights;
 
-/**
- * An input file cannot be used. The message is one line for a person: which file, line, and why.
- */
+/** Thrown if an input file cannot be used. The message names the file, the line and the reason. */
 public final class FlightsCsvException extends Exception {
   private static final long serialVersionUID = 1L;
 

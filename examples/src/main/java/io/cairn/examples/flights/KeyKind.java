@@ -2,18 +2,18 @@ package io.cairn.examples.flights;
 
 import java.util.Locale;
 
-/** By what flights are grouped. */
+/** The keys by which flights are grouped. */
 enum KeyKind {
-  /** By the airport of origin. */
+  /** The key is the airport of origin. */
   AIRPORT,
-  /** By the pair of origin and destination. */
+  /** The key is the pair of origin and destination. */
   ROUTE;
 
   String keyOf(Flight flight) {
     return this == AIRPORT ? flight.origin() : flight.route();
   }
 
-  /** As it stands in operator ids and result lines. */
+  /** Returns the name that operator ids and result lines use. */
   String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What the job writes. One record is one line of comma-separated fields; no field holds a comma.
+ * Formats the lines that the job writes. A line has comma-separated fields, and no field contains a
+ * comma.
  *
- * <p>For each flight, once for its airport of origin and once for its route:
+ * <p>For each flight, the job writes one line for its airport of origin and one for its route:
  *
  * <pre>{@code
  * update,<kind>,<key>,<sequence>,<delay>,<total>,<late>
@@ -14,14 +15,15 @@ import java.util.stream.Collectors;
  * }</pre>
  *
  * <ul>
- *   <li>{@code kind}: {@code airport} or {@code route}; {@code key}: {@code DFW} or {@code DFW-IAD}
- *   <li>{@code sequence}: the running count of this key's flights, so 1, 2, 3 and so on
- *   <li>{@code delay}: of this flight, in minutes, negative if early
- *   <li>{@code total}: the sum of the key's delays, this one included
- *   <li>{@code late}: how many of the key's flights were late, this one included
+ *   <li>{@code kind} is {@code airport} or {@code route}, and {@code key} is, for example, {@code
+ *       DFW} or {@code DFW-IAD}.
+ *   <li>{@code sequence} counts the flights of this key, from 1.
+ *   <li>{@code delay} is the delay of this flight in minutes, which is negative if it left early.
+ *   <li>{@code total} is the sum of the key's delays, including this one.
+ *   <li>{@code late} is the number of the key's flights that were late, including this one.
  * </ul>
  *
- * <p>When the input has ended, once for each key:
+ * <p>When the input has ended, the job writes one line for each key:
  *
  * <pre>{@code
  * final,<kind>,<key>,<count>,<total>,<late>,<late share>,<worst>
@@ -29,13 +31,14 @@ import java.util.stream.Collectors;
  * }</pre>
  *
  * <ul>
- *   <li>{@code late share}: {@code late / count} with four decimals, rounded down
- *   <li>{@code worst}: the greatest delays, at most five, greatest first, separated by spaces
+ *   <li>{@code late share} is {@code late / count}, rounded down to four decimals.
+ *   <li>{@code worst} lists the five greatest delays in descending order, separated by spaces.
  * </ul>
  *
- * <p>In which order the flights of a key come is open, as several sources read at once. But for
- * each key the sequences are 1 to n without gap or repetition, each total is the one before plus
- * the delay, the multiset of delays is that of the input, and the final line is determined.
+ * <p>The order of a key's flights is not fixed, because several source tasks read at once.
+ * Everything else is fixed. The sequences of a key run from 1 to n without a gap or a repetition.
+ * Each total is the previous total plus the delay. The delays are exactly those of the input, and
+ * the final line is always the same.
  */
 final class ResultLine {
 

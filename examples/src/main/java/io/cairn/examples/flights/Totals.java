@@ -4,17 +4,17 @@ import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 
 /**
- * Running values of one key.
+ * The running totals of one key.
  *
- * @param count flights so far
- * @param totalDelayMinutes sum of their delays; early flights count negative
- * @param late how many of them were late
+ * @param count the number of flights so far
+ * @param totalDelayMinutes the sum of their delays, in which early flights count as negative
+ * @param late the number of flights that were late
  */
 record Totals(long count, long totalDelayMinutes, long late) {
 
   static final Totals NONE = new Totals(0, 0, 0);
 
-  /** How totals are kept in state. */
+  /** The serializer of totals in keyed state. */
   static final Serializer<Totals> SERIALIZER =
       Serializers.of(
           "flight-totals/1",
@@ -30,7 +30,7 @@ record Totals(long count, long totalDelayMinutes, long late) {
         count + 1, totalDelayMinutes + flight.delayMinutes(), late + (flight.late() ? 1 : 0));
   }
 
-  /** The share of late flights in ten-thousandths, rounded down. */
+  /** Returns the share of late flights in ten-thousandths, rounded down. */
   long latePerTenThousand() {
     return count == 0 ? 0 : late * 10_000 / count;
   }

@@ -3,20 +3,22 @@ package io.cairn.examples.flights;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The list of the greatest delays of a key, greatest first, equal ones each for itself. */
+/**
+ * Maintains the list of a key's greatest delays in descending order. Equal delays are all listed.
+ */
 final class WorstDelays {
 
-  /** How many are kept. */
+  /** The greatest length of the list. */
   static final int SIZE = 5;
 
   private WorstDelays() {}
 
-  /** Whether {@code delay} changes the list. */
+  /** Returns whether adding this delay would change the list. */
   static boolean admits(List<Integer> worst, int delay) {
     return worst.size() < SIZE || delay > worst.get(SIZE - 1);
   }
 
-  /** The list with {@code delay} in its place, cut to its size. */
+  /** Returns the list with the delay inserted, cut to its greatest length. */
   static List<Integer> with(List<Integer> worst, int delay) {
     List<Integer> longer = new ArrayList<>(worst);
     int place = 0;

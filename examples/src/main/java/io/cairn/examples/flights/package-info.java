@@ -1,11 +1,11 @@
 /**
- * The job {@code flight-delays}: delay statistics of each airport and each route, written exactly
- * once.
+ * The job {@code flight-delays}, which writes delay statistics for each airport and each route,
+ * exactly once.
  *
- * <p>The job uses nothing of Cairn but {@link io.cairn.api} and {@link io.cairn.api.files}, as a
- * job of anyone else would. Begin reading at {@link io.cairn.examples.flights.FlightDelays}; the
- * lines that it writes are described at {@link io.cairn.examples.flights.ResultLine}. Whether what
- * it wrote is right is judged in {@code verdict}, which knows only the lines.
+ * <p>Like any other job, it uses only Cairn's public API. Begin reading at {@link
+ * io.cairn.examples.flights.FlightDelays}. {@link io.cairn.examples.flights.ResultLine} describes
+ * the lines that it writes. The package {@code verdict} checks these lines without using the job's
+ * code.
  */
 @NullMarked
 package io.cairn.examples.flights;

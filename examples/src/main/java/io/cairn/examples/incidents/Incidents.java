@@ -3,15 +3,15 @@ package io.cairn.examples.incidents;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
-import io.cairn.api.Serializers;
 import java.nio.file.Path;
 
 /**
- * Follows a log whose lines begin with the name of a service, finds the team of each, and leaves
- * the lines in a directory that another program watches.
+ * An example of a job with its own source and sink. It follows a log whose lines begin with the
+ * name of a service, and looks up the team of that service. It writes the lines to a directory that
+ * another program watches.
  *
- * <p>Arguments, all paths: {@code log}; {@code teams}, a table with the columns of {@link
- * WithTeam.Service}; {@code outbox}, a directory.
+ * <p>All arguments are local paths. {@code log} is the log file, {@code teams} is a CSV file with
+ * the columns of {@link WithTeam.Service}, and {@code outbox} is the directory.
  */
 public final class Incidents implements Job {
   @Override
@@ -19,9 +19,9 @@ public final class Incidents implements Job {
     Path log = Path.of(arguments.text("log"));
     Path teams = Path.of(arguments.text("teams"));
     Path outbox = Path.of(arguments.text("outbox"));
-    job.keepParallelism("log"); // two would read each line twice
-    job.source("log", 1, () -> new LogTail(log), Serializers.string())
-        .process("teams", 1, () -> new WithTeam(teams), Serializers.string())
-        .sink("outbox", 1, () -> new Outbox(outbox));
+    job.keepParallelism("log"); // two tasks would each read every line
+    job.source("log", () -> new LogTail(log), String.class)
+        .process("teams", () -> new WithTeam(teams), String.class)
+        .sink("outbox", () -> new Outbox(outbox));
   }
 }

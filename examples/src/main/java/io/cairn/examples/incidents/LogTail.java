@@ -12,13 +12,13 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The lines of a file that grows. */
+/** A source that reads the lines of a growing file. Its position is a byte offset. */
 final class LogTail implements Source<String> {
   private static final int MOST_BYTES = 1 << 16;
 
   private final Path log;
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private FileChannel file;
 
   private long position;
@@ -47,7 +47,7 @@ final class LogTail implements Source<String> {
     if (begin == 0 && length == MOST_BYTES) {
       throw new IOException(log + " has a line of more than " + MOST_BYTES + " bytes");
     }
-    position += begin; // half a line is read again when it is whole
+    position += begin; // an unfinished line is read again by the next poll
     return begin > 0 ? Poll.more() : Poll.idle(Duration.ofMillis(100));
   }
 

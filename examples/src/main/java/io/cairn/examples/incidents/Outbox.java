@@ -13,12 +13,15 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 
-/** A file for each checkpoint, in a directory that another program watches for {@code *.txt}. */
+/**
+ * A sink with a two-phase commit. At each checkpoint it writes a file {@code *.prepared}. When the
+ * checkpoint is complete, it renames that file to {@code *.txt}, which another program picks up.
+ */
 final class Outbox implements Sink<String> {
   private final Path directory;
   private final StringBuilder lines = new StringBuilder();
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private TaskContext context;
 
   Outbox(Path directory) {
@@ -37,7 +40,7 @@ final class Outbox implements Sink<String> {
       commit(name);
     }
     try (DirectoryStream<Path> left = Files.newDirectoryStream(directory, "*.prepared")) {
-      for (Path file : left) { // of no checkpoint: its records come again
+      for (Path file : left) { // no checkpoint has these, so their records come again
         int instance = Integer.parseInt(file.getFileName().toString().split("-", 2)[0]);
         if (context.standsFor(instance)) {
           Files.delete(file);
@@ -68,7 +71,7 @@ final class Outbox implements Sink<String> {
   public void commit(byte[] transaction) throws IOException {
     String name = new String(transaction, UTF_8);
     Path file = directory.resolve(name + ".prepared");
-    if (Files.exists(file)) { // else it was committed before a failure
+    if (Files.exists(file)) { // otherwise it was committed before a failure
       Files.move(file, directory.resolve(name + ".txt"), StandardCopyOption.ATOMIC_MOVE);
       makeDurable(directory);
     }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Puts the team in front of a line, by a table that fits into memory. */
+/** Prefixes each line with the team of its service. The table of teams is held in memory. */
 final class WithTeam implements Operator<String, String> {
   record Service(String name, String team) {}
 

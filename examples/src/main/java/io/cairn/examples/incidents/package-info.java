@@ -1,5 +1,6 @@
 /**
- * A job with a source and a sink of its own: tells teams of the errors in a log.
+ * A job with a source and a sink of its own, which reports the errors in a log to the teams
+ * concerned.
  *
  * <p>Begin reading at {@link io.cairn.examples.incidents.Incidents}.
  */

@@ -3,10 +3,7 @@ package io.cairn.examples.ledger;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
-import io.cairn.api.KeyedContext;
-import io.cairn.api.KeyedOperator;
 import io.cairn.api.Output;
-import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
 import io.cairn.api.files.FileSource;
 import io.cairn.api.files.TransactionalFileSink;
@@ -14,23 +11,24 @@ import io.cairn.formats.Csv;
 import java.net.URI;
 
 /**
- * Books transfers between accounts by double entry: each is taken from one account and given to
- * another. An account's entries are numbered without a gap, and each balance is the one before plus
- * the entry; all entries together add up to nothing. That holds whatever fails, since no transfer
- * is booked twice or lost.
+ * An example of {@code flatMap} and {@code mapWithState}. The job books transfers by double entry:
+ * each transfer is taken from one account and added to another. The entries of an account are
+ * numbered without a gap, and each balance is the previous balance plus the entry. All entries
+ * together add up to zero. This holds through any failure, because no transfer is lost or booked
+ * twice.
  *
- * <p>Arguments: {@code input}, a table with the columns of {@link Transfer}; {@code output}, a
- * directory for tables of {@link Entry entries}.
+ * <p>The argument {@code input} is a CSV file with the columns of {@link Transfer}. The argument
+ * {@code output} is a directory for CSV files of {@link Entry entries}.
  */
 public final class Ledger implements Job {
 
-  /** Somebody pays. */
+  /** A payment from one account to another. */
   public record Transfer(String id, String from, String to, long cents) {
 
     /**
-     * This transfer.
+     * Returns this transfer if it is valid.
      *
-     * @throws IllegalArgumentException if nobody can book it
+     * @throws IllegalArgumentException if it cannot be booked
      */
     Transfer checked() {
       if (cents <= 0 || from.equals(to) || from.isEmpty() || to.isEmpty()) {
@@ -44,15 +42,15 @@ public final class Ledger implements Job {
   /**
    * One side of a transfer.
    *
-   * @param cents negative for who pays
+   * @param cents the amount, which is negative for the paying account
    */
   record Posting(String account, String transfer, long cents) {}
 
   /**
-   * A line of an account.
+   * A line in the statement of an account.
    *
-   * @param number from 1, for each account
-   * @param balance with this entry
+   * @param number the number of the entry within its account, from 1
+   * @param balance the balance after this entry
    */
   public record Entry(String account, long number, String transfer, long cents, long balance) {}
 
@@ -60,15 +58,15 @@ public final class Ledger implements Job {
   public void define(JobBuilder job, JobArguments arguments) {
     URI input = arguments.location("input");
     URI output = arguments.location("output");
-    job.source(
+    job.parallelism(2)
+        .source(
             "transfers",
-            2,
-            () -> FileSource.records(input, Csv.of(Transfer.class).as(Transfer::checked)).build(),
-            Serializers.records(Transfer.class))
-        .process("postings", 2, () -> Ledger::post, Serializers.records(Posting.class))
-        .keyBy(Posting::account, Serializers.string())
-        .process("accounts", 2, Account::new, Serializers.records(Entry.class))
-        .sink("entries", 2, () -> new TransactionalFileSink<>(output, Csv.of(Entry.class)));
+            FileSource.records(input, Csv.of(Transfer.class).as(Transfer::checked)),
+            Transfer.class)
+        .flatMap(Ledger::post, Posting.class)
+        .keyBy(Posting::account, String.class)
+        .mapWithState("accounts", Entry.class, Ledger::book, Entry.class)
+        .sink("entries", () -> new TransactionalFileSink<>(output, Csv.of(Entry.class)));
   }
 
   static void post(Transfer transfer, Output<Posting> out) throws Exception {
@@ -76,28 +74,17 @@ public final class Ledger implements Job {
     out.emit(new Posting(transfer.to(), transfer.id(), transfer.cents()));
   }
 
-  /** Books one account. */
-  static final class Account implements KeyedOperator<String, Posting, Entry> {
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
-    private ValueState<Entry> last;
-
-    @Override
-    public void open(KeyedContext context) {
-      last = context.value("last", Serializers.records(Entry.class));
-    }
-
-    @Override
-    public void process(String account, Posting posting, Output<Entry> out) throws Exception {
-      Entry before = last.getOr(new Entry(account, 0, "", 0, 0));
-      Entry entry =
-          new Entry(
-              account,
-              before.number() + 1,
-              posting.transfer(),
-              posting.cents(),
-              Math.addExact(before.balance(), posting.cents()));
-      last.put(entry);
-      out.emit(entry);
-    }
+  /** Books a posting. The state of each account is its last entry. */
+  static Entry book(Posting posting, ValueState<Entry> last) {
+    Entry before = last.getOr(new Entry(posting.account(), 0, "", 0, 0));
+    Entry entry =
+        new Entry(
+            posting.account(),
+            before.number() + 1,
+            posting.transfer(),
+            posting.cents(),
+            Math.addExact(before.balance(), posting.cents()));
+    last.put(entry);
+    return entry;
   }
 }

@@ -1,4 +1,7 @@
-/** A ledger of transactions that adds up; {@link io.cairn.examples.ledger.Ledger}. */
+/**
+ * A ledger whose books balance through any failure. Begin reading at {@link
+ * io.cairn.examples.ledger.Ledger}.
+ */
 @NullMarked
 package io.cairn.examples.ledger;
 

@@ -4,7 +4,6 @@ import io.cairn.api.AsyncCalls;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
-import io.cairn.api.Serializers;
 import io.cairn.api.files.FileSource;
 import io.cairn.api.files.TransactionalFileSink;
 import java.net.URI;
@@ -14,17 +13,20 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-/** Which links still lead somewhere. */
+/**
+ * An example of asynchronous I/O. The job requests each URL in the file {@code links}, and writes
+ * the URL with its HTTP status to the directory {@code output}.
+ */
 public final class LinkCheck implements Job {
 
   @Override
   public void define(JobBuilder job, JobArguments arguments) {
     URI links = arguments.location("links");
     URI output = arguments.location("output");
-    job.source(
-            "links", 1, () -> FileSource.lines(links, link -> link).build(), Serializers.string())
-        .processAsync("statuses", 2, LinkCheck::calls, Serializers.string())
-        .sink("results", 2, () -> new TransactionalFileSink<>(output, line -> line));
+    job.parallelism(2)
+        .source("links", 1, FileSource.lines(links))
+        .processAsync("statuses", LinkCheck::calls, String.class)
+        .sink("results", () -> new TransactionalFileSink<>(output, line -> line));
   }
 
   private static AsyncCalls<String, String> calls() {

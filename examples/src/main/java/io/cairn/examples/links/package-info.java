@@ -1,4 +1,4 @@
-/** A job that asks a service for each record, without waiting for one answer after the other. */
+/** A job that calls a service for each record, with many calls open at once. */
 @NullMarked
 package io.cairn.examples.links;
 

@@ -1,6 +1,6 @@
 package io.cairn.examples.nexmark;
 
-/** Something is for sale, until it expires. Prices in cents, times in milliseconds since 1970. */
+/** An auction of an item. Prices are in cents, and times are in milliseconds since 1970. */
 public record Auction(
     long id,
     String item,

@@ -1,7 +1,5 @@
 package io.cairn.examples.nexmark;
 
-import static io.cairn.api.Serializers.records;
-
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Output;
@@ -9,11 +7,11 @@ import io.cairn.api.ValueState;
 import io.cairn.examples.nexmark.JoinQueries.Average;
 import java.util.function.ToLongFunction;
 
-/** The average of all that a key has had, told anew with each record. */
+/** Emits, for each record, the average of all values that its key has had so far. */
 final class Averages<T> implements KeyedOperator<Long, T, Average> {
   private final ToLongFunction<T> number;
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private ValueState<Total> total;
 
   private record Total(long count, long sum) {}
@@ -24,7 +22,7 @@ final class Averages<T> implements KeyedOperator<Long, T, Average> {
 
   @Override
   public void open(KeyedContext context) {
-    total = context.value("total", records(Total.class));
+    total = context.value("total", Total.class);
   }
 
   @Override

@@ -11,27 +11,27 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** The first so many of a key in an order, told anew whenever they change. */
+/** Keeps the top values of each key in a given order, and emits them whenever they change. */
 final class Best<K, T, V, R> implements KeyedOperator<K, T, R> {
   private final int most;
   private final Comparator<V> order;
   private final Serializer<List<V>> serializer;
-  private final Function<T, V> part;
+  private final Function<T, V> value;
   private final BiFunction<K, List<V>, R> result;
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private ValueState<List<V>> best;
 
   Best(
       int most,
       Comparator<V> order,
-      Serializer<V> serializer,
-      Function<T, V> part,
+      Class<V> type,
+      Function<T, V> value,
       BiFunction<K, List<V>, R> result) {
     this.most = most;
     this.order = order;
-    this.serializer = Serializers.listOf(serializer);
-    this.part = part;
+    this.serializer = Serializers.listOf(Serializers.of(type));
+    this.value = value;
     this.result = result;
   }
 
@@ -43,7 +43,7 @@ final class Best<K, T, V, R> implements KeyedOperator<K, T, R> {
   @Override
   public void process(K key, T record, Output<R> out) throws Exception {
     List<V> before = best.getOr(List.of());
-    List<V> now = JoinQueries.best(before, part.apply(record), most, order);
+    List<V> now = JoinQueries.best(before, value.apply(record), most, order);
     if (!now.equals(before)) {
       best.put(now);
       out.emit(result.apply(key, now));

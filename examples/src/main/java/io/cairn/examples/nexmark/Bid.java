@@ -1,5 +1,5 @@
 package io.cairn.examples.nexmark;
 
-/** Somebody offers a price, in cents, at a time in milliseconds since 1970. */
+/** A bid in an auction. The price is in cents, and the time is in milliseconds since 1970. */
 public record Bid(
     long auction, long bidder, long price, String channel, String url, long at, String extra) {}

@@ -15,32 +15,34 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Finds the highest bid of an auction, of equal ones the first, once the auction has expired. */
+/**
+ * Emits the winning bid of each auction when the auction has ended. Of equal bids, the first wins.
+ */
 final class Closing implements KeyedPair<Long, Auction, Bid, Sold> {
-  /** Better ones first. */
+  /** Orders bids from the best to the worst. */
   static final Comparator<Bid> ORDER =
       Comparator.comparingLong(Bid::price)
           .reversed()
           .thenComparingLong(Bid::at)
           .thenComparingLong(Bid::bidder);
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private ValueState<Auction> auction;
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private ValueState<Bid> best;
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private ValueState<List<Bid>> early;
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private Timer close;
 
   @Override
   public void open(KeyedContext context) {
-    auction = context.value("auction", records(Auction.class));
-    best = context.value("best", records(Bid.class));
-    // A bid may be read before its auction, and many come for one that is over.
+    auction = context.value("auction", Auction.class);
+    best = context.value("best", Bid.class);
+    // A bid may be read before its auction. The TTL removes bids for auctions that have ended.
     early = context.value("early", listOf(records(Bid.class)), Ttl.of(Duration.ofMinutes(1)));
     close = context.eventTimer("close");
   }

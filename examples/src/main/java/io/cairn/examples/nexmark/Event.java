@@ -2,7 +2,10 @@ package io.cairn.examples.nexmark;
 
 import java.util.Optional;
 
-/** What happens in the auction house: one of the three. Time in milliseconds since 1970. */
+/**
+ * An event in the auction house: a new person, a new auction or a bid. Exactly one of the three is
+ * present. The time is in milliseconds since 1970.
+ */
 public record Event(
     long at, Optional<Person> person, Optional<Auction> auction, Optional<Bid> bid) {
 

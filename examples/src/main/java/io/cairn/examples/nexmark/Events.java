@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * The events of the benchmark by their numbers, always the same ones. Of 50 in a row, one is a
- * person, three are auctions and the others are bids. Half of the bids are for an auction that is
- * in fashion, and three of four are of a person who is eager; a hundred auctions are open at a
- * time. A text makes a bid about 100 bytes long, a person 200 and an auction 500.
+ * Generates the events of the benchmark. The same number always gives the same event.
+ *
+ * <p>Of every 50 events, one is a person, three are auctions, and the others are bids. About a
+ * hundred auctions are open at a time. Half of the bids are for one popular auction, and three
+ * quarters come from one very active person. Filler text makes a bid about 100 bytes long, a person
+ * 200 and an auction 500.
  */
 public final class Events {
   private static final int IN_A_ROW = 50;
@@ -16,13 +18,13 @@ public final class Events {
   private static final int OPEN_AUCTIONS = 100;
   private static final int ACTIVE_PEOPLE = 1_000;
 
-  /** So many of each kind may be named before they come. */
+  /** An event may refer to this many people or auctions that have not been generated yet. */
   private static final int AHEAD = 10;
 
-  /** The first of so many is the one in fashion. */
-  private static final int FASHION = 100;
+  /** In each run of this many auctions or people, one is the popular one. */
+  private static final int POPULAR_EVERY = 100;
 
-  private static final long BEGIN_MILLIS = 1_767_225_600_000L; // 2026 begins
+  private static final long BEGIN_MILLIS = 1_767_225_600_000L; // the start of 2026
   private static final int CATEGORIES = 5;
   private static final List<String> CHANNELS = List.of("Apple", "Google", "Facebook", "Baidu");
   private static final List<String> CITIES =
@@ -32,7 +34,7 @@ public final class Events {
 
   private final long perSecond;
 
-  /** So many happen in each second of their own time. */
+  /** Makes a generator with this many events in each second of event time. */
   public Events(long perSecond) {
     this.perSecond = perSecond;
   }
@@ -51,7 +53,7 @@ public final class Events {
     return TEXT.substring(from, from + length);
   }
 
-  /** The event with this number, from 0. */
+  /** Returns the event with this number, counted from 0. */
   public Event event(long number) {
     SplittableRandom random = new SplittableRandom(number);
     long row = number / IN_A_ROW;
@@ -89,7 +91,7 @@ public final class Events {
         initialBid + price(random),
         at,
         at + 1 + random.nextLong(Math.max(1, lastsMillis)),
-        somebody(row, random),
+        personId(row, random),
         10 + random.nextInt(CATEGORIES));
   }
 
@@ -98,7 +100,7 @@ public final class Events {
     long first = Math.max(0, last - OPEN_AUCTIONS);
     long auction =
         random.nextBoolean()
-            ? last / FASHION * FASHION
+            ? last / POPULAR_EVERY * POPULAR_EVERY
             : first + random.nextLong(last - first + 1 + AHEAD);
     String channel =
         random.nextBoolean()
@@ -106,7 +108,7 @@ public final class Events {
             : "channel-" + random.nextInt(10_000);
     return new Bid(
         FIRST_ID + auction,
-        somebody(row, random),
+        personId(row, random),
         price(random),
         channel,
         "https://auctions.example/" + channel,
@@ -114,15 +116,15 @@ public final class Events {
         text(random, 20));
   }
 
-  private static long somebody(long row, SplittableRandom random) {
+  private static long personId(long row, SplittableRandom random) {
     if (random.nextInt(4) > 0) {
-      return FIRST_ID + row / FASHION * FASHION + 1;
+      return FIRST_ID + row / POPULAR_EVERY * POPULAR_EVERY + 1;
     }
     long active = Math.min(row + 1, ACTIVE_PEOPLE);
     return FIRST_ID + row + 1 - active + random.nextLong(active + AHEAD);
   }
 
-  /** From 1 to 1,000,000, most of them low. */
+  /** Returns a price from 1 to 1,000,000 dollars, in cents. Low prices are the most frequent. */
   private static long price(SplittableRandom random) {
     return Math.round(Math.pow(10, random.nextDouble() * 6) * 100);
   }

@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** Those records that have the greatest number of all; mostly one. */
+/** An aggregate that keeps the record with the greatest value, or all of them if several tie. */
 final class Greatest<T> implements Aggregate<T, List<T>, List<T>> {
   private final ToLongFunction<T> number;
   private final Serializer<List<T>> serializer;
 
-  Greatest(ToLongFunction<T> number, Serializer<T> records) {
+  Greatest(ToLongFunction<T> number, Class<T> type) {
     this.number = number;
-    this.serializer = Serializers.listOf(records);
+    this.serializer = Serializers.listOf(Serializers.of(type));
   }
 
   @Override

@@ -1,7 +1,5 @@
 package io.cairn.examples.nexmark;
 
-import static io.cairn.api.Serializers.longs;
-import static io.cairn.api.Serializers.records;
 import static io.cairn.api.Windows.tumbling;
 
 import io.cairn.api.Stream;
@@ -13,25 +11,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * Queries of the benchmark in which people, auctions and bids meet. Their numbers are those of its
- * description.
- */
+/** The Nexmark queries that join people, auctions and bids. They have the benchmark's numbers. */
 public final class JoinQueries {
   private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
   private static final long CATEGORY = 10;
   private static final Set<String> NEAR = Set.of("OR", "ID", "CA");
 
-  /** An average is of this one and so many before it. */
+  /** Query 6 averages the newest sale and this many sales before it. */
   private static final int SALES_BEFORE = 10;
 
   private final int parallelism;
   private final Stream<Event> events;
 
-  /** What somebody sells nearby. */
+  /** An auction whose seller lives nearby. */
   public record Suggestion(String name, String city, String state, long auction) {}
 
-  /** Somebody who came within ten seconds from then on. */
+  /** A person who registered in the ten seconds that begin at {@code from}. */
   public record Newcomer(long id, String name, long from) {
     static Newcomer of(Person person) {
       return new Newcomer(person.id(), person.name(), tenSeconds(person.at()));
@@ -40,87 +35,80 @@ public final class JoinQueries {
 
   private record Listing(long seller, long from) {}
 
-  /** An auction has ended, with this bid. */
+  /** An auction that has ended, with its winning bid. */
   public record Sold(Auction auction, Bid bid) {}
 
-  /** What is paid on average, for a category or to a seller, as far as is known. */
+  /** The average price so far of the category or the seller with the id {@code of}. */
   public record Average(long of, long price) {}
 
-  /** A bid, and what it is for. */
+  /** A bid with its auction. */
   public record Offer(Bid bid, Auction auction) {}
 
-  /** Somebody who sells things himself has bid. */
+  /** A bid by a person who also sells, with one of that person's auctions. */
   public record Dealing(Bid bid, Person person, Auction auction) {}
 
   private record Selling(Person person, Auction auction) {}
 
-  /** The price of a sale, and when it was bid. */
+  /** The price of a sale, and the time of the winning bid. */
   private record Price(long at, long auction, long cents) {}
 
-  /** Each operator has so many instances. */
+  /** Makes the queries with this parallelism for each operator. */
   public JoinQueries(int parallelism, Stream<Event> events) {
     this.parallelism = parallelism;
     this.events = events;
   }
 
-  private <T extends Record> Stream<T> each(
-      String id, Function<Event, Optional<T>> part, Class<T> type) {
-    return events.process(
-        id,
-        parallelism,
-        () ->
-            (event, out) -> {
-              Optional<T> found = part.apply(event);
-              if (found.isPresent()) {
-                out.emit(found.get());
-              }
-            },
-        records(type));
+  /** Returns what a function finds in the events. The results inherit the events' timestamps. */
+  private <T> Stream<T> each(Function<Event, Optional<T>> find, Class<T> type) {
+    return events.flatMap(
+        (event, out) -> {
+          Optional<T> found = find.apply(event);
+          if (found.isPresent()) {
+            out.emit(found.get());
+          }
+        },
+        type);
   }
 
   private Stream<Person> people() {
-    return each("people", Event::person, Person.class).withTimestampsMillis(Person::at);
+    return each(Event::person, Person.class).withTimestampsMillis(Person::at);
   }
 
   private Stream<Auction> auctions() {
-    return each("auctions", Event::auction, Auction.class).withTimestampsMillis(Auction::at);
+    return each(Event::auction, Auction.class).withTimestampsMillis(Auction::at);
   }
 
   private Stream<Bid> bids() {
-    return each("bids", Event::bid, Bid.class).withTimestampsMillis(Bid::at);
+    return each(Event::bid, Bid.class).withTimestampsMillis(Bid::at);
   }
 
-  /** Query 3: what people in three states sell in a category. */
+  /** Query 3 finds the auctions of one category whose sellers live in one of three states. */
   public Stream<Suggestion> q3() {
-    Stream<Person> near =
-        each("near", e -> e.person().filter(p -> NEAR.contains(p.state())), Person.class);
+    Stream<Person> near = each(e -> e.person().filter(p -> NEAR.contains(p.state())), Person.class);
     Stream<Auction> wanted =
-        each("wanted", e -> e.auction().filter(a -> a.category() == CATEGORY), Auction.class);
-    return near.keyBy(Person::id, longs())
+        each(e -> e.auction().filter(a -> a.category() == CATEGORY), Auction.class);
+    return near.keyBy(Person::id, Long.class)
         .joinAll(
             "suggestions",
             parallelism,
-            wanted.keyBy(Auction::seller, longs()),
+            wanted.keyBy(Auction::seller, Long.class),
             (person, auction) ->
                 new Suggestion(person.name(), person.city(), person.state(), auction.id()),
-            records(Suggestion.class));
+            Suggestion.class);
   }
 
-  /** Query 4: the average price in each category. */
+  /** Query 4 computes the average price in each category. */
   public Stream<Average> q4() {
-    return q9().keyBy(sold -> sold.auction().category(), longs())
+    return q9().keyBy(sold -> sold.auction().category(), Long.class)
         .process(
-            "prices",
-            parallelism,
-            () -> new Averages<>(sold -> sold.bid().price()),
-            records(Average.class));
+            "prices", parallelism, () -> new Averages<>(sold -> sold.bid().price()), Average.class);
   }
 
-  /** Query 6: the average price that each seller had for the last things he sold. */
+  /** Query 6 computes the average price of each seller's last sales. */
   public Stream<Average> q6() {
     Comparator<Price> newest =
         Comparator.comparingLong(Price::at).thenComparingLong(Price::auction).reversed();
-    return q9().keyBy(sold -> sold.auction().seller(), longs())
+    return q9().keyBy(sold -> sold.auction().seller(), Long.class)
         .process(
             "prices",
             parallelism,
@@ -128,71 +116,73 @@ public final class JoinQueries {
                 new Best<>(
                     SALES_BEFORE + 1,
                     newest,
-                    records(Price.class),
+                    Price.class,
                     sold -> new Price(sold.bid().at(), sold.auction().id(), sold.bid().price()),
                     (seller, prices) ->
                         new Average(
                             seller, prices.stream().mapToLong(Price::cents).sum() / prices.size())),
-            records(Average.class));
+            Average.class);
   }
 
   private static long tenSeconds(long at) {
     return Math.floorDiv(at, TEN_SECONDS.toMillis()) * TEN_SECONDS.toMillis();
   }
 
-  /** Query 8: who sells something within the ten seconds in which he came. */
+  /**
+   * Query 8 finds the people who opened an auction in the same ten seconds in which they
+   * registered.
+   */
   public Stream<Newcomer> q8() {
     Stream<Newcomer> newcomers =
-        each("newcomers", event -> event.person().map(Newcomer::of), Newcomer.class)
+        each(event -> event.person().map(Newcomer::of), Newcomer.class)
             .withTimestampsMillis(Newcomer::from);
     Stream<Listing> listings =
         each(
-                "listings",
                 event -> event.auction().map(a -> new Listing(a.seller(), tenSeconds(a.at()))),
                 Listing.class)
             .withTimestampsMillis(Listing::from);
     return newcomers
-        .keyBy(Newcomer::id, longs())
-        .join(listings.keyBy(Listing::seller, longs()), tumbling(TEN_SECONDS))
+        .keyBy(Newcomer::id, Long.class)
+        .join(listings.keyBy(Listing::seller, Long.class), tumbling(TEN_SECONDS))
         .matched("new-sellers", parallelism);
   }
 
-  /** Query 9: for what each auction was sold. */
+  /** Query 9 finds the winning bid of each auction. */
   public Stream<Sold> q9() {
     return auctions()
-        .keyBy(Auction::id, longs())
-        .with(bids().keyBy(Bid::auction, longs()))
-        .process("closing", parallelism, Closing::new, records(Sold.class));
+        .keyBy(Auction::id, Long.class)
+        .with(bids().keyBy(Bid::auction, Long.class))
+        .process("closing", parallelism, Closing::new, Sold.class);
   }
 
-  /** Query 20: bids for things of a category, with what they are for. */
+  /** Query 20 joins the bids in one category with their auctions. */
   public Stream<Offer> q20() {
     return auctions()
-        .keyBy(Auction::id, longs())
-        .with(bids().keyBy(Bid::auction, longs()))
-        .process("offers", parallelism, () -> new Offers(CATEGORY), records(Offer.class));
+        .keyBy(Auction::id, Long.class)
+        .with(bids().keyBy(Bid::auction, Long.class))
+        .process("offers", parallelism, () -> new Offers(CATEGORY), Offer.class);
   }
 
-  /** Query 23: the bids of people who sell things themselves, with each of these things. */
+  /** Query 23 joins the bids of people who also sell with each of their own auctions. */
   public Stream<Dealing> q23() {
     return people()
-        .keyBy(Person::id, longs())
+        .keyBy(Person::id, Long.class)
         .joinAll(
             "sellers",
             parallelism,
-            auctions().keyBy(Auction::seller, longs()),
+            auctions().keyBy(Auction::seller, Long.class),
             Selling::new,
-            records(Selling.class))
-        .keyBy(selling -> selling.person().id(), longs())
+            Selling.class)
+        .keyBy(selling -> selling.person().id(), Long.class)
         .joinAll(
             "dealings",
             parallelism,
-            bids().keyBy(Bid::bidder, longs()),
+            bids().keyBy(Bid::bidder, Long.class),
             (selling, bid) -> new Dealing(bid, selling.person(), selling.auction()),
-            records(Dealing.class));
+            Dealing.class);
   }
 
-  /** The first so many in an order, of a list and one more. */
+  /** Adds a value to a list, and returns at most the first {@code most} values in the order. */
   static <T> List<T> best(List<T> known, T more, int most, Comparator<? super T> order) {
     List<T> all = new ArrayList<>(known);
     all.add(more);

@@ -1,14 +1,12 @@
 package io.cairn.examples.nexmark;
 
-import static io.cairn.api.Serializers.records;
-
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobBuilder;
 import io.cairn.api.JobDefinitionException;
 import io.cairn.api.Stream;
 import io.cairn.api.files.TransactionalFileSink;
-import io.cairn.api.generator.GeneratorSource;
+import io.cairn.api.generator.Generator;
 import io.cairn.formats.JsonLines;
 import java.net.URI;
 import java.nio.file.Path;
@@ -16,11 +14,16 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * One of the {@link Queries}, {@link JoinQueries} or {@link StatisticQueries} as a job.
+ * A job that runs one of the {@link Queries}, {@link JoinQueries} or {@link StatisticQueries}. It
+ * has these arguments:
  *
- * <p>Arguments: {@code query}, its number; {@code output}, a directory for lines of JSON; {@code
- * events}, how many there are; {@code per-second}, how many happen in a second of their own time;
- * {@code table}, for query 13, with columns {@code key} and {@code value}.
+ * <ul>
+ *   <li>{@code query}: the number of the query;
+ *   <li>{@code output}: a directory for the results, in JSON Lines;
+ *   <li>{@code events}: the number of events to generate;
+ *   <li>{@code per-second}: the number of events in each second of event time;
+ *   <li>{@code table}: for query 13, a CSV file with the columns {@code key} and {@code value}.
+ * </ul>
  */
 public final class Nexmark implements Job {
   private static final int PARALLELISM = 2;
@@ -31,11 +34,8 @@ public final class Nexmark implements Job {
     long count = arguments.integer("events", 1, Long.MAX_VALUE, 1_000_000);
     Events made = new Events(arguments.integer("per-second", 1, 1_000_000_000, 10_000));
     Stream<Event> events =
-        job.source(
-                "events",
-                PARALLELISM,
-                () -> new GeneratorSource<>(made::event, count, 0),
-                records(Event.class))
+        job.parallelism(PARALLELISM)
+            .source("events", Generator.of(made::event, Event.class).count(count))
             .withWatermarksMillis(Event::at, Duration.ZERO);
     int query = (int) arguments.integer("query", 0, 23, 5);
     URI output = arguments.location("output");
@@ -48,14 +48,14 @@ public final class Nexmark implements Job {
         write(
             queries.q13(bids, Path.of(arguments.location("table"))), Queries.Valued.class, output);
       } else if (query >= 15) {
-        tell(query, new StatisticQueries(PARALLELISM, bids), output);
+        runStatistics(query, new StatisticQueries(PARALLELISM, bids), output);
       } else {
-        look(query, queries, bids, output);
+        runOnBids(query, queries, bids, output);
       }
     }
   }
 
-  private static void look(int query, Queries queries, Stream<Bid> bids, URI output) {
+  private static void runOnBids(int query, Queries queries, Stream<Bid> bids, URI output) {
     switch (query) {
       case 0 -> write(queries.q0(bids), Bid.class, output);
       case 1 -> write(queries.q1(bids), Bid.class, output);
@@ -81,7 +81,7 @@ public final class Nexmark implements Job {
     }
   }
 
-  private static void tell(int query, StatisticQueries queries, URI output) {
+  private static void runStatistics(int query, StatisticQueries queries, URI output) {
     switch (query) {
       case 15 -> write(queries.q15(), Report.class, output);
       case 16 -> write(queries.q16(), Report.class, output);
@@ -98,7 +98,6 @@ public final class Nexmark implements Job {
   }
 
   private static <R extends Record> void write(Stream<R> results, Class<R> type, URI output) {
-    results.sink(
-        "output", PARALLELISM, () -> new TransactionalFileSink<>(output, JsonLines.of(type)));
+    results.sink("output", () -> new TransactionalFileSink<>(output, JsonLines.of(type)));
   }
 }

@@ -1,7 +1,5 @@
 package io.cairn.examples.nexmark;
 
-import static io.cairn.api.Serializers.records;
-
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedPair;
 import io.cairn.api.ListState;
@@ -9,14 +7,14 @@ import io.cairn.api.Output;
 import io.cairn.api.ValueState;
 import io.cairn.examples.nexmark.JoinQueries.Offer;
 
-/** Puts bids together with their auction, if it is of a category. */
+/** Joins each bid with its auction, if the auction is in the given category. */
 final class Offers implements KeyedPair<Long, Auction, Bid, Offer> {
   private final long category;
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private ValueState<Auction> auction;
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private ListState<Bid> early;
 
   Offers(long category) {
@@ -25,8 +23,8 @@ final class Offers implements KeyedPair<Long, Auction, Bid, Offer> {
 
   @Override
   public void open(KeyedContext context) {
-    auction = context.value("auction", records(Auction.class));
-    early = context.list("early", records(Bid.class));
+    auction = context.value("auction", Auction.class);
+    early = context.list("early", Bid.class);
   }
 
   @Override

@@ -5,14 +5,16 @@ import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import java.util.function.ToLongFunction;
 
-/** How many prices there were, how many of them low, middling and high, and what they were. */
+/**
+ * Statistics of prices: their number in all and in each price range, their extremes and their sum.
+ */
 public record Prices(
     long count, long low, long middling, long high, long least, long greatest, long sum) {
   private static final Prices NONE = new Prices(0, 0, 0, 0, Long.MAX_VALUE, Long.MIN_VALUE, 0);
   private static final long MIDDLING = 10_000;
   private static final long HIGH = 1_000_000;
 
-  /** 0 to 2. */
+  /** Returns the range of a price: 0 for low, 1 for middling and 2 for high. */
   static int rank(long price) {
     return price < MIDDLING ? 0 : price < HIGH ? 1 : 2;
   }
@@ -34,7 +36,7 @@ public record Prices(
         sum + other.sum);
   }
 
-  /** Their average, in cents. */
+  /** Returns the average price in cents. */
   public long average() {
     return sum / count;
   }

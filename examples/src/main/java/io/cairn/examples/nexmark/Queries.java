@@ -1,12 +1,11 @@
 package io.cairn.examples.nexmark;
 
 import static io.cairn.api.Aggregates.count;
-import static io.cairn.api.Serializers.longs;
-import static io.cairn.api.Serializers.records;
 import static io.cairn.api.Windows.session;
 import static io.cairn.api.Windows.sliding;
 import static io.cairn.api.Windows.tumbling;
 
+import io.cairn.api.KeyedStream;
 import io.cairn.api.Stream;
 import io.cairn.api.Window;
 import java.nio.file.Path;
@@ -14,17 +13,19 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Queries of the benchmark that look at bids, each from a stream to another. Their numbers are
- * those of its description.
+ * The Nexmark queries that read only bids. Each turns one stream into another. They have the
+ * benchmark's numbers.
  */
 public final class Queries {
   private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
   private static final Duration TWO_SECONDS = Duration.ofSeconds(2);
 
-  /** An auction whose number can be divided by this is one of those that are watched. */
+  /** Query 2 watches the auctions whose id is a multiple of this number. */
   private static final int WATCHED = 123;
 
-  /** Into so many groups bids are divided, for each its highest bid is found first. */
+  /**
+   * Query 7 first finds the highest bid in each of this many groups, so that it runs in parallel.
+   */
   private static final int GROUPS = 64;
 
   private final int parallelism;
@@ -32,17 +33,14 @@ public final class Queries {
   /** A bid for an auction that is watched. */
   public record Offer(long auction, long price) {}
 
-  /** That an auction had a bid. */
-  public record Interest(long auction, long at) {}
-
-  /** How many bids an auction had until a time. */
+  /** The number of bids for an auction in the window that ends at {@code until}. */
   public record Popularity(long auction, long until, long bids) {
     static Popularity of(long auction, Window window, long bids) {
       return new Popularity(auction, window.end().toEpochMilli(), bids);
     }
   }
 
-  /** The auctions that had the most bids until a time, and how many. */
+  /** The auctions with the most bids in the window that ends at {@code until}, and that number. */
   public record Hottest(long until, long bids, List<Long> auctions) {
     static Hottest of(long until, Window window, List<Popularity> most) {
       return new Hottest(
@@ -50,151 +48,115 @@ public final class Queries {
     }
   }
 
-  /** The highest bids until a time: several if they are alike. */
+  /** The highest bid in the window that ends at {@code until}, or all of them if several tie. */
   public record Highest(long until, List<Bid> bids) {
     static Highest of(long group, Window window, List<Bid> bids) {
       return new Highest(window.end().toEpochMilli(), bids);
     }
   }
 
-  /** A bid with what the table has for the last digits of its auction. */
+  /** A bid with the value that the table holds for the last digits of its auction's id. */
   public record Valued(long auction, long bidder, long price, long at, String value) {}
 
-  /** That somebody has bid. */
-  public record Visit(long bidder, long at) {}
-
-  /** How many bids somebody made in a time. */
+  /** The number of bids that a person made in a window. */
   public record Activity(long bidder, long bids, long from, long until) {
     static Activity of(long bidder, Window window, long bids) {
       return new Activity(bidder, bids, window.start().toEpochMilli(), window.end().toEpochMilli());
     }
   }
 
-  /** Each operator has so many instances. */
+  /** Makes the queries with this parallelism for each operator. */
   public Queries(int parallelism) {
     this.parallelism = parallelism;
   }
 
-  /** What the queries begin with. */
+  /** Returns the bids among the events, which are the input of these queries. */
   public Stream<Bid> bids(Stream<Event> events) {
     return events
-        .process(
-            "bids",
-            parallelism,
-            () ->
-                (event, out) -> {
-                  if (event.bid().isPresent()) {
-                    out.emit(event.bid().get());
-                  }
-                },
-            records(Bid.class))
+        .filter(event -> event.bid().isPresent())
+        .map(event -> event.bid().orElseThrow(), Bid.class)
         .withTimestampsMillis(Bid::at);
   }
 
-  /** Query 0: the bids as they are. */
+  /** Query 0 passes the bids on unchanged. */
   public Stream<Bid> q0(Stream<Bid> bids) {
     return bids;
   }
 
-  /** Query 1: prices in euros. */
+  /** Query 1 converts the prices to euros. */
   public Stream<Bid> q1(Stream<Bid> bids) {
-    return bids.process(
-        "euros",
-        parallelism,
-        () ->
-            (b, out) -> {
-              long price = b.price() * 908 / 1_000;
-              out.emit(
-                  new Bid(b.auction(), b.bidder(), price, b.channel(), b.url(), b.at(), b.extra()));
-            },
-        records(Bid.class));
+    return bids.map(
+        b ->
+            new Bid(
+                b.auction(),
+                b.bidder(),
+                b.price() * 908 / 1_000,
+                b.channel(),
+                b.url(),
+                b.at(),
+                b.extra()),
+        Bid.class);
   }
 
-  /** Query 2: what is offered for some auctions. */
+  /** Query 2 selects the bids for some auctions. */
   public Stream<Offer> q2(Stream<Bid> bids) {
-    return bids.process(
-        "watched",
-        parallelism,
-        () ->
-            (bid, out) -> {
-              if (bid.auction() % WATCHED == 0) {
-                out.emit(new Offer(bid.auction(), bid.price()));
-              }
-            },
-        records(Offer.class));
+    return bids.filter(bid -> bid.auction() % WATCHED == 0)
+        .map(bid -> new Offer(bid.auction(), bid.price()), Offer.class);
   }
 
-  /** Query 5: every two seconds, which auctions had the most bids in the last ten. */
+  /** Query 5 finds, every two seconds, the auctions with the most bids in the last ten seconds. */
   public Stream<Hottest> q5(Stream<Bid> bids) {
-    return bids.process(
-            "interest",
-            parallelism,
-            () -> (bid, out) -> out.emit(new Interest(bid.auction(), bid.at())),
-            records(Interest.class))
-        .withTimestampsMillis(Interest::at)
-        .keyBy(Interest::auction, longs())
+    return bids.map(Bid::auction, Long.class)
+        .keyBy(auction -> auction, Long.class)
         .window(sliding(TEN_SECONDS, TWO_SECONDS))
-        .aggregate("popularity", parallelism, count(), Popularity::of, records(Popularity.class))
-        .withTimestampsMillis(popularity -> popularity.until() - 1)
-        .keyBy(Popularity::until, longs())
+        .aggregate("popularity", parallelism, count(), Popularity::of, Popularity.class)
+        .keyBy(Popularity::until, Long.class)
         .window(tumbling(TWO_SECONDS))
         .aggregate(
             "hottest",
             parallelism,
-            new Greatest<>(Popularity::bids, records(Popularity.class)),
+            new Greatest<>(Popularity::bids, Popularity.class),
             Hottest::of,
-            records(Hottest.class));
+            Hottest.class);
   }
 
-  /** Query 7: the highest bid of each ten seconds. */
+  /** Query 7 finds the highest bid in each ten seconds. */
   public Stream<Highest> q7(Stream<Bid> bids) {
-    return bids.keyBy(bid -> bid.auction() % GROUPS, longs())
+    return bids.keyBy(bid -> bid.auction() % GROUPS, Long.class)
         .window(tumbling(TEN_SECONDS))
         .aggregate(
-            "high",
-            parallelism,
-            new Greatest<>(Bid::price, records(Bid.class)),
-            Highest::of,
-            records(Highest.class))
-        .withTimestampsMillis(highest -> highest.until() - 1)
-        .keyBy(Highest::until, longs())
+            "high", parallelism, new Greatest<>(Bid::price, Bid.class), Highest::of, Highest.class)
+        .keyBy(Highest::until, Long.class)
         .window(tumbling(TEN_SECONDS))
         .aggregate(
             "highest",
             parallelism,
-            new Greatest<>(highest -> highest.bids().get(0).price(), records(Highest.class)),
+            new Greatest<>(highest -> highest.bids().get(0).price(), Highest.class),
             (until, window, all) ->
                 new Highest(until, all.stream().flatMap(h -> h.bids().stream()).toList()),
-            records(Highest.class));
+            Highest.class);
   }
 
-  /** Query 11: how many bids somebody makes until he is silent for ten seconds. */
+  /** Query 11 counts each person's bids in sessions that end after ten seconds without a bid. */
   public Stream<Activity> q11(Stream<Bid> bids) {
-    return visits(bids)
-        .withTimestampsMillis(Visit::at)
-        .keyBy(Visit::bidder, longs())
+    return byBidder(bids)
         .window(session(TEN_SECONDS))
-        .aggregate("sessions", parallelism, count(), Activity::of, records(Activity.class));
+        .aggregate("sessions", parallelism, count(), Activity::of, Activity.class);
   }
 
-  /** Query 12: how many bids somebody makes in each ten seconds of the machine's clock. */
+  /** Query 12 counts each person's bids in each ten seconds of processing time. */
   public Stream<Activity> q12(Stream<Bid> bids) {
-    return visits(bids)
-        .keyBy(Visit::bidder, longs())
+    return byBidder(bids)
         .window(tumbling(TEN_SECONDS).processingTime())
-        .aggregate("by-clock", parallelism, count(), Activity::of, records(Activity.class));
+        .aggregate("by-clock", parallelism, count(), Activity::of, Activity.class);
   }
 
-  /** Query 13: bids with what a small table says of their auctions. */
+  /** Query 13 joins the bids with a small table that is read from a file. */
   public Stream<Valued> q13(Stream<Bid> bids, Path table) {
-    return bids.process("valued", parallelism, () -> new SideInput(table), records(Valued.class));
+    return bids.process("valued", parallelism, () -> new SideInput(table), Valued.class);
   }
 
-  private Stream<Visit> visits(Stream<Bid> bids) {
-    return bids.process(
-        "visits",
-        parallelism,
-        () -> (bid, out) -> out.emit(new Visit(bid.bidder(), bid.at())),
-        records(Visit.class));
+  private static KeyedStream<Long, Long> byBidder(Stream<Bid> bids) {
+    return bids.map(Bid::bidder, Long.class).keyBy(bidder -> bidder, Long.class);
   }
 }

@@ -2,10 +2,12 @@ package io.cairn.examples.nexmark;
 
 import io.cairn.examples.nexmark.StatisticQueries.ChannelDay;
 
-/** How many bids, bidders and auctions there were, as far as is known. */
+/**
+ * The numbers of bids, of distinct bidders and of distinct auctions so far, for a channel and day.
+ */
 public record Report(ChannelDay of, long lastMinute, Counts bids, Counts bidders, Counts auctions) {
 
-  /** In all, and by the rank of the price. */
+  /** A count in all, and for each price range. */
   public record Counts(long all, long low, long middling, long high) {
     static final Counts NONE = new Counts(0, 0, 0, 0);
 

@@ -1,8 +1,5 @@
 package io.cairn.examples.nexmark;
 
-import static io.cairn.api.Serializers.booleans;
-import static io.cairn.api.Serializers.records;
-
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Keys;
@@ -13,29 +10,29 @@ import io.cairn.api.ValueState;
 import io.cairn.examples.nexmark.Report.Counts;
 import io.cairn.examples.nexmark.StatisticQueries.ChannelDay;
 
-/** Counts bids, and who bid for what, and tells it once a second. */
+/** Counts bids, distinct bidders and distinct auctions, and emits the counts once a second. */
 final class Reports implements KeyedOperator<ChannelDay, Bid, Report> {
   private static final long OFTEN_MILLIS = 1_000;
   private static final int OF_ANY_RANK = -1;
   private static final long MINUTE_MILLIS = 60_000;
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private ValueState<Report> report;
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private MapState<Seen, Boolean> seen;
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
-  private Timer tell;
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
+  private Timer nextReport;
 
-  /** A bidder or an auction that has counted. */
+  /** A bidder or an auction that has already been counted for a price range. */
   private record Seen(boolean isBidder, int rank, long id) {}
 
   @Override
   public void open(KeyedContext context) {
-    report = context.value("report", records(Report.class));
-    seen = context.map("seen", records(Seen.class), booleans());
-    tell = context.timer("tell");
+    report = context.value("report", Report.class);
+    seen = context.map("seen", Seen.class, Boolean.class);
+    nextReport = context.timer("tell");
   }
 
   @Override
@@ -49,8 +46,8 @@ final class Reports implements KeyedOperator<ChannelDay, Bid, Report> {
             before.bids().with(true, true, rank),
             count(before.bidders(), true, rank, bid.bidder()),
             count(before.auctions(), false, rank, bid.auction())));
-    if (tell.atMillis().isEmpty()) {
-      tell.set(tell.nowMillis() + OFTEN_MILLIS);
+    if (nextReport.atMillis().isEmpty()) {
+      nextReport.set(nextReport.nowMillis() + OFTEN_MILLIS);
     }
   }
 
@@ -70,10 +67,10 @@ final class Reports implements KeyedOperator<ChannelDay, Bid, Report> {
   @Override
   public void onTimer(ChannelDay of, String timer, long atMillis, Output<Report> out)
       throws Exception {
-    tellNow(out);
+    emitReport(out);
   }
 
-  private void tellNow(Output<Report> out) throws Exception {
+  private void emitReport(Output<Report> out) throws Exception {
     Report now = report.get();
     if (now != null) {
       out.emit(now);
@@ -82,6 +79,6 @@ final class Reports implements KeyedOperator<ChannelDay, Bid, Report> {
 
   @Override
   public void endOfInput(Keys<ChannelDay> keys, Output<Report> out) throws Exception {
-    keys.forEach("report", of -> tellNow(out));
+    keys.forEach("report", of -> emitReport(out));
   }
 }

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Joins bids with a table that is read once: by what is left of their auction's number. */
+/**
+ * Joins each bid with a table that is read once. The key is the last four digits of the auction's
+ * id.
+ */
 final class SideInput implements Operator<Bid, Valued> {
   private static final long KEYS = 10_000;
 

@@ -1,7 +1,5 @@
 package io.cairn.examples.nexmark;
 
-import static io.cairn.api.Serializers.longs;
-import static io.cairn.api.Serializers.records;
 import static io.cairn.api.Windows.tumbling;
 
 import io.cairn.api.Stream;
@@ -10,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Queries of the benchmark whose results are told anew as bids come: the last one of each key
- * counts. Their numbers are those of its description.
+ * The Nexmark queries whose results are updated as bids arrive, so that the last result of each key
+ * is the valid one. They have the benchmark's numbers.
  */
 public final class StatisticQueries {
   private static final Duration DAY = Duration.ofDays(1);
@@ -21,19 +19,19 @@ public final class StatisticQueries {
   private final int parallelism;
   private final Stream<Bid> bids;
 
-  /** The bids of a channel on a day, counted from 1970; the channel is empty where all count. */
+  /** A channel and a day, counted from 1970. The channel is empty in a query over all channels. */
   public record ChannelDay(String channel, long day) {}
 
-  /** What an auction had on a day. */
+  /** The statistics of the bids for an auction on one day. */
   public record AuctionDay(long auction, long day, Prices prices) {}
 
-  /** Somebody's bids for an auction. */
+  /** The key of one person's bids for one auction. */
   private record Bidder(long bidder, long auction) {}
 
   /** The highest bids for an auction. */
   public record Top(long auction, List<Bid> bids) {}
 
-  /** Each operator has so many instances. */
+  /** Makes the queries with this parallelism for each operator. */
   public StatisticQueries(int parallelism, Stream<Bid> bids) {
     this.parallelism = parallelism;
     this.bids = bids;
@@ -43,21 +41,21 @@ public final class StatisticQueries {
     return Math.floorDiv(bid.at(), DAY.toMillis());
   }
 
-  /** Query 15: how many bids, bidders and auctions each day had, by price. */
+  /** Query 15 counts the bids, bidders and auctions of each day, by price range. */
   public Stream<Report> q15() {
-    return bids.keyBy(bid -> new ChannelDay("", day(bid)), records(ChannelDay.class))
-        .process("days", parallelism, Reports::new, records(Report.class));
+    return bids.keyBy(bid -> new ChannelDay("", day(bid)), ChannelDay.class)
+        .process("days", parallelism, Reports::new, Report.class);
   }
 
-  /** Query 16: the same for each channel. */
+  /** Query 16 does the same as query 15 for each channel. */
   public Stream<Report> q16() {
-    return bids.keyBy(bid -> new ChannelDay(bid.channel(), day(bid)), records(ChannelDay.class))
-        .process("channels", parallelism, Reports::new, records(Report.class));
+    return bids.keyBy(bid -> new ChannelDay(bid.channel(), day(bid)), ChannelDay.class)
+        .process("channels", parallelism, Reports::new, Report.class);
   }
 
-  /** Query 17: what was bid for each auction, by days. */
+  /** Query 17 computes statistics of the bids for each auction and day. */
   public Stream<AuctionDay> q17() {
-    return bids.keyBy(Bid::auction, longs())
+    return bids.keyBy(Bid::auction, Long.class)
         .window(tumbling(DAY))
         .early(OFTEN)
         .aggregate(
@@ -66,28 +64,28 @@ public final class StatisticQueries {
             Prices.of(Bid::price),
             (auction, window, prices) ->
                 new AuctionDay(auction, window.start().toEpochMilli() / DAY.toMillis(), prices),
-            records(AuctionDay.class));
+            AuctionDay.class);
   }
 
-  /** Query 18: the last bid that somebody made for an auction. */
+  /** Query 18 finds each person's last bid for each auction. */
   public Stream<Bid> q18() {
     Comparator<Bid> newest = Comparator.comparingLong(Bid::at).thenComparing(Bid::extra).reversed();
-    return bids.keyBy(bid -> new Bidder(bid.bidder(), bid.auction()), records(Bidder.class))
+    return bids.keyBy(bid -> new Bidder(bid.bidder(), bid.auction()), Bidder.class)
         .process(
             "last",
             parallelism,
-            () -> new Best<>(1, newest, records(Bid.class), bid -> bid, (key, one) -> one.get(0)),
-            records(Bid.class));
+            () -> new Best<>(1, newest, Bid.class, bid -> bid, (key, one) -> one.get(0)),
+            Bid.class);
   }
 
-  /** Query 19: the ten highest bids for each auction. */
+  /** Query 19 finds the ten highest bids for each auction. */
   public Stream<Top> q19() {
     Comparator<Bid> order = Closing.ORDER.thenComparing(Bid::extra);
-    return bids.keyBy(Bid::auction, longs())
+    return bids.keyBy(Bid::auction, Long.class)
         .process(
             "top",
             parallelism,
-            () -> new Best<>(TOP, order, records(Bid.class), bid -> bid, Top::new),
-            records(Top.class));
+            () -> new Best<>(TOP, order, Bid.class, bid -> bid, Top::new),
+            Top.class);
   }
 }

@@ -6,7 +6,6 @@ import io.cairn.api.JobBuilder;
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Output;
-import io.cairn.api.Serializers;
 import io.cairn.api.Stream;
 import io.cairn.api.ValueState;
 import io.cairn.api.files.FileSource;
@@ -14,9 +13,12 @@ import io.cairn.api.files.TransactionalFileSink;
 import java.net.URI;
 
 /**
- * Writes a receipt for each order that is paid. Arguments: {@code orders} and {@code payments},
- * URIs of files with lines {@code order,cents}; {@code output}, URI of a directory; {@code
- * parallelism}.
+ * An example of a union and of operator state. The job writes a receipt for each order that has
+ * been paid.
+ *
+ * <p>The arguments {@code orders} and {@code payments} are URIs of files with lines {@code
+ * order,cents}. The argument {@code output} is the URI of a directory, and {@code parallelism} is
+ * the number of tasks of each operator.
  *
  * <pre>
  * orders ---+
@@ -30,29 +32,27 @@ public final class OrderReceipts implements Job {
   public void define(JobBuilder job, JobArguments arguments) {
     int parallelism = (int) arguments.integer("parallelism", 1, JobBuilder.DEFAULT_KEY_GROUPS, 2);
     URI output = arguments.location("output");
-    source(job, "orders", false, arguments, parallelism)
-        .union(source(job, "payments", true, arguments, parallelism))
-        .keyBy(Entry::order, Serializers.string())
-        .process("match", parallelism, Match::new, Serializers.string())
-        .process("receipts", parallelism, ReceiptNumbers::new, Serializers.string())
-        .sink("results", parallelism, () -> new TransactionalFileSink<>(output, line -> line));
+    job.parallelism(parallelism);
+    source(job, "orders", false, arguments)
+        .union(source(job, "payments", true, arguments))
+        .keyBy(Entry::order, String.class)
+        .process("match", Match::new, String.class)
+        .process("receipts", ReceiptNumbers::new, String.class)
+        .sink("results", () -> new TransactionalFileSink<>(output, line -> line));
   }
 
   private static Stream<Entry> source(
-      JobBuilder job, String id, boolean payment, JobArguments arguments, int parallelism) {
+      JobBuilder job, String id, boolean payment, JobArguments arguments) {
     URI file = arguments.location(id);
-    return job.source(
-        id,
-        parallelism,
-        () -> FileSource.lines(file, line -> Entry.parse(line, payment)).build(),
-        Serializers.records(Entry.class));
+    return job.source(id, FileSource.lines(file, line -> Entry.parse(line, payment)), Entry.class);
   }
 
   /**
-   * A line of either input. Inputs of two kinds meet in one type; which one it is, a field says.
+   * A line of either input. A union needs one type for both inputs, so a component tells them
+   * apart.
    *
-   * @param order its id
-   * @param payment whether it is a payment, else an order
+   * @param order the id of the order
+   * @param payment true for a payment, and false for an order
    */
   record Entry(String order, boolean payment, long cents) {
     static Entry parse(String line, boolean payment) {
@@ -64,14 +64,14 @@ public final class OrderReceipts implements Job {
     }
   }
 
-  /** Waits, per order, for the other of the two. */
+  /** Keeps an order until its payment arrives, or a payment until its order arrives. */
   static final class Match implements KeyedOperator<String, Entry, String> {
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets it before any other call
     private ValueState<Entry> waiting;
 
     @Override
     public void open(KeyedContext context) {
-      waiting = context.value("waiting", Serializers.records(Entry.class));
+      waiting = context.value("waiting", Entry.class);
     }
 
     @Override

@@ -3,39 +3,37 @@ package io.cairn.examples.orders;
 import io.cairn.api.Operator;
 import io.cairn.api.OperatorState;
 import io.cairn.api.Output;
-import io.cairn.api.Serializers;
 import io.cairn.api.TaskContext;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Puts a number before each line that no other line ever has. The numbers come from blocks; a block
- * belongs to one task, and goes to another one when the parallelism changes.
+ * Prefixes each line with a unique number. The numbers come from blocks. Each block belongs to one
+ * task, and may move to another task when the parallelism changes.
  *
- * <p>This is what a service with partitions of its own looks like: what a task owns is a list, each
- * element has one owner, and Cairn keeps it in each checkpoint and deals it out anew.
+ * <p>This is the pattern for any resource that is divided among tasks, such as the partitions of a
+ * service. Each task lists what it owns in operator state. Cairn stores that list in each
+ * checkpoint, and redistributes its elements when the job is rescaled.
  */
 final class ReceiptNumbers implements Operator<String, String> {
 
   /**
-   * Numbers from {@code next} on.
+   * A block of numbers, of which {@code next} is the first unused one.
    *
-   * @param name unique: no two tasks of an attempt are the same instance
+   * @param name a unique name, made of the attempt and the index of the task that created the block
    */
   record Block(String name, long next) {}
 
-  @SuppressWarnings("NullAway.Init") // set by open, before all else
+  @SuppressWarnings("NullAway.Init") // open sets it before any other call
   private OperatorState<Block> owned;
 
   private List<Block> blocks = new ArrayList<>();
 
   @Override
   public void open(TaskContext context) {
-    owned =
-        context.operatorState(
-            "blocks", Serializers.records(Block.class), OperatorState.Redistribution.SPLIT);
+    owned = context.operatorState("blocks", Block.class, OperatorState.Redistribution.SPLIT);
     blocks = new ArrayList<>(owned.get());
-    if (blocks.isEmpty()) { // at the first start, or at a greater parallelism than before
+    if (blocks.isEmpty()) { // at the first start, or after the parallelism has grown
       blocks.add(new Block(context.attempt() + "." + context.instance(), 1));
     }
   }
@@ -47,7 +45,7 @@ final class ReceiptNumbers implements Operator<String, String> {
     blocks.set(0, new Block(block.name(), block.next() + 1));
   }
 
-  /** The list is written when a checkpoint is taken, right after this. */
+  /** Updates the operator state, which the checkpoint stores right after this call. */
   @Override
   public byte[] snapshot() {
     owned.set(blocks);

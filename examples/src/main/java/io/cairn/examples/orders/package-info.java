@@ -1,6 +1,6 @@
 /**
- * Two inputs and a task's own state: orders and payments are matched by key, and each match gets a
- * receipt number from a block that belongs to one task, at any parallelism. Begin with {@link
+ * A job with two inputs and operator state. It matches orders and payments by key, and gives each
+ * match a receipt number that is unique at any parallelism. Begin reading at {@link
  * io.cairn.examples.orders.OrderReceipts}.
  */
 @NullMarked

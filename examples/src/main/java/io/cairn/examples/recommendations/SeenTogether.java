@@ -8,7 +8,6 @@ import io.cairn.api.KeyedOperator;
 import io.cairn.api.Keys;
 import io.cairn.api.MapState;
 import io.cairn.api.Output;
-import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
 import io.cairn.api.files.TransactionalFileSink;
 import io.cairn.api.generator.GeneratorSource;
@@ -20,28 +19,29 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Recommends pages from the browsing history of all visitors: for each page those three that most
- * of its visitors have seen, too. A recommendation is written whenever it changes, and once more at
- * the end.
+ * An example of map state. For each page, the job recommends the three other pages that most of its
+ * visitors have also seen. It writes a recommendation whenever it changes, and once more at the end
+ * of the input.
  *
- * <p>Arguments: {@code output}, a directory for recommendations in JSON Lines; {@code visits}, how
- * many are made up, 0 for no end; {@code perSecond}, 0 for as many as are taken. The visits are
- * {@linkplain Visit#ofNumber made up}; with your own, put their source in the place of the
- * generator.
+ * <p>The argument {@code output} is a directory for the recommendations, in JSON Lines. The
+ * argument {@code visits} is the number of visits, and {@code perSecond} limits their rate; for
+ * both, 0 means no limit. The visits are {@linkplain Visit#ofNumber generated}. To use real ones,
+ * replace the source.
  */
 public final class SeenTogether implements Job {
   private static final long MOST = 1_000_000_000_000L;
   private static final int MOST_PER_SECOND = 1_000_000;
   private static final int BEST = 3;
 
-  /** Somebody has seen both pages. */
+  /** Two pages that one visitor has seen. */
   record Pair(String page, String other) {}
 
   /**
-   * What to show to visitors of a page.
+   * The pages to recommend to the visitors of a page.
    *
-   * @param pairs from so many pairs of pages it was made; the newest has most
-   * @param others the best first
+   * @param pairs the number of pairs that the recommendation is based on, which grows with each
+   *     update
+   * @param others the recommended pages, the best first
    */
   public record Recommendation(String page, long pairs, List<String> others) {}
 
@@ -50,29 +50,30 @@ public final class SeenTogether implements Job {
     URI output = arguments.location("output");
     long visits = arguments.integer("visits", 0, MOST, 0);
     double perSecond = arguments.integer("perSecond", 0, MOST_PER_SECOND, 0);
-    job.source(
-            "visits",
-            2,
-            () -> new GeneratorSource<>(Visit::ofNumber, visits, perSecond),
-            Serializers.records(Visit.class))
-        .keyBy(Visit::visitor, Serializers.string())
-        .process("histories", 2, History::new, Serializers.records(Pair.class))
-        .keyBy(Pair::page, Serializers.string())
-        .process("counts", 2, Counts::new, Serializers.records(Recommendation.class))
+    job.parallelism(2)
+        .source(
+            "visits", () -> new GeneratorSource<>(Visit::ofNumber, visits, perSecond), Visit.class)
+        .keyBy(Visit::visitor, String.class)
+        .process("histories", History::new, Pair.class)
+        .keyBy(Pair::page, String.class)
+        .process("counts", Counts::new, Recommendation.class)
         .sink(
             "recommendations",
             1,
             () -> new TransactionalFileSink<>(output, JsonLines.of(Recommendation.class)));
   }
 
-  /** Which pages a visitor has seen; a new one makes a pair with each of them, both ways. */
+  /**
+   * Remembers the pages that each visitor has seen. It pairs a new page with each earlier one, in
+   * both directions.
+   */
   static final class History implements KeyedOperator<String, Visit, Pair> {
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets it before any other call
     private MapState<String, Boolean> seen;
 
     @Override
     public void open(KeyedContext context) {
-      seen = context.map("seen", Serializers.string(), Serializers.booleans());
+      seen = context.map("seen", String.class, Boolean.class);
     }
 
     @Override
@@ -90,9 +91,9 @@ public final class SeenTogether implements Job {
     }
   }
 
-  /** How many visitors of a page have seen each other one. */
+  /** Counts, for each page, how many of its visitors have seen each other page. */
   static final class Counts implements KeyedOperator<String, Pair, Recommendation> {
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets it before any other call
     private MapState<String, Long> counts;
 
     @SuppressWarnings("NullAway.Init")
@@ -100,8 +101,8 @@ public final class SeenTogether implements Job {
 
     @Override
     public void open(KeyedContext context) {
-      counts = context.map("counts", Serializers.string(), Serializers.longs());
-      newest = context.value("newest", Serializers.records(Recommendation.class));
+      counts = context.map("counts", String.class, Long.class);
+      newest = context.value("newest", Recommendation.class);
     }
 
     @Override

@@ -1,17 +1,17 @@
 package io.cairn.examples.recommendations;
 
-/** Somebody has looked at a page. */
+/** A visit to a page. */
 public record Visit(String visitor, String page) {
   private static final int VISITORS = 500;
   private static final int TOPICS = 5;
   private static final int PAGES_OF_TOPIC = 8;
 
-  /** Of so many visits one is to a page of another topic than the visitor's own. */
+  /** One in this many visits goes to a random topic instead of the visitor's own. */
   private static final int CURIOUS = 5;
 
   /**
-   * A made-up visit, the same for the same number. Each visitor has a topic, and mostly reads on
-   * that; a topic's first pages are read most.
+   * Generates a visit, always the same one for the same number. Each visitor mostly reads the pages
+   * of one topic, and the first pages of a topic are read most.
    */
   static Visit ofNumber(long number) {
     long random = mixed(number);

@@ -1,5 +1,5 @@
 /**
- * What else visitors of a page have seen, from their browsing history; {@link
+ * A job that recommends pages from the browsing history of all visitors. Begin reading at {@link
  * io.cairn.examples.recommendations.SeenTogether}.
  */
 @NullMarked

@@ -6,7 +6,6 @@ import io.cairn.api.JobBuilder;
 import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Output;
-import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
 import io.cairn.api.files.FileSource;
 import io.cairn.api.files.TransactionalFileSink;
@@ -15,21 +14,22 @@ import io.cairn.formats.JsonLines;
 import java.net.URI;
 
 /**
- * Watches the traffic of airports: when half of an airport's last 20 departures were late it is
- * congested, and when fewer than a quarter are it is not any more. Each change is an alert, once.
+ * An example of keyed state. The job watches the departures of airports. An airport becomes
+ * congested when half of its last 20 departures were late, and is free again when fewer than a
+ * quarter were. The job writes exactly one alert for each such change.
  *
- * <p>Arguments: {@code input}, a table of flights with the columns of {@link Flight}; {@code
- * output}, a directory for alerts in JSON Lines; {@code perSecond}, how many departures are read, 0
- * for all at once.
+ * <p>The argument {@code input} is a CSV file with the columns of {@link Flight}, and {@code
+ * output} is a directory for the alerts, in JSON Lines. The argument {@code perSecond} limits the
+ * rate at which departures are read; 0 means no limit.
  */
 public final class CongestionAlerts implements Job {
   private static final int MOST_PER_SECOND = 1_000_000;
 
   /**
-   * An airport's state has changed.
+   * An alert that an airport has become congested, or free again.
    *
-   * @param since the departure with which it did
-   * @param late of its last departures
+   * @param since the time of the departure that caused the change
+   * @param late how many of the airport's last departures were late
    */
   public record Alert(String airport, boolean congested, String since, int late) {}
 
@@ -40,35 +40,35 @@ public final class CongestionAlerts implements Job {
     double perSecond = arguments.integer("perSecond", 0, MOST_PER_SECOND, 0);
     job.source(
             "departures",
-            1,
-            () -> FileSource.records(input, Flight.FORMAT).ratePerSecond(perSecond).build(),
-            Serializers.records(Flight.class))
-        .keyBy(Flight::origin, Serializers.string())
-        .process("watch", 2, Watch::new, Serializers.records(Alert.class))
-        .sink("alerts", 1, () -> new TransactionalFileSink<>(output, JsonLines.of(Alert.class)));
-    // Two sources would read two parts of the day at once.
+            FileSource.records(input, Flight.FORMAT).ratePerSecond(perSecond),
+            Flight.class)
+        .keyBy(Flight::origin, String.class)
+        .process("watch", 2, Watch::new, Alert.class)
+        .sink("alerts", () -> new TransactionalFileSink<>(output, JsonLines.of(Alert.class)));
+    // Two source tasks would read two different times of the day at once.
     job.keepParallelism("departures");
   }
 
-  /** Watches one airport. */
+  /** Tracks the last departures of each airport, and emits an alert when its state changes. */
   static final class Watch implements KeyedOperator<String, Flight, Alert> {
     private static final int DEPARTURES = 20;
     private static final int CONGESTED_FROM = DEPARTURES / 2;
     private static final int FREE_BELOW = DEPARTURES / 4;
 
     /**
-     * The last departures.
+     * The last departures of an airport.
      *
-     * @param late a bit for each, the newest lowest
+     * @param late one bit for each departure, which is set if it was late; the lowest bit is the
+     *     newest
      */
     record Recent(int late, int departures, boolean congested) {}
 
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets it before any other call
     private ValueState<Recent> recent;
 
     @Override
     public void open(KeyedContext context) {
-      recent = context.value("recent", Serializers.records(Recent.class));
+      recent = context.value("recent", Recent.class);
     }
 
     @Override

@@ -1,5 +1,5 @@
 /**
- * Live traffic, with an alert when it stops flowing; {@link
+ * A job that raises an alert when an airport becomes congested. Begin reading at {@link
  * io.cairn.examples.traffic.CongestionAlerts}.
  */
 @NullMarked

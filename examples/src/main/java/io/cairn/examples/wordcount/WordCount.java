@@ -7,7 +7,6 @@ import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Keys;
 import io.cairn.api.Output;
-import io.cairn.api.Serializers;
 import io.cairn.api.ValueState;
 import io.cairn.api.files.FileSource;
 import io.cairn.api.files.TransactionalFileSink;
@@ -21,12 +20,12 @@ public final class WordCount implements Job {
   public void define(JobBuilder job, JobArguments arguments) {
     URI input = arguments.location("input");
     URI output = arguments.location("output");
-    job.source(
-            "lines", 2, () -> FileSource.lines(input, line -> line).build(), Serializers.string())
-        .process("words", 2, () -> WordCount::split, Serializers.string())
-        .keyBy(word -> word, Serializers.string())
-        .process("counts", 2, Count::new, Serializers.string())
-        .sink("results", 2, () -> new TransactionalFileSink<>(output, line -> line));
+    job.parallelism(2)
+        .source("lines", FileSource.lines(input))
+        .flatMap(WordCount::split, String.class)
+        .keyBy(word -> word, String.class)
+        .process("counts", Count::new, String.class)
+        .sink("results", () -> new TransactionalFileSink<>(output, line -> line));
   }
 
   static void split(String line, Output<String> out) throws Exception {
@@ -37,14 +36,14 @@ public final class WordCount implements Job {
     }
   }
 
-  /** Its state is in RocksDB, in each checkpoint, and back after a failure. */
+  /** Keeps a count for each word. The counts are in each checkpoint, and survive a failure. */
   static final class Count implements KeyedOperator<String, String, String> {
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // open sets it before any other call
     private ValueState<Long> count;
 
     @Override
     public void open(KeyedContext context) {
-      count = context.value("count", Serializers.longs());
+      count = context.value("count", Long.class);
     }
 
     @Override

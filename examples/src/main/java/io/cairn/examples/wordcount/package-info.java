@@ -1,7 +1,4 @@
-/**
- * The smallest useful job, which the project's README shows in full. It uses {@link io.cairn.api}
- * and {@link io.cairn.api.files} only.
- */
+/** The smallest useful job. It uses only {@link io.cairn.api} and {@link io.cairn.api.files}. */
 @NullMarked
 package io.cairn.examples.wordcount;
 

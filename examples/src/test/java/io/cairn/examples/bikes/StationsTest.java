@@ -2,7 +2,6 @@ package io.cairn.examples.bikes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.cairn.api.Serializers;
 import io.cairn.api.Stream;
 import io.cairn.examples.bikes.Stations.Departures;
 import io.cairn.examples.bikes.Stations.Trip;
@@ -31,8 +30,7 @@ class StationsTest {
 
   @Test
   void aStationIsSilentTwoHoursAfterItsLastTripAlsoAfterAFailure() throws Exception {
-    try (var silence =
-        OperatorRun.ofKeyed(Stations.Silence::new, Trip::station, Serializers.string())) {
+    try (var silence = OperatorRun.ofKeyed(Stations.Silence::new, Trip::station, String.class)) {
       silence.process(new Trip(MORNING, "park"), new Trip(MORNING, "port"));
       silence.checkpoint();
       silence.fail();
@@ -56,7 +54,7 @@ class StationsTest {
 
   @Test
   void anHourIsCountedOnceItHasPassed() throws Exception {
-    try (var run = StreamRun.of(Serializers.records(Trip.class), StationsTest::departures)) {
+    try (var run = StreamRun.of(Trip.class, StationsTest::departures)) {
       run.process(trip("Bryant Park", "08:10"), trip("Bryant Park", "08:50"));
       run.checkpoint();
       run.process(trip("Bryant Park", "08:55"));

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.cairn.api.Serializers;
 import io.cairn.api.files.TransactionalFileSink;
 import io.cairn.examples.ledger.Ledger.Entry;
 import io.cairn.examples.ledger.Ledger.Posting;
@@ -12,8 +11,8 @@ import io.cairn.formats.Csv;
 import io.cairn.formats.Records;
 import io.cairn.local.LocalJob;
 import io.cairn.local.LocalJobException;
-import io.cairn.testing.OperatorRun;
 import io.cairn.testing.SinkContract;
+import io.cairn.testing.StreamRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -33,12 +32,16 @@ class LedgerTest {
   @Test
   void aBalanceFollowsFromTheOneBeforeAlsoAfterAFailure() throws Exception {
     try (var account =
-        OperatorRun.ofKeyed(Ledger.Account::new, Posting::account, Serializers.string())) {
+        StreamRun.of(
+            Posting.class,
+            postings ->
+                postings
+                    .keyBy(Posting::account, String.class)
+                    .mapWithState("accounts", Entry.class, Ledger::book, Entry.class))) {
       account.process(new Posting("ann", "t1", -500));
       account.checkpoint();
       account.process(new Posting("ann", "t2", 200));
-      account.fail();
-      account.process(new Posting("ann", "t2", 200));
+      account.fail(); // t2 is read again
       assertEquals(
           List.of(new Entry("ann", 1, "t1", -500, -500), new Entry("ann", 2, "t2", 200, -300)),
           account.emitted());

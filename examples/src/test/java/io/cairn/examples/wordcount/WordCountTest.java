@@ -6,7 +6,6 @@ import io.cairn.api.GraphDescription;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.api.Partitioning;
-import io.cairn.api.Serializers;
 import io.cairn.testing.OperatorRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,10 +23,10 @@ class WordCountTest {
             .graph();
 
     assertEquals(
-        List.of("lines", "words", "counts", "results"),
+        List.of("lines", "counts", "results"),
         graph.operators().stream().map(operator -> operator.id()).toList());
     assertEquals(
-        List.of(Partitioning.FORWARD, Partitioning.HASH, Partitioning.FORWARD),
+        List.of(Partitioning.HASH, Partitioning.FORWARD),
         graph.edges().stream().map(edge -> edge.partitioning()).toList());
   }
 
@@ -43,7 +42,7 @@ class WordCountTest {
   @Test
   void countsAreWrittenAtTheEndOfTheInput() throws Exception {
     try (OperatorRun<String, String> run =
-        OperatorRun.ofKeyed(WordCount.Count::new, word -> word, Serializers.string())) {
+        OperatorRun.ofKeyed(WordCount.Count::new, word -> word, String.class)) {
       run.process("to", "be");
       run.checkpoint();
       run.process("or", "not");

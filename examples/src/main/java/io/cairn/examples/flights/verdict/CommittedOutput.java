@@ -15,12 +15,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the sink has committed, grouped by key. Of the lines only their sums are kept, so that
- * millions need no memory; those of single keys can be read again. Of one thread.
+ * The lines that the job's sink has committed, grouped by key. This class keeps only checksums of
+ * the lines, so that millions of lines need little memory. It reads the lines of single keys again
+ * on demand. It is not thread-safe.
  */
 public final class CommittedOutput {
 
-  /** Of lines that make no sense so many are kept; all are counted. */
+  /** All malformed lines are counted, but only this many are kept. */
   private static final int MALFORMED_KEPT = 10;
 
   private static final int BUFFER_CHARACTERS = 1 << 16;
@@ -34,16 +35,16 @@ public final class CommittedOutput {
   private int files;
 
   /**
-   * What is kept of one key.
+   * The summary of one key's lines.
    *
-   * @param finals what its last lines say; one, if all is well
+   * @param finals the values of the key's final lines; correct output has exactly one
    */
-  record Sums(Prints updates, List<FinalValues> finals) {}
+  record Sums(Checksums updates, List<FinalValues> finals) {}
 
   /**
    * The lines of one key.
    *
-   * @param finals what its last lines say; one, if all is well
+   * @param finals the values of the key's final lines; correct output has exactly one
    */
   record Lines(Updates updates, List<FinalValues> finals) {
     Lines() {
@@ -56,10 +57,9 @@ public final class CommittedOutput {
   }
 
   /**
-   * Reads every line of every file.
+   * Reads every line of every file. A malformed line is not an error here; the verdict reports it.
    *
-   * @throws IOException if a file cannot be read; lines that make no sense are no error here, the
-   *     verdict names them
+   * @throws IOException if a file cannot be read
    */
   public static CommittedOutput read(OutputFiles files) throws IOException {
     CommittedOutput output = new CommittedOutput(files);
@@ -84,7 +84,7 @@ public final class CommittedOutput {
         new InputStreamReader(content, StandardCharsets.UTF_8), BUFFER_CHARACTERS);
   }
 
-  /** Reads the lines of some keys again; keys without any are missing in the answer. */
+  /** Reads the lines of some keys again. A key without lines is missing from the result. */
   Map<Key, Lines> linesOf(Set<Key> some) {
     Map<Key, Lines> found = new HashMap<>();
     try {
@@ -127,7 +127,7 @@ public final class CommittedOutput {
         number(fields[3]), number(fields[4]), number(fields[5]), fields[6], fields[7]);
   }
 
-  /** Takes a line apart as the documents describe it; answers whether it has that form. */
+  /** Adds a line to the summary of its key, and returns false if the line is malformed. */
   private boolean add(String[] fields) {
     try {
       if (isUpdate(fields)) {
@@ -155,25 +155,25 @@ public final class CommittedOutput {
 
   private Sums sums(String[] fields) {
     return keys.computeIfAbsent(
-        new Key(fields[1], fields[2]), key -> new Sums(new Prints(), new ArrayList<>()));
+        new Key(fields[1], fields[2]), key -> new Sums(new Checksums(), new ArrayList<>()));
   }
 
-  /** How many {@code update} lines there are. */
+  /** Returns the number of {@code update} lines. */
   public long updates() {
     return updates;
   }
 
-  /** How many {@code final} lines there are. */
+  /** Returns the number of {@code final} lines. */
   public long finals() {
     return finals;
   }
 
-  /** How many files there are. */
+  /** Returns the number of files. */
   public int files() {
     return files;
   }
 
-  /** How many keys there are. */
+  /** Returns the number of keys. */
   public int keyCount() {
     return keys.size();
   }
@@ -182,7 +182,7 @@ public final class CommittedOutput {
     return keys;
   }
 
-  /** The first lines that make no sense, each with its file and number. */
+  /** Returns the first malformed lines, each with its file and line number. */
   List<String> malformed() {
     return malformed;
   }

@@ -3,26 +3,26 @@ package io.cairn.examples.flights.verdict;
 import java.util.Locale;
 
 /**
- * One thing in which the committed output is not what it must be.
+ * One difference between the committed output and the expected output.
  *
- * @param detail which key and line, for a person
+ * @param detail names the key and the line
  */
 public record Difference(Kind kind, String detail) {
 
-  /** What is wrong. */
+  /** The kinds of differences. */
   public enum Kind {
-    /** A line that must be there is not: input was lost. */
+    /** An expected line is missing, so input was lost. */
     MISSING,
-    /** A line is there more than once: output was committed twice. */
+    /** A line appears more than once, so output was committed twice. */
     DUPLICATE,
-    /** A line that must not be there: input was counted twice, or a value is wrong. */
+    /** A line is not expected, so input was counted twice or a value is wrong. */
     UNEXPECTED,
-    /** A running value is not the one before plus the delay: state and output do not fit. */
+    /** A running total is not the previous one plus the delay, so state and output disagree. */
     BROKEN_CHAIN,
-    /** The last line of a key says something else: the final state is wrong. */
+    /** The final line of a key has other values than expected, so the final state is wrong. */
     FINAL_MISMATCH;
 
-    /** As a person reads it: {@code broken chain}. */
+    /** Returns the name for messages, such as {@code broken chain}. */
     public String word() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

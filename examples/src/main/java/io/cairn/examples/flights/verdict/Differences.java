@@ -6,7 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Collects differences: all are counted, the first are kept. Not thread-safe. */
+/** Counts all differences, and keeps the first few. This class is not thread-safe. */
 final class Differences {
 
   private final List<Difference> first = new ArrayList<>();
@@ -17,9 +17,9 @@ final class Differences {
   }
 
   /**
-   * Adds one that concerns several lines.
+   * Adds a difference that concerns several lines.
    *
-   * @param times how many lines the detail speaks of
+   * @param times the number of those lines
    */
   void add(Difference.Kind kind, long times, String detail) {
     counts.merge(kind, times, Long::sum);

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What the job must write for an input, computed directly: in one thread, in memory, without Cairn.
- * Immutable.
+ * The output that the job must write for an input. It is computed in memory by one thread, without
+ * Cairn. This class is immutable.
  */
 public final class ExpectedResults {
 
@@ -26,8 +26,10 @@ public final class ExpectedResults {
   private final long updates;
 
   /**
-   * @param last what the key's final line says
-   * @param delays how often each delay occurs, by delay
+   * The expected output of one key.
+   *
+   * @param last the values of the key's final line
+   * @param delays maps each delay to the number of flights that have it
    */
   record OfKey(FinalValues last, SortedMap<Integer, Long> delays) {}
 
@@ -37,11 +39,11 @@ public final class ExpectedResults {
   }
 
   /**
-   * Computes them.
+   * Computes the expected output for a file.
    *
    * @param repeat how often the job reads the file
-   * @param skipBroken whether lines that cannot be read are left out
-   * @throws IllegalArgumentException if a line cannot be read and is not to be left out
+   * @param skipBroken whether the job skips lines that cannot be parsed
+   * @throws IllegalArgumentException if a line cannot be parsed and is not to be skipped
    */
   public static ExpectedResults of(Path csv, long repeat, boolean skipBroken) throws IOException {
     Map<Key, SortedMap<Integer, Long>> delays = new TreeMap<>();
@@ -96,17 +98,17 @@ public final class ExpectedResults {
     return new FinalValues(count, total, late, share, worst);
   }
 
-  /** How many {@code update} lines there must be: two for each flight. */
+  /** Returns the expected number of {@code update} lines, which is two for each flight. */
   public long updates() {
     return updates;
   }
 
-  /** How many keys there must be, airports and routes together. */
+  /** Returns the expected number of keys, airports and routes together. */
   public int keyCount() {
     return keys.size();
   }
 
-  /** What the final line of a key must say, by key. */
+  /** Returns the expected values of each key's final line. */
   public SortedMap<Key, FinalValues> finals() {
     SortedMap<Key, FinalValues> finals = new TreeMap<>();
     keys.forEach((key, expected) -> finals.put(key, expected.last()));

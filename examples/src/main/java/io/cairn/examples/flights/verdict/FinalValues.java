@@ -1,13 +1,13 @@
 package io.cairn.examples.flights.verdict;
 
 /**
- * What the last line of a key says.
+ * The values in the final line of a key.
  *
- * @param count flights
- * @param total sum of their delays in minutes
- * @param late flights with more than 15 minutes
- * @param lateShare {@code late / count} with four decimals, rounded down
- * @param worst the five greatest delays, greatest first, separated by spaces
+ * @param count the number of flights
+ * @param total the sum of their delays in minutes
+ * @param late the number of flights with a delay of more than 15 minutes
+ * @param lateShare {@code late / count}, rounded down to four decimals
+ * @param worst the five greatest delays in descending order, separated by spaces
  */
 public record FinalValues(long count, long total, long late, String lateShare, String worst) {
 

@@ -3,10 +3,10 @@ package io.cairn.examples.flights.verdict;
 import java.util.Comparator;
 
 /**
- * What flights are grouped by.
+ * A key by which flights are grouped.
  *
  * @param kind {@code airport} or {@code route}
- * @param name {@code DFW} or {@code DFW-IAD}
+ * @param name the airport or the route, such as {@code DFW} or {@code DFW-IAD}
  */
 public record Key(String kind, String name) implements Comparable<Key> {
 

@@ -8,8 +8,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Compares the lines of one key. First the sequences: each from 1 to n once. Where they are sound,
- * each running value with the one before; and if all are, the delays with those of the input.
+ * Compares the lines of one key with the expected ones. It first checks that each sequence number
+ * from 1 to n appears once. It then checks each running total against the previous one. If all that
+ * is right, it compares the delays with those of the input.
  */
 final class KeyCheck {
 
@@ -35,7 +36,7 @@ final class KeyCheck {
     checkFinals(lines.finals());
   }
 
-  /** Answers the lines with a sequence from 1 to n, the first of each. */
+  /** Checks the sequence numbers, and returns the first line for each number from 1 to n. */
   private List<Update> checkSequences(Update[] sorted) {
     long n = expected.last().count();
     List<Update> once = new ArrayList<>(sorted.length);

@@ -7,15 +7,16 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * The files of the sink's directory {@code committed}, wherever they lie. The caller says how to
- * read them, so that it need not be done with Cairn's own classes.
+ * The files in the sink's directory {@code committed}, on any file system. The caller supplies the
+ * code that reads them, so that a check need not depend on Cairn's own classes.
  */
 @FunctionalInterface
 public interface OutputFiles {
 
   /**
-   * Passes each file to {@code reader}, once, in any order; none if the directory is missing. Files
-   * whose name begins with a dot are checksums of the local Hadoop filesystem and are left out.
+   * Passes each file to the reader once, in any order. A missing directory has no files. Files
+   * whose names begin with a dot are left out, because they are checksums of Hadoop's local file
+   * system.
    */
   void forEach(Reader reader) throws IOException;
 
@@ -23,14 +24,14 @@ public interface OutputFiles {
   @FunctionalInterface
   interface Reader {
     /**
-     * Takes a file.
+     * Reads a file.
      *
-     * @param content read to its end, not closed
+     * @param content the file's content, which the reader reads to its end and does not close
      */
     void read(String name, InputStream content) throws IOException;
   }
 
-  /** The files of a directory of this machine. */
+  /** Returns the files of a local directory. */
   static OutputFiles local(Path directory) {
     return reader -> {
       if (!Files.isDirectory(directory)) {

@@ -8,21 +8,21 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Whether the committed output is exactly what the input makes. Immutable.
+ * The result of comparing the job's committed output with the expected output.
  *
- * <p>What is compared for each key: the sequences are 1 to n, each once; each running total and
- * late count is the one before plus this flight; the multiset of delays is that of the input; and
- * the one final line is equal. In which order the flights of a key came is open, as several sources
- * read at once; nothing else is.
+ * <p>For each key, four things are checked. Each sequence number from 1 to n appears once. Each
+ * running total and late count follows from the previous one. The delays are exactly those of the
+ * input. There is one final line, with the expected values. Only the order of a key's flights is
+ * free, because several source tasks read at once.
  *
  * @param exact whether there is no difference at all
- * @param updates lines about one flight that are committed
- * @param expectedUpdates such lines that there must be
- * @param finals last lines of keys that are committed
- * @param keys airports and routes committed
- * @param expectedKeys airports and routes that there must be
- * @param counts how many lines each kind of difference concerns; kinds that do not occur are absent
- * @param first the first differences, at most {@value #DIFFERENCES_KEPT}, by key
+ * @param updates the number of committed update lines
+ * @param expectedUpdates the expected number of update lines
+ * @param finals the number of committed final lines
+ * @param keys the number of airports and routes in the output
+ * @param expectedKeys the expected number of airports and routes
+ * @param counts the number of lines for each kind of difference that occurs
+ * @param first the first differences in the order of the keys, at most {@value #DIFFERENCES_KEPT}
  */
 public record OutputVerdict(
     boolean exact,
@@ -34,12 +34,12 @@ public record OutputVerdict(
     Map<Kind, Long> counts,
     List<Difference> first) {
 
-  /** How many differences are kept. */
+  /** The greatest number of differences that a verdict lists. */
   public static final int DIFFERENCES_KEPT = 10;
 
   private static final long LINES_AT_ONCE = 2_000_000;
 
-  /** Compares. Takes about a second for a million lines. */
+  /** Compares the two outputs. This takes about a second for a million lines. */
   public static OutputVerdict of(ExpectedResults expected, CommittedOutput committed) {
     Differences differences = new Differences();
     compare(expected, committed, differences);
@@ -69,7 +69,10 @@ public record OutputVerdict(
         differences.first());
   }
 
-  /** Only keys whose sums are not right are compared line by line, a few million at once. */
+  /**
+   * Compares the checksums of each key. Keys with a wrong checksum are then compared line by line,
+   * in batches of a few million lines.
+   */
   private static void compare(
       ExpectedResults expected, CommittedOutput committed, Differences differences) {
     SortedMap<Key, ExpectedResults.OfKey> wrong = new TreeMap<>();
@@ -84,15 +87,15 @@ public record OutputVerdict(
       wrong.put(entry.getKey(), entry.getValue());
       lines += sums == null ? 0 : sums.updates().lines();
       if (lines > LINES_AT_ONCE) {
-        tell(wrong, committed, differences);
+        compareLines(wrong, committed, differences);
         wrong.clear();
         lines = 0;
       }
     }
-    tell(wrong, committed, differences);
+    compareLines(wrong, committed, differences);
   }
 
-  private static void tell(
+  private static void compareLines(
       SortedMap<Key, ExpectedResults.OfKey> wrong,
       CommittedOutput committed,
       Differences differences) {
@@ -105,7 +108,7 @@ public record OutputVerdict(
     }
   }
 
-  /** One line for a person. */
+  /** Returns the verdict as one line of text. */
   public String summary() {
     String compared =
         "%,d of %,d records, %,d of %,d keys"

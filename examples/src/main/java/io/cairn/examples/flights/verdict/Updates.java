@@ -2,7 +2,10 @@ package io.cairn.examples.flights.verdict;
 
 import java.util.Arrays;
 
-/** The {@code update} lines of one key, packed: a run has millions of them. Not thread-safe. */
+/**
+ * The {@code update} lines of one key. They are held in one array of numbers, because a run has
+ * millions of them. This class is not thread-safe.
+ */
 final class Updates {
 
   private static final int FIELDS = 4;
@@ -12,9 +15,9 @@ final class Updates {
   private int size;
 
   /**
-   * One line.
+   * The values of one line.
    *
-   * @param sequence which flight of the key it is, from 1
+   * @param sequence the number of the flight within its key, from 1
    */
   record Update(long sequence, long delay, long total, long late) {}
 
@@ -34,7 +37,9 @@ final class Updates {
     return size;
   }
 
-  /** All lines by sequence; lines of equal sequence in the order in which they were read. */
+  /**
+   * Returns all lines by sequence number. Lines with equal numbers stay in the order of reading.
+   */
   Update[] sorted() {
     Update[] updates = new Update[size];
     for (int i = 0; i < size; i++) {

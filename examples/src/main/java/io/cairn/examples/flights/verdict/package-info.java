@@ -1,12 +1,12 @@
 /**
- * Judges what the job {@code flight-delays} committed, by computing the same directly.
+ * Checks the committed output of the job {@code flight-delays} against a direct computation.
  *
- * <p>The package shares with the job only the reading of the input, {@link
- * io.cairn.examples.flights.FlightFile}; it must use no other class of the job and none of Cairn,
- * so that a mistake there cannot hide itself here. {@link
- * io.cairn.examples.flights.verdict.ExpectedResults} computes in one thread over the input, {@link
- * io.cairn.examples.flights.verdict.CommittedOutput} reads the committed lines, {@link
- * io.cairn.examples.flights.verdict.OutputVerdict#of} compares; begin reading there.
+ * <p>This package shares only the reading of the input with the job, in {@link
+ * io.cairn.examples.flights.FlightFile}. It must use no other class of the job or of Cairn, so that
+ * a mistake there cannot be repeated here. {@link
+ * io.cairn.examples.flights.verdict.ExpectedResults} computes the expected output, and {@link
+ * io.cairn.examples.flights.verdict.CommittedOutput} reads the committed lines. Begin reading at
+ * {@link io.cairn.examples.flights.verdict.OutputVerdict#of}, which compares them.
  */
 @NullMarked
 package io.cairn.examples.flights.verdict;

@@ -1,11 +1,12 @@
 package io.cairn.examples.flights.verdict;
 
 /**
- * What the {@code update} lines of one key come to, whatever their order and number: sums of
- * numbers that each line is mixed to. Lines that are as they must be have the sums that the input
- * has; others have them once in 2^64 or so. Not thread-safe.
+ * Checksums of the {@code update} lines of one key, which do not depend on the order of the lines.
+ * Each checksum is a sum of one hash for each line. Correct lines give checksums that can be
+ * computed from the input. Wrong lines give the same checksums with a probability of about 1 in
+ * 2^64. This class is not thread-safe.
  */
-final class Prints {
+final class Checksums {
   private static final int LATE_ABOVE_MINUTES = 15;
 
   private long lines;
@@ -13,23 +14,23 @@ final class Prints {
   private long links;
   private long delays;
 
-  /** Takes a line: the running values after a flight with this delay. */
+  /** Adds a line, which holds the running totals after a flight with this delay. */
   void add(long sequence, long delay, long total, long late) {
     lines++;
     sequences += mixed(sequence, 0, 0);
-    // The values that the line before must have had, less those of this one: along an unbroken
-    // chain all cancel out but the first and the last.
+    // Add the hash of the values that the previous line must have had, and subtract the hash of
+    // this line's values. If no line is wrong, all hashes but the first and the last cancel out.
     long lateBefore = late - (delay > LATE_ABOVE_MINUTES ? 1 : 0);
     links += mixed(sequence - 1, total - delay, lateBefore) - mixed(sequence, total, late);
     delays += mixed(delay, 1, 0);
   }
 
-  /** How many lines there are. */
+  /** Returns the number of lines. */
   long lines() {
     return lines;
   }
 
-  /** Whether the lines are those of a key. */
+  /** Returns whether the lines are exactly the expected lines of a key. */
   boolean areOf(ExpectedResults.OfKey key) {
     FinalValues last = key.last();
     if (lines != last.count()) {
@@ -48,7 +49,7 @@ final class Prints {
         && links == mixed(0, 0, 0) - mixed(last.count(), last.total(), last.late());
   }
 
-  /** Three numbers as one in which each bit depends on all of theirs. */
+  /** Returns a hash of three numbers, in which each bit depends on all of their bits. */
   private static long mixed(long a, long b, long c) {
     return mixed(a + mixed(b + mixed(c)));
   }

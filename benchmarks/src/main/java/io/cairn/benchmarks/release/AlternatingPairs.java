@@ -1,0 +1,52 @@
+package io.cairn.benchmarks.release;
+
+import io.cairn.benchmarks.report.Contender;
+import io.cairn.benchmarks.report.Worker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The rates of two contenders, measured in pairs of runs. The two take turns to run first, so that
+ * a machine that gets faster or slower favours neither.
+ */
+record AlternatingPairs(List<Pair> pairs) {
+  /** Two JVMs compile the same code differently, so new ones are started after this many pairs. */
+  private static final int PAIRS_PER_PROCESS = 6;
+
+  /** The number of runs in each process before those that count. */
+  private static final int WARM_UP = 2;
+
+  /** The command that starts a {@link Worker}, and the request that it runs. */
+  record Side(List<String> command, String request) {}
+
+  /** The rates of two runs that followed each other. */
+  record Pair(double older, double present) {}
+
+  static AlternatingPairs measure(String name, Side older, Side present, int rounds, Path work)
+      throws IOException {
+    List<Pair> pairs = new ArrayList<>();
+    while (pairs.size() < rounds) {
+      try (Worker before = new Worker(older.command(), work.resolve("old.log"));
+          Worker now = new Worker(present.command(), work.resolve("new.log"))) {
+        for (int turn = -WARM_UP; turn < PAIRS_PER_PROCESS && pairs.size() < rounds; turn++) {
+          boolean olderFirst = turn % 2 == 0;
+          double first = olderFirst ? before.run(older.request()) : now.run(present.request());
+          double second = olderFirst ? now.run(present.request()) : before.run(older.request());
+          if (turn >= 0) {
+            Pair pair = olderFirst ? new Pair(first, second) : new Pair(second, first);
+            pairs.add(pair);
+            System.err.println(name + " " + pair);
+          }
+        }
+      }
+    }
+    return new AlternatingPairs(List.copyOf(pairs));
+  }
+
+  /** Returns the median of the ratios of the present rate to the older one. */
+  double medianRatio() {
+    return Contender.median(pairs.stream().map(pair -> pair.present() / pair.older()).toList());
+  }
+}
