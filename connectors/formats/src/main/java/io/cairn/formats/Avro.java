@@ -19,12 +19,16 @@ import org.apache.avro.io.DatumWriter;
 import org.apache.avro.io.Encoder;
 
 /**
- * Files of Avro, with the schema that they carry. Fields are known by the names of the record's
- * components, however they are written; others are left out, and one may be missing whose component
- * is an {@code Optional}. Written files have a field for each component, with a type that others
- * know, and blocks that Snappy has packed. Immutable.
+ * Reads and writes Avro container files.
  *
- * @param <T> what a record of Avro becomes
+ * <p>A file is read with the schema that it contains. Fields are matched to the record's components
+ * by name, ignoring case, spaces, dashes and underscores. Other fields are skipped. A field may be
+ * missing from the file if its component is an {@code Optional}.
+ *
+ * <p>Written files have one field for each component, with a standard Avro type, and are compressed
+ * with Snappy. This class is immutable.
+ *
+ * @param <T> the record type
  */
 public final class Avro<T extends Record> implements FileFormat<T>, TypedInput<T> {
   private final RecordMapping<T> mapping;
@@ -34,30 +38,30 @@ public final class Avro<T extends Record> implements FileFormat<T>, TypedInput<T
   }
 
   /**
-   * Records with the components of this one.
+   * Returns the format for records of the given class.
    *
-   * @throws IllegalArgumentException if one is of a type that Avro has not
+   * @throws IllegalArgumentException if a component has a type that Avro cannot represent
    */
   public static <T extends Record> Avro<T> of(Class<T> type) {
     return new Avro<>(Mappings.of(type).inColumns(true));
   }
 
-  /** The name of a component's field, where it is quite another. */
+  /** Returns a copy in which the given component is read from and written to the given field. */
   public Avro<T> columnName(String component, String title) {
     return new Avro<>(mapping.columnName(component, title));
   }
 
-  /** How values are written that the file has as text. */
+  /** Returns a copy that uses the given spelling for values that the file holds as text. */
   public Avro<T> spelling(Spelling spelling) {
     return new Avro<>(mapping.spelling(spelling));
   }
 
   /**
-   * How a component of type {@code BigDecimal} is written; if nothing is said, with 18 digits after
-   * the point, and 20 before it.
+   * Returns a copy that writes the given {@code BigDecimal} component with this precision and
+   * scale. The default is 20 digits before the decimal point and 18 after it.
    *
-   * @param precision digits in all, at most 38
-   * @param scale digits after the point
+   * @param precision the total number of digits, at most 38
+   * @param scale the number of digits after the decimal point
    */
   public Avro<T> decimal(String component, int precision, int scale) {
     return new Avro<>(mapping.decimal(component, precision, scale));
@@ -93,9 +97,7 @@ public final class Avro<T extends Record> implements FileFormat<T>, TypedInput<T
     return begin(bytes, DataFileConstants.DEFAULT_SYNC_INTERVAL);
   }
 
-  /**
-   * @param blockBytes how long blocks are, before they are packed
-   */
+  /** Begins a file whose blocks hold about {@code blockBytes} bytes before compression. */
   RecordWriter<T> begin(OutputStream bytes, int blockBytes) throws IOException {
     AvroOutput.Column record = AvroOutput.of(mapping);
     DataFileWriter<T> file = new DataFileWriter<>(new Records<>(record.value()));

@@ -4,7 +4,7 @@ import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import org.apache.avro.file.SeekableInput;
 
-/** A file as Avro's library reads it. */
+/** Adapts a file of the blob store to the input interface of the Avro library. */
 final class AvroBytes implements SeekableInput {
   private final long length;
   private final SeekableBytes bytes;

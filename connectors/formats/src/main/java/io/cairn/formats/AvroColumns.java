@@ -13,10 +13,15 @@ import java.util.Map;
 import java.util.UUID;
 import org.apache.avro.Schema;
 
-/** Which types of Java hold all that the fields of a file can have. Of one thread. */
+/**
+ * Derives a record type from an Avro schema, choosing Java types that can hold every value of each
+ * field. This class is not thread-safe.
+ */
 final class AvroColumns {
 
-  /** A schema may hold itself. */
+  /**
+   * The record types found so far, by full name. They are needed because a schema may be recursive.
+   */
   private final Map<String, RecordType> known = new HashMap<>();
 
   RecordType of(Schema schema) {

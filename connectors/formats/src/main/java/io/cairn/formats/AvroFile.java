@@ -17,10 +17,12 @@ import org.apache.avro.io.DecoderFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of Avro. Its records lie in blocks, each after a marker; those of a block begin where its
- * marker does, and are told apart by their index.
+ * An Avro file that is open for reading. Its records are stored in blocks, and a sync marker
+ * precedes each block. All records of a block have the position of that marker, and differ in their
+ * index within the block.
  *
- * @param begin of the first marker, at the end of the header
+ * @param decoder reads the component values of one record
+ * @param begin the position of the first sync marker, which ends the header
  */
 record AvroFile<T extends Record>(
     BlobInput bytes, RecordMapping<T> mapping, AvroInput.Value parts, long begin)
@@ -53,7 +55,7 @@ record AvroFile<T extends Record>(
     return header;
   }
 
-  /** All that a file has, as types of Java. */
+  /** Returns the schema of the file's records. */
   static RecordType columns(BlobInput bytes) throws IOException {
     return new AvroColumns().of(header(bytes).schema);
   }
@@ -67,7 +69,9 @@ record AvroFile<T extends Record>(
     return at(octet, 0);
   }
 
-  /** The library looks for the next marker, which is here if a block begins here. */
+  /**
+   * Opens a reader. The library searches for the next sync marker, starting at the given offset.
+   */
   @Override
   public RecordReader<T> at(long octet, long index) throws IOException {
     DataFileReader<Object> blocks = blocks(bytes);
@@ -101,7 +105,8 @@ record AvroFile<T extends Record>(
       try {
         octet = blocks.previousSync() - DataFileConstants.SYNC_SIZE;
         if (!blocks.hasNext()) {
-          if (blocks.previousSync() < bytes.length()) { // for the library, half a block is none
+          // The library treats an incomplete block as the end of the file.
+          if (blocks.previousSync() < bytes.length()) {
             throw new IOException("it ends too early: its last block is not whole");
           }
           octet = bytes.length();

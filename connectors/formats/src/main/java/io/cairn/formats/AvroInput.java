@@ -11,8 +11,9 @@ import org.apache.avro.io.Decoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what {@link ValueType} wants of values of Avro, and passes over the rest. Of one thread
- * while it is made, then of any.
+ * Builds readers that decode Avro data into the raw values that {@link ValueType} expects. Fields
+ * that the record does not need are skipped. This class is not thread-safe, but the readers that it
+ * returns are.
  */
 final class AvroInput {
 
@@ -21,27 +22,29 @@ final class AvroInput {
     @Nullable Object read(Decoder in) throws IOException;
   }
 
-  /** Stands for a value of another shape than is wanted. */
+  /** The placeholder for a value of the wrong shape, such as a record where a list is expected. */
   private static final Object[] OTHER = {};
 
   private record Pair(Schema schema, RecordType type) {}
 
-  /** Schemas may hold themselves. */
+  /** The readers built so far. They are needed because a schema may be recursive. */
   private final Map<Pair, Parts> known = new HashMap<>();
 
   private final Map<String, String> titles;
 
   /**
-   * @param titles of the outermost record's columns
+   * Creates a builder of readers.
+   *
+   * @param columnNames the field names of those top-level components that the job has renamed
    */
   AvroInput(Map<String, String> titles) {
     this.titles = titles;
   }
 
   /**
-   * The reader of a file's records.
+   * Returns a reader for records that were written with the given schema.
    *
-   * @throws UnfitValueException if the file lacks a component
+   * @throws UnfitValueException if the schema has no field for a component that needs one
    */
   Value record(Schema schema, RecordType type) {
     return record(schema, type, titles);
@@ -100,7 +103,10 @@ final class AvroInput {
   private static final class Parts implements Value {
     private final int size;
 
-    /** For each field of the file, whose component it is; and how it is read. */
+    /**
+     * For each field of the file, the index of its component, or a negative number if it is
+     * skipped.
+     */
     private final int[] components;
 
     private final Value[] values;
@@ -146,7 +152,10 @@ final class AvroInput {
     };
   }
 
-  /** A map whose keys are no text is a list of records with a key and a value. */
+  /**
+   * Returns a reader for one map entry. Avro stores a map whose keys are not strings as a list of
+   * records, each with a key and a value.
+   */
   private Value entry(Schema schema, MapType map) {
     ColumnNames names =
         new ColumnNames(schema.getFields().stream().map(Schema.Field::name).toList());

@@ -17,10 +17,10 @@ import org.apache.avro.Schema;
 import org.apache.avro.io.Decoder;
 import org.jspecify.annotations.Nullable;
 
-/** What a value without parts means by the schema of its file. */
+/** Decodes scalar Avro values according to their logical type, such as a date or a decimal. */
 final class AvroMeaning {
 
-  /** By which 0.2.0 has told what its bare numbers are. */
+  /** The schema property in which release 0.2.0 recorded the Java class of a plain number. */
   static final String JAVA_CLASS = "java-class";
 
   private AvroMeaning() {}
@@ -67,7 +67,10 @@ final class AvroMeaning {
     return null;
   }
 
-  /** What is no such time stays a number, and is told of where a time is wanted. */
+  /**
+   * Converts a number to its logical type. A number that is out of range is returned unchanged, so
+   * that the record mapping can report it with the name of its component.
+   */
   private static Object meant(LongFunction<Object> meaning, long number) {
     try {
       return meaning.apply(number);
@@ -83,9 +86,9 @@ final class AvroMeaning {
   }
 
   /**
-   * What a number counts.
+   * Returns the conversion from a stored number to the value that it represents.
    *
-   * @param type a logical type of Avro, or a class by which 0.2.0 has named one
+   * @param type the name of an Avro logical type, or a class name that release 0.2.0 recorded
    */
   static LongFunction<Object> counted(String type) {
     return switch (type) {
@@ -129,8 +132,9 @@ final class AvroMeaning {
   }
 
   /**
-   * Months, days and milliseconds, as Avro and Parquet write them. With months it has no fixed
-   * length, and stays a text.
+   * Decodes an interval of months, days and milliseconds, as Avro and Parquet store it. An interval
+   * with months has no fixed length, so it is returned as ISO 8601 text. Any other is returned as a
+   * {@code Duration}.
    */
   static Object interval(byte[] bytes) {
     ByteBuffer parts = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);

@@ -9,7 +9,10 @@ import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.EncoderFactory;
 import org.jspecify.annotations.Nullable;
 
-/** A record of Avro by itself, in binary form. It is written by the schema of its own class. */
+/**
+ * Reads and writes single Avro records in binary encoding, without a header. Records are read with
+ * the given schema, and written with the schema that is derived from their class.
+ */
 final class AvroMessage<T extends Record> implements MessageForm<T> {
   private final RecordMapping<T> mapping;
   private final AvroInput.Value parts;
@@ -34,7 +37,7 @@ final class AvroMessage<T extends Record> implements MessageForm<T> {
     return read(from, 0);
   }
 
-  /** Reads a record behind so many bytes. */
+  /** Reads a record that starts at the offset {@code begin}. */
   T read(byte[] from, int begin) throws IOException, BrokenRecordException {
     in.begin(from, begin);
     Object found;
@@ -62,7 +65,7 @@ final class AvroMessage<T extends Record> implements MessageForm<T> {
     return write(record, new byte[0]);
   }
 
-  /** Writes a record behind some bytes. */
+  /** Returns the given header followed by the encoded record. */
   byte[] write(T record, byte[] header) throws IOException {
     bytes.reset();
     bytes.writeBytes(header);

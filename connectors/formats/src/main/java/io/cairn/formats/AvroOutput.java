@@ -22,22 +22,26 @@ import org.apache.avro.io.Encoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How records are written to Avro: a field for each component, in their order, of a type that
- * others know. Of one thread while it is made, then of any.
+ * Derives an Avro schema from a record class and builds the writer for it. The schema has one field
+ * for each component, in the same order, with a standard Avro type. This class is not thread-safe,
+ * but the writers that it returns are.
  */
 final class AvroOutput {
 
-  /** Writes one value, which is not null. */
+  /** Writes one value. The value may be null only if its schema is nullable. */
   interface Value {
     void write(Object value, Encoder out) throws IOException;
   }
 
-  /** A schema, and what writes by it. */
+  /** A schema together with the writer for its values. */
   record Column(Schema schema, Value value) {}
 
   private final RecordMapping<?> mapping;
 
-  /** A record may hold others of its own type, and Avro wants each type only once. */
+  /**
+   * The record types seen so far. A record may be recursive, and Avro allows each named type to be
+   * defined only once.
+   */
   private final Map<RecordType, Column> records = new HashMap<>();
 
   private AvroOutput(RecordMapping<?> mapping) {
@@ -73,7 +77,10 @@ final class AvroOutput {
     throw new IllegalArgumentException("no field of Avro holds a " + type);
   }
 
-  /** As Avro says what may be null: it is the first of two types. */
+  /**
+   * Returns a column that also accepts null, which Avro expresses as a union with null as its first
+   * branch. A primitive gets a plain column.
+   */
   private Column nullable(String name, ValueType type) {
     if (type instanceof OptionalType optional) {
       Column column = nullable(name, optional.value());
@@ -94,7 +101,7 @@ final class AvroOutput {
         });
   }
 
-  @SuppressWarnings("NullAway") // null is what the column is told then
+  @SuppressWarnings("NullAway") // A nullable column accepts null.
   private static Object emptied(@Nullable Object value) {
     return value instanceof Optional<?> optional ? optional.orElse(null) : null;
   }
@@ -129,7 +136,7 @@ final class AvroOutput {
     return record;
   }
 
-  @SuppressWarnings("NullAway") // a nullable column takes null
+  @SuppressWarnings("NullAway") // A nullable column accepts null.
   private static void write(RecordType.Component component, Object record, Value value, Encoder out)
       throws IOException {
     try {
@@ -139,7 +146,10 @@ final class AvroOutput {
     }
   }
 
-  /** So that records of one name in two classes are told apart. */
+  /**
+   * Returns the namespace of a record. It includes the enclosing class, so that two nested records
+   * with the same simple name do not collide.
+   */
   private static String namespace(Class<?> type) {
     Class<?> around = type.getEnclosingClass();
     return around == null ? type.getPackageName() : around.getName().replaceAll("\\$\\d*", ".");

@@ -8,16 +8,17 @@ import java.io.IOException;
 import org.apache.avro.Schema;
 
 /**
- * A Java record as 0.2.0 has written it to Avro and Parquet. Immutable.
+ * The Avro schema that release 0.2.0 derived from a record class, for both Avro and Parquet files.
+ * This class is immutable.
  *
- * @param writer by that schema
+ * @param writer encodes records with that schema
  */
 record AvroType(Schema schema, ObjectWriter writer) {
 
   /**
-   * That of a record.
+   * Derives the schema of a record class.
    *
-   * @throws IllegalArgumentException if a component is of a type that 0.2.0 has not known
+   * @throws IllegalArgumentException if a component has a type that release 0.2.0 did not support
    */
   static AvroType of(Class<? extends Record> type) {
     AvroMapper mapper = Mappers.build(AvroMapper.builder(), new AvroJavaTimeModule());

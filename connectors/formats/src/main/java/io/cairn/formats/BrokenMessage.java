@@ -4,27 +4,28 @@ import io.cairn.api.BadRecordException;
 import io.cairn.api.files.BrokenRecordException;
 
 /**
- * Gives the refusal of a message a reason that may be shown to everybody, as {@link
- * MessageForm#read} describes.
+ * Creates the exceptions for messages that cannot be read. Each exception carries a summary that
+ * quotes no values and so may be shown to every user, as {@link MessageForm#read} describes.
  */
 final class BrokenMessage {
 
   private BrokenMessage() {}
 
-  /** A refusal whose reason quotes nothing of the message. */
+  /** Returns an exception for a reason that quotes nothing from the message. */
   static BrokenRecordException because(String reason) {
     BrokenRecordException broken = new BrokenRecordException(reason);
     return summarized(broken, String.valueOf(broken.getMessage()));
   }
 
-  /** Adds a reason without values to a refusal that may quote some. */
+  /** Attaches a summary without values to an exception whose own text may quote values. */
   static BrokenRecordException summarized(BrokenRecordException broken, String reason) {
     broken.addSuppressed(new BadRecordException(reason));
     return broken;
   }
 
   /**
-   * For a refusal by {@link RecordMapping#make}, which begins with the field's name if it has one.
+   * Attaches a summary to an exception from {@link RecordMapping#make}. If one field is at fault,
+   * the text of that exception begins with the field's name.
    */
   static BrokenRecordException unfit(BrokenRecordException broken, RecordMapping<?> mapping) {
     String record = mapping.type().getSimpleName();

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Which column of a file holds which component, the same for all formats. A column may be called
- * exactly as its component, or otherwise written: {@code delayMinutes} is {@code delay_minutes} and
- * {@code Delay Minutes}. Immutable.
+ * Finds the column of a file that belongs to a record component, in the same way for all formats.
+ * An exact match wins. Otherwise case, spaces and punctuation are ignored, so {@code delayMinutes}
+ * matches {@code delay_minutes} and {@code Delay Minutes}. This class is immutable.
  */
 final class ColumnNames {
 
-  /** No column is called so. */
+  /** The result of a search when no column matches. */
   static final int NONE = -1;
 
-  /** Several are, and none of them exactly. */
+  /** The result of a search when several columns match equally well. */
   static final int SEVERAL = -2;
 
   private static final Pattern LEFT_OUT = Pattern.compile("[^\\p{L}\\p{M}\\p{N}]");
@@ -37,27 +37,28 @@ final class ColumnNames {
   }
 
   /**
-   * A name without what people and systems write in one way or another: case, spaces, dashes, and
-   * whether an umlaut is one character or two.
+   * Returns a name in lower case and with only its letters and digits. Unicode is normalized too,
+   * so it does not matter whether an umlaut is stored as one character or two.
    */
   static String plain(String name) {
     String composed = Normalizer.normalize(name, Normalizer.Form.NFC);
-    // Up first: so ß is the ss that it becomes in capitals.
+    // Converting to upper case first makes ß equal to ss.
     String folded = composed.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
     return LEFT_OUT.matcher(folded).replaceAll("");
   }
 
-  /** The place of a column, {@link #NONE} or {@link #SEVERAL}. */
+  /** Returns the index of the matching column, or {@link #NONE} or {@link #SEVERAL}. */
   int find(String name) {
     Integer place = exact.get(name);
     return place != null ? place : plain.getOrDefault(plain(name), NONE);
   }
 
   /**
-   * The places of a record's components; {@link #NONE} for one that may be absent.
+   * Returns the index of the column for each component of a record. The index is {@link #NONE} for
+   * an optional component that has no column.
    *
-   * @param titles what columns are called that are not called like their component
-   * @throws UnfitValueException if one is missing, or several could be meant
+   * @param columnNames the column names of those components that the job has renamed
+   * @throws UnfitValueException if a column is missing or ambiguous
    */
   int[] placesOf(RecordType record, Map<String, String> titles) {
     int[] places = new int[record.components().size()];

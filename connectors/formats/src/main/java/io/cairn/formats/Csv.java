@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Tables of text, as people and their programs save them: one row a line, or several where a field
- * in quotes holds line ends.
+ * Reads and writes CSV files, including those that spreadsheets and databases export. A row is one
+ * line, or several lines if a quoted field contains line breaks.
  *
  * <pre>{@code
  * record Flight(LocalDateTime departure, int delayMinutes, String origin) {}
@@ -28,22 +28,31 @@ import java.util.Optional;
  * new TransactionalFileSink<>(directory, Csv.of(Flight.class))
  * }</pre>
  *
- * <p>A file that is read has a row of titles among its first ten that are not empty. A column is
- * known by the name of its component, whatever the case, spaces, dashes and underscores; the order
- * is open, others are left out, and one whose component is an {@code Optional} may be missing.
- * Fields are separated by semicolon, tab, bar or comma. The text is in UTF-8, with or without a
- * mark, or in UTF-16; other encodings are named by {@link #encoding}. Gzip and zstd may have packed
- * it. Empty rows are left out, and so are spaces around a cell. An empty cell is an empty string,
- * or null, and broken for a primitive. How values are written is said by {@link #spelling}.
+ * <p>When a file is read, its header must be among its first ten non-empty rows. Columns are
+ * matched to the record's components by name, ignoring case, spaces, dashes and underscores. Their
+ * order does not matter, and other columns are skipped. A column may be missing if its component is
+ * an {@code Optional}.
  *
- * <p>Files that are written have titles and commas, and are in UTF-8. Immutable: each method
- * returns a format with one thing changed.
+ * <p>The reader detects whether semicolons, tabs, vertical bars or commas separate the fields. It
+ * detects UTF-8, with or without a byte-order mark, and UTF-16. Use {@link #encoding} for other
+ * encodings. A file may be compressed with gzip or zstd.
  *
- * @param <T> a row
+ * <p>Empty rows are skipped, and spaces around a cell are removed. An empty cell is read as an
+ * empty string for a {@code String}, and as null for other types. For a primitive, an empty cell
+ * makes the record broken. Use {@link #spelling} to describe how numbers, dates and null are
+ * written.
+ *
+ * <p>By default, written files have a header, are separated by commas and are encoded in UTF-8.
+ * This class is immutable: each method that changes a setting returns a copy.
+ *
+ * @param <T> the record type of a row
  */
 public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T> {
 
-  /** Since 0.3.0 they are written by their settings, and tell null from an empty text. */
+  /**
+   * The version of the written files. Version 2 came with release 0.3.0. It applies the format's
+   * settings when writing, and distinguishes null from an empty string.
+   */
   private static final int VERSION = 2;
 
   private static final String[] NULLS_OF_PANDAS = {
@@ -61,10 +70,10 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
   }
 
   /**
-   * Rows of which each becomes a record. Lists, maps and records in it stand in their cells as
-   * JSON.
+   * Returns the format for records of the given class. A list, a map or a nested record is stored
+   * in its cell as JSON.
    *
-   * @throws IllegalArgumentException if a component is of a type that does not fit into a cell
+   * @throws IllegalArgumentException if a component has a type that a cell cannot hold
    */
   public static <T extends Record> Csv<T> of(Class<T> type) {
     return of(Mappings.of(type));
@@ -79,69 +88,82 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
     return new Csv<>(mapping, other, nested);
   }
 
-  /** The title of a component's column, where it is another than its name. */
+  /** Returns a copy in which the given component is read from and written to the given column. */
   public Csv<T> columnName(String component, String title) {
     return new Csv<>(mapping.columnName(component, title), style, nested);
   }
 
-  /** Files have no titles: their columns are the components, in this order. */
+  /**
+   * Returns a copy for files without a header. Their columns are the record's components, in order.
+   */
   public Csv<T> withoutHeader() {
     return with(style.withoutHeader());
   }
 
-  /** How values are written: null, numbers, days and times. */
+  /** Returns a copy that uses the given spelling for null, numbers, booleans, dates and times. */
   public Csv<T> spelling(Spelling spelling) {
     return new Csv<>(mapping.spelling(spelling), style, nested);
   }
 
-  /** A comma stands before decimals, as in {@code 1.234,5}. */
+  /** Returns a copy for numbers with a decimal comma, such as {@code 1.234,5}. */
   public Csv<T> decimalComma() {
     return spelling(mapping.spelling().decimalComma());
   }
 
-  /** How files that are read are encoded, unless they have a byte-order mark. */
+  /** Returns a copy that reads files in the given encoding, unless they have a byte-order mark. */
   public Csv<T> encoding(Charset charset) {
     return with(style.encoding(charset));
   }
 
-  /** What separates fields, if it is not to be found out; commas in files that are written. */
+  /**
+   * Returns a copy that uses the given field separator. By default, the separator is detected when
+   * reading, and is a comma when writing.
+   */
   public Csv<T> separator(char separator) {
     return with(style.separator(separator));
   }
 
-  /** Quotes are characters as any other. */
+  /** Returns a copy that treats quotes as ordinary characters. */
   public Csv<T> withoutQuotes() {
     return with(style.withoutQuotes());
   }
 
-  /** After a backslash, a character means itself, and {@code \n} a line end. */
+  /**
+   * Returns a copy in which a backslash escapes the next character, and {@code \n} is a line break.
+   */
   public Csv<T> backslashes() {
     return with(style.withBackslashes());
   }
 
-  /** As {@code COPY … WITH (FORMAT csv, HEADER)} of PostgreSQL writes. */
+  /** Returns a copy for the files of PostgreSQL's {@code COPY … WITH (FORMAT csv, HEADER)}. */
   public Csv<T> postgresql() {
     return spelling(mapping.spelling().nulls("").booleans("t", "f"));
   }
 
   /**
-   * As {@code SELECT … INTO OUTFILE} and {@code mysqldump --tab} write: with backslashes, and
-   * {@code \N} for null. They write no titles, and no quotes unless they are told to.
+   * Returns a copy for the files of MySQL's {@code SELECT … INTO OUTFILE} and {@code mysqldump
+   * --tab}, which use backslash escapes and write {@code \N} for null. These tools write no header,
+   * and by default no quotes, so you may also need {@link #withoutHeader} and {@link
+   * #withoutQuotes}.
    */
   public Csv<T> mysql() {
     return with(style.withBackslashes())
         .spelling(mapping.spelling().nulls("\\N", "NULL").booleans("1", "0"));
   }
 
-  /** As {@code DataFrame.to_csv} of pandas writes, and what it reads as missing. */
+  /**
+   * Returns a copy for the files of pandas' {@code DataFrame.to_csv}. Markers such as {@code NaN}
+   * and {@code NA}, which pandas reads as missing values, are read as null.
+   */
   public Csv<T> pandas() {
     return spelling(mapping.spelling().nulls(NULLS_OF_PANDAS).booleans("True", "False"));
   }
 
   /**
-   * As Excel writes and opens it by a double click where people write like this. What it would take
-   * for a formula, a number or a day, but is a text, stays one. An {@code Instant} is a time of the
-   * zone that {@link Spelling#zone} has said before, else a text with an offset.
+   * Returns a copy for the files that Excel saves, and opens with a double click, in the given
+   * locale. Strings that Excel would mistake for a formula, a number or a date are written so that
+   * they stay text. An {@code Instant} is written as a local time if a {@link Spelling#zone} was
+   * set before this call, and otherwise as text with an offset.
    */
   public Csv<T> excel(Locale locale) {
     Excel excel = new Excel(locale);
@@ -189,7 +211,10 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
     return version >= VERSION ? this : new Earlier<>(this);
   }
 
-  /** With commas, titles and points before decimals, whatever was said for reading. */
+  /**
+   * Writes files of version 1. They always have a header, commas between fields and decimal points,
+   * because the settings applied only to reading then.
+   */
   private record Earlier<T extends Record>(Csv<T> csv) implements WriteFormat<T> {
     @Override
     public String extension() {

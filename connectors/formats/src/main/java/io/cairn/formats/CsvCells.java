@@ -6,17 +6,17 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The cells of a row. Spaces around one are no part of it, unless they are within quotes.
+ * The cells of one CSV row. Spaces around a cell are removed, unless they are inside quotes.
  *
- * @param quoted which of them stand in quotes, or have characters that a backslash precedes
+ * @param quoted the indexes of the cells that were quoted or contain escaped characters
  */
 record CsvCells(List<String> texts, BitSet quoted) {
   private static final BitSet NONE = new BitSet();
 
-  /** After a backslash it stands for null. */
+  /** The character that means null when it follows a backslash. */
   private static final char NULL = 'N';
 
-  /** Takes a row apart that {@link TextRecords} has found. */
+  /** Splits a row from {@link TextRecords} into its cells. */
   static CsvCells of(String row, Syntax syntax) throws BrokenRecordException {
     boolean plain =
         (syntax.quote() == 0 || row.indexOf(syntax.quote()) < 0)
@@ -68,13 +68,15 @@ record CsvCells(List<String> texts, BitSet quoted) {
     cell.clear();
   }
 
-  /** One that is put together; spaces around it that were escaped belong to it. */
+  /** Collects the characters of one cell. Escaped spaces at its ends are kept. */
   private static final class Cell {
     private final StringBuilder text = new StringBuilder();
     private int firstEscaped = Integer.MAX_VALUE;
     private int lastEscaped;
 
-    /** Whether a character says that this is a text, whatever it looks like. */
+    /**
+     * Whether the cell has an escaped character, which marks it as text even if it looks like null.
+     */
     private boolean meant;
 
     void escaped(String character, boolean isMeant) {
@@ -104,7 +106,10 @@ record CsvCells(List<String> texts, BitSet quoted) {
     }
   }
 
-  /** As databases write control characters; {@code \N} stays what it is: a mark for null. */
+  /**
+   * Returns the text for an escaped character, following the conventions of databases. {@code \N}
+   * is kept as it is, because it is a marker for null.
+   */
   private static String meant(char escaped) {
     return switch (escaped) {
       case NULL -> "\\N";
@@ -120,7 +125,7 @@ record CsvCells(List<String> texts, BitSet quoted) {
     };
   }
 
-  /** Whether nothing stands in it, not even quotes. */
+  /** Returns whether all cells are empty and none is quoted. */
   boolean isBlank() {
     if (!quoted.isEmpty()) {
       return false;

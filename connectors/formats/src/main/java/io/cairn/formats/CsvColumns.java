@@ -10,20 +10,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the columns of a table of which nothing is known.
+ * The guessed columns of a CSV file for which no record class exists yet.
  *
- * @param type has a component for each
- * @param spelling with which most of them have a type
- * @param notes say what was left out, and what can be read in two ways
+ * @param type a record type with one component for each column
+ * @param spelling the spelling under which the most columns have a type other than text
+ * @param notes sentences for the user about columns that were skipped or are ambiguous
  */
 record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
 
   private static final Pattern POINT_OR_THOUSANDS = Pattern.compile("[-+]?[1-9]\\d{0,2}\\.\\d{3}");
 
   /**
-   * A way to write values.
+   * A candidate spelling.
    *
-   * @param source as it stands in a program, after {@code Spelling.standard()}
+   * @param source the Java calls that produce the spelling when appended to {@code
+   *     Spelling.standard()}
    */
   record Setting(String source, Spelling spelling) {
     private static final Setting PLAIN = new Setting("", Spelling.standard());
@@ -45,7 +46,7 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
     }
   }
 
-  /** A column with its cells that are not empty. */
+  /** A column with its non-empty cells. */
   private record Column(String name, List<String> values) {
     ScalarType type(Setting setting) {
       TextColumn column = TextColumn.ofTable(setting.spelling);
@@ -73,7 +74,7 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
     return new CsvColumns(Row.type(types), setting, notes);
   }
 
-  /** Those that a record can name. */
+  /** Returns the columns that a record can refer to. Columns with duplicate names are skipped. */
   private static List<Column> columns(CsvSample sample, List<String> notes) {
     List<String> titles = sample.first().cells();
     List<CsvSample.Line> data = sample.data();
@@ -84,7 +85,7 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
           data.stream().map(row -> row.cell(place)).filter(cell -> !cell.isEmpty()).toList();
       String title = titles.get(i);
       if (sample.isTitled() && title.isEmpty() && values.isEmpty()) {
-        continue; // Each line ends with a separator, or a spreadsheet has an empty column.
+        continue; // Either each line ends with a separator, or a spreadsheet has an empty column.
       }
       if (!sample.isTitled()) {
         columns.add(new Column("column" + (i + 1), values));
@@ -101,13 +102,16 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
     return columns;
   }
 
-  /** Whether a number has a point that cannot group thousands, which then holds for all. */
+  /**
+   * Returns whether some number has a point that cannot be a thousands separator. In that case,
+   * points are decimal points in the whole file.
+   */
   private static boolean areDecimalsClear(List<Column> columns) {
     return columns.stream()
         .anyMatch(one -> one.isTyped(Setting.PLAIN) && !one.isTyped(Setting.DECIMAL_COMMA));
   }
 
-  /** How else a column can be read, and the setting for that. */
+  /** Returns a note if a column can be read in another way. The note names the setting for that. */
   private static Optional<String> doubt(Column column, Setting setting, boolean decimalsClear) {
     if (column.isTyped(setting)) {
       boolean number = Number.class.isAssignableFrom(column.type(setting).type());
@@ -145,7 +149,7 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
     return Optional.empty();
   }
 
-  /** How numbers are written, unless a comma may mean two things. */
+  /** Returns the best spelling of numbers, or the standard one if the commas are ambiguous. */
   private static Setting numbers(List<Column> columns) {
     boolean clear =
         typed(columns, Setting.DECIMAL_COMMA) != typed(columns, Setting.THOUSANDS_COMMA);
@@ -154,7 +158,10 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
         : Setting.PLAIN;
   }
 
-  /** With a pattern for days, unless the month may as well be the day. */
+  /**
+   * Adds the best date pattern to a spelling. Patterns that begin with the day or the month and use
+   * slashes are considered only if the values show which of the two comes first.
+   */
   private static Setting withDays(Setting numbers, List<Column> columns) {
     List<Setting> others = new ArrayList<>();
     for (String pattern : List.of("dd.MM.yyyy", "d.M.yyyy", "yyyy/MM/dd")) {
@@ -174,7 +181,7 @@ record CsvColumns(RecordType type, Setting spelling, List<String> notes) {
     return best;
   }
 
-  /** How many columns are more than text. */
+  /** Returns how many columns have a type other than text under the given spelling. */
   private static long typed(List<Column> columns, Setting setting) {
     return columns.stream().filter(column -> column.isTyped(setting)).count();
   }

@@ -9,9 +9,11 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table of text whose columns are known.
+ * A CSV file that is open for reading, and whose columns have been matched to a record's
+ * components.
  *
- * @param nested reads cells that hold lists, maps or records, as JSON
+ * @param excel whether strings may be wrapped in formulas, as {@link Excel#guarded} writes them
+ * @param nested parses cells that hold a list, a map or a record as JSON
  */
 record CsvFile<T extends Record>(
     BlobInput bytes,
@@ -70,7 +72,7 @@ record CsvFile<T extends Record>(
     return mapping.make(parts, layout.titles());
   }
 
-  /** Spreadsheets leave out empty cells at the end of a row. */
+  /** Returns whether a row may end before this column. Spreadsheets omit trailing empty cells. */
   private static boolean mayBeEmpty(ValueType type) {
     return !(type instanceof ScalarType scalar && scalar.type().isPrimitive());
   }
@@ -97,13 +99,14 @@ record CsvFile<T extends Record>(
     }
     if (cell.isEmpty()) {
       Spelling spelling = mapping.spelling();
-      // Who says what is null says that nothing else is.
+      // If the job has named its null markers, an empty cell is null only if it is one of them.
       boolean marked = !spelling.written().isEmpty() && !spelling.isNothingNull();
       boolean none = quoted ? !tellsNull && optional : tellsNull || optional;
       return none && !marked ? null : cell;
     }
     if (quoted && mapping.spelling().isNull(cell)) {
-      return cell.getBytes(StandardCharsets.UTF_8); // a text, and no mark
+      // Passing the cell as bytes keeps it from being taken for a null marker.
+      return cell.getBytes(StandardCharsets.UTF_8);
     }
     return excel ? Excel.unguarded(cell) : cell;
   }

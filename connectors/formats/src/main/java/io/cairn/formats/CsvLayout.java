@@ -11,13 +11,13 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which column of a file is which component of a record.
+ * Describes which column of a CSV file holds which component of a record.
  *
- * @param begin where the first row begins, after the titles
- * @param width how many columns there are
- * @param places for each component the column that holds it; -1: none
- * @param titles of the components' columns as the file has them, to speak of
- * @param tellsNull whether an empty cell without quotes is null, also where it is text
+ * @param begin the byte offset of the first row after the header
+ * @param width the number of columns
+ * @param places the index of each component's column, or -1 if the component has none
+ * @param columnNames the name of each component's column as the file spells it, for error messages
+ * @param marksNull whether an unquoted empty cell is null even in a column of strings
  */
 record CsvLayout(
     Syntax syntax,
@@ -27,23 +27,29 @@ record CsvLayout(
     List<String> titles,
     boolean tellsNull) {
 
-  /** Where several fit: a comma is often part of a number or a text. */
+  /**
+   * The separators that are tried, in order of preference. The comma comes last, because it often
+   * occurs in numbers and text.
+   */
   static final char[] SEPARATORS = {';', '\t', '|', ','};
 
-  /** People write something above their tables: what it is, and when it was made. */
+  /**
+   * The number of rows that are searched for the header. People often put a caption or a date above
+   * a table.
+   */
   static final int ROWS_BEFORE_TITLES = 10;
 
   private static final int SHOWN_CHARACTERS = 60;
 
-  /** That of a file in which nothing stands. */
+  /** Returns the layout of a file that has no rows. */
   static CsvLayout empty(long length) {
     return new CsvLayout(Syntax.lines('\n'), length, 0, List.of(), List.of(), false);
   }
 
   /**
-   * The first rows of a file, and what they should be.
+   * The inputs of the search for the header.
    *
-   * @param broken gets what is wrong with those that cannot be taken apart
+   * @param broken collects the errors of rows that cannot be split into cells
    */
   private record Head(
       BlobInput bytes,
@@ -52,14 +58,14 @@ record CsvLayout(
       CsvStyle style,
       List<BrokenRecordException> broken) {}
 
-  /** What a separator makes of a row. */
+  /** A candidate for the header: one row, split with one separator. */
   private record Row(Syntax syntax, int fitting, long end, CsvCells cells, String shown) {}
 
   /**
-   * Finds the titles, and with them the separator.
+   * Finds the header and the separator of a file.
    *
-   * @return null if there is not even a title
-   * @throws IOException if there are none that fit; the message says what is missing
+   * @return the layout, or null if the file has no rows at all
+   * @throws IOException if no row matches the record; the message says what is missing
    */
   static @Nullable CsvLayout of(
       BlobInput bytes, TextForm form, RecordMapping<?> mapping, CsvStyle style) throws IOException {
@@ -76,7 +82,8 @@ record CsvLayout(
       }
     }
     if (best == null
-        && !head.broken.isEmpty()) { // It is not empty, so it must not be read as such.
+        // The file has content, so it must not be read as an empty file.
+        && !head.broken.isEmpty()) {
       throw new IOException(head.broken.get(0).getMessage(), head.broken.get(0));
     }
     if (best == null) {
@@ -85,7 +92,10 @@ record CsvLayout(
     return style.titled() ? titled(head, best) : untitled(head, best);
   }
 
-  /** The row that has most titles; without titles the first one that is not empty. */
+  /**
+   * Returns the row that contains the most column names of the record. For a file without a header,
+   * returns the first non-empty row. Returns null if there is no such row.
+   */
   private static @Nullable Row best(Head head, Syntax syntax) throws IOException {
     List<String> wanted = head.mapping.calledInFile();
     Row best = null;
@@ -100,7 +110,7 @@ record CsvLayout(
         } catch (BrokenRecordException e) {
           head.broken.add(e);
           rows++;
-          continue; // no titles, whatever it is
+          continue; // A broken row cannot be the header.
         }
         if (text.isBlank() || (head.style.titled() && cells.isBlank())) {
           continue;

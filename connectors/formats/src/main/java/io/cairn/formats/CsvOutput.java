@@ -15,16 +15,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes rows of text in UTF-8. Cells that hold lists, maps or records have them as JSON.
+ * Writes a CSV file in UTF-8. A list, a map or a nested record is written to its cell as JSON.
  *
- * <p>A text that is null and an empty one are told apart by quotes: around the empty one. Others'
- * files do not do so, and a reader must know it: so the first title has quotes, too, which mean
- * nothing to anybody else.
+ * <p>An empty string is written as a pair of quotes, and null as an empty cell. Other programs do
+ * not make this distinction, so Cairn's reader needs to know when it applies. The writer signals it
+ * by quoting the first column name of the header, which other programs ignore.
  */
 final class CsvOutput<T extends Record> implements RecordWriter<T> {
   private static final String ROW_END = "\r\n";
 
-  /** After a backslash they are not themselves. */
+  /** The characters that have a special meaning after a backslash. */
   private static final String WITH_A_MEANING = "Nnrtbfv0Z\n\r\t";
 
   private final RecordMapping<T> mapping;
@@ -37,8 +37,10 @@ final class CsvOutput<T extends Record> implements RecordWriter<T> {
   private final StringBuilder row = new StringBuilder();
 
   /**
-   * @param tellsNull whether it marks that null is told from an empty text
-   * @param mapper writes what only it knows within JSON
+   * Creates a writer and writes the header.
+   *
+   * @param marksNull whether the header signals that null and an empty string are distinguished
+   * @param mapper writes those values inside JSON cells whose type only Jackson supports
    */
   CsvOutput(
       RecordMapping<T> mapping,
@@ -72,7 +74,7 @@ final class CsvOutput<T extends Record> implements RecordWriter<T> {
         .anyMatch(type -> type instanceof ScalarType scalar && scalar.isText());
   }
 
-  /** Whether a file with these titles tells null from an empty text. */
+  /** Returns whether this header signals that the file distinguishes null from an empty string. */
   static boolean tellsNull(CsvCells titles) {
     return titles.texts().size() > 1
         && titles.quoted().cardinality() == 1
@@ -94,7 +96,7 @@ final class CsvOutput<T extends Record> implements RecordWriter<T> {
     for (int i = 0; i < values.size(); i++) {
       Object value = values.get(i);
       if (value == null) {
-        // A row in which nothing stands would be left out.
+        // A reader would skip a completely empty row, so such a row gets a pair of quotes.
         boolean unseen = i == 0 && nothing && !tellsNull && mapping.spelling().written().isEmpty();
         if (unseen && !style.quotes()) {
           throw new IOException(
@@ -170,9 +172,10 @@ final class CsvOutput<T extends Record> implements RecordWriter<T> {
   }
 
   /**
-   * Writes backslashes before what would mean something else.
+   * Appends a text, with a backslash before each character that would be misread.
    *
-   * @param meant whether the whole would: one before any plain character says that it is a text
+   * @param literal whether the whole text could be mistaken for a null marker. If so, one ordinary
+   *     character is escaped too, which marks the cell as text.
    */
   private void escape(String text, boolean meant) {
     boolean needed = meant;

@@ -13,30 +13,33 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The first rows of a table of which nothing is known, with a guess at its separator and header.
- * The rows are split by the code that jobs use. A job knows the header by the names of its record;
- * here it is the first row that is as wide as the table and does not look like data.
+ * The first rows of a CSV file for which no record class exists yet, with a guess at its separator
+ * and its header. The rows are split by the same code that jobs use. A job recognizes the header by
+ * the component names of its record. Without a record, the header is taken to be the first row that
+ * is as wide as the table and does not look like data.
  *
- * @param rows that are not empty
- * @param header the index of the header among them; {@link #NONE} without one
+ * @param rows the non-empty rows
+ * @param header the index of the header in {@code rows}, or {@link #NONE} if there is no header
  */
 record CsvSample(char separator, List<Line> rows, int header) {
-  /** From so many rows the types are told. */
+  /** The number of rows from which the types are guessed. */
   static final int ROWS = 1_000;
 
   private static final int NONE = -1;
 
-  /** A separator that breaks so many rows is not the table's. */
+  /**
+   * Sampling with a separator stops after this many broken rows, because the separator is wrong.
+   */
   private static final int MOST_BROKEN = 20;
 
   /**
-   * A row.
+   * One row of the sample.
    *
-   * @param begin its first byte
-   * @param afterGap whether an empty row stands before it
+   * @param begin the offset of the row's first byte
+   * @param afterGap whether an empty row precedes this row
    */
   record Line(List<String> cells, long begin, boolean afterGap) {
-    /** Its width without the empty cells at its end. */
+    /** Returns the number of cells, not counting empty cells at the end. */
     int filled() {
       int width = cells.size();
       while (width > 0 && cells.get(width - 1).isEmpty()) {
@@ -50,7 +53,7 @@ record CsvSample(char separator, List<Line> rows, int header) {
     }
   }
 
-  /** Tries each separator, and takes the one under which most rows form a table. */
+  /** Tries each separator, and returns the sample in which the rows look most like a table. */
   static CsvSample of(BlobInput bytes, TextForm form) throws IOException {
     List<CsvSample> samples = new ArrayList<>();
     List<BrokenRecordException> broken = new ArrayList<>();
@@ -65,7 +68,7 @@ record CsvSample(char separator, List<Line> rows, int header) {
         throw new IOException(one.getMessage(), one);
       }
     }
-    // Of equals the first is taken, as the reader does.
+    // On a tie, the first separator wins, as it does in the reader.
     return samples.stream()
         .max(
             Comparator.comparingInt(CsvSample::rank)
@@ -75,7 +78,10 @@ record CsvSample(char separator, List<Line> rows, int header) {
         .orElseThrow(() -> new IOException("it is empty"));
   }
 
-  /** A table of several columns is best, then a single column, then rows that form no table. */
+  /**
+   * Returns 2 for a table of several columns, 1 for a single column, and 0 for rows that form no
+   * table.
+   */
   private int rank() {
     if (first().cells.size() == 1) {
       return 1;
@@ -84,7 +90,7 @@ record CsvSample(char separator, List<Line> rows, int header) {
     return 2 * alike > rows.size() - Math.max(0, header) && (alike > 1 || header <= 0) ? 2 : 0;
   }
 
-  /** How many rows are as wide as the first one, which is among them. */
+  /** Returns how many rows are as wide as the first row, including the first row itself. */
   private long fullRows() {
     Line first = first();
     return data().stream()
@@ -93,7 +99,7 @@ record CsvSample(char separator, List<Line> rows, int header) {
         + (isTitled() ? 1 : 0);
   }
 
-  /** How many numbers and times the first row of data has. */
+  /** Returns how many numbers and times the first data row contains. */
   private long values() {
     return data().stream()
         .limit(1)
@@ -106,12 +112,12 @@ record CsvSample(char separator, List<Line> rows, int header) {
     return header != NONE;
   }
 
-  /** The header, or the first row of a table without one. */
+  /** Returns the header, or the first row if there is no header. */
   Line first() {
     return rows.get(Math.max(0, header));
   }
 
-  /** The rows below the header that are not too wide for it. */
+  /** Returns the rows below the header that are not wider than the header. */
   List<Line> data() {
     int width = first().cells.size();
     return rows.stream().skip(header + 1L).filter(row -> row.filled() <= width).toList();
@@ -134,7 +140,8 @@ record CsvSample(char separator, List<Line> rows, int header) {
             rows.add(row);
           }
         } catch (BrokenRecordException e) {
-          // A later line in another encoding is one broken row, not a file that cannot be read.
+          // A wrongly encoded line further down is only one broken row. Dropping the cause keeps it
+          // from failing the whole file.
           boolean early = rows.size() < CsvLayout.ROWS_BEFORE_TITLES;
           broken.add(early ? e : new BrokenRecordException(String.valueOf(e.getMessage())));
         }
@@ -153,7 +160,8 @@ record CsvSample(char separator, List<Line> rows, int header) {
       if (row.cells.size() < width || (2 * named <= width && !isIndexed(row, width))) {
         continue;
       }
-      // What stands above an empty row may be as wide as the table, such as "Author,Ann".
+      // A caption such as "Author,Ann" may be as wide as the table. So a possible header after an
+      // empty row is preferred.
       if (first != NONE && row.afterGap && namesValues(rows, i)) {
         return i;
       }
@@ -162,12 +170,15 @@ record CsvSample(char separator, List<Line> rows, int header) {
     return first != NONE && (namesValues(rows, first) || areNames(rows.get(first))) ? first : NONE;
   }
 
-  /** Whether only its first column has no name, as the index that pandas writes. */
+  /**
+   * Returns whether a row has two columns and the first has no name, as when pandas writes an
+   * index.
+   */
   private static boolean isIndexed(Line row, int width) {
     return width == 2 && row.cell(0).isEmpty();
   }
 
-  /** How many columns the rows of the most common length fill. */
+  /** Returns how many columns are filled in the rows of the most common length. */
   private static int widthOf(List<Line> rows) {
     Map<Integer, List<Line>> byLength =
         rows.stream()
@@ -185,14 +196,17 @@ record CsvSample(char separator, List<Line> rows, int header) {
         .orElse(0);
   }
 
-  /** Whether all its cells are different texts. */
+  /** Returns whether all cells of a row are distinct and none is empty, a number or a time. */
   private static boolean areNames(Line row) {
     List<String> cells = row.cells.subList(0, row.filled());
     return new HashSet<>(cells).size() == cells.size()
         && cells.stream().noneMatch(cell -> cell.isEmpty() || isValue(cell));
   }
 
-  /** Whether it has a text above a column of numbers or times, and no other value than years. */
+  /**
+   * Returns whether a row looks like a header. That is the case if it has text above a column of
+   * numbers or times, and holds no number or time itself, except years.
+   */
   private static boolean namesValues(List<Line> rows, int index) {
     Line row = rows.get(index);
     List<Line> below = rows.subList(index + 1, Math.min(rows.size(), index + 1 + MOST_BROKEN));
@@ -214,7 +228,7 @@ record CsvSample(char separator, List<Line> rows, int header) {
     return found;
   }
 
-  /** Whether it is a number, a time or an id in any spelling. */
+  /** Returns whether a cell is a number, a time or a UUID, in any spelling. */
   private static boolean isValue(String cell) {
     if (cell.matches("[-+]?\\d[\\d.,:/ -]*")) {
       return true;

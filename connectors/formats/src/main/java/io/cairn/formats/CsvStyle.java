@@ -4,14 +4,16 @@ import java.nio.charset.Charset;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a table looks like, apart from its values. Immutable.
+ * The settings of a CSV format that concern the structure of a file and not its values. This class
+ * is immutable.
  *
- * @param encoding of files without a mark; null: UTF-8 or UTF-16
- * @param titled whether there are titles
- * @param separator 0: the one that fits is found
- * @param quotes whether they enclose fields
- * @param backslashes whether they say that the next character means itself
- * @param excel for a spreadsheet that opens what is written; null: for none
+ * @param encoding the encoding of files without a byte-order mark, or null to detect UTF-8 or
+ *     UTF-16
+ * @param hasHeader whether files have a header
+ * @param separator the field separator, or 0 to detect it
+ * @param quotes whether fields may be enclosed in quotes
+ * @param backslashes whether a backslash escapes the next character
+ * @param excel the conventions of the Excel that opens the files, or null if they are not for Excel
  */
 record CsvStyle(
     @Nullable Charset encoding,
@@ -24,9 +26,9 @@ record CsvStyle(
   static final CsvStyle PLAIN = new CsvStyle(null, true, '\0', true, false, null);
 
   /**
-   * How such a file is taken apart.
+   * Returns the syntax with which a file of this style is split.
    *
-   * @param found the separator, if none was said
+   * @param found the separator to use if this style has none
    */
   Syntax syntax(char found, char lineEnd) {
     return new Syntax(

@@ -4,17 +4,17 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 
 /**
- * How a typed column holds decimals: all with the same number of digits after the point.
+ * The precision and scale of a decimal column in Avro or Parquet.
  *
- * @param precision digits in all
- * @param scale digits after the point
+ * @param precision the total number of digits
+ * @param scale the number of digits after the decimal point
  */
 record DecimalForm(int precision, int scale) {
 
-  /** No more fit into the 128 bits that others read. */
+  /** Other programs read decimals into 128 bits, which hold at most this many digits. */
   private static final int MOST_DIGITS = 38;
 
-  /** For numbers of which nobody has said more; that of Spark and Flink, too. */
+  /** The default for a {@code BigDecimal} component. Spark and Flink have the same default. */
   static final DecimalForm ANY = new DecimalForm(MOST_DIGITS, 18);
 
   private static final BigInteger HALF_OF_SCALE = BigInteger.TEN.pow(ANY.scale / 2);
@@ -33,9 +33,9 @@ record DecimalForm(int precision, int scale) {
   }
 
   /**
-   * A number without its point.
+   * Returns the unscaled value of a number at this scale.
    *
-   * @throws UnfitValueException if it has more digits
+   * @throws UnfitValueException if the number has too many digits
    */
   BigInteger unscaled(BigDecimal number) {
     BigDecimal exact = number.scale() > scale ? number.stripTrailingZeros() : number;
@@ -55,8 +55,8 @@ record DecimalForm(int precision, int scale) {
   }
 
   /**
-   * The number that a column holds. Zeros at the end are its own, unless the column's form says
-   * nothing of its numbers.
+   * Returns the number that a column stores as the given unscaled value. Trailing zeros are kept,
+   * except in a column with the default precision and scale, where they are only padding.
    */
   static BigDecimal number(BigInteger unscaled, int precision, int scale) {
     if (precision != ANY.precision || scale != ANY.scale) {
@@ -70,7 +70,10 @@ record DecimalForm(int precision, int scale) {
     return plain.scale() < 0 ? plain.setScale(0) : plain;
   }
 
-  /** Prices and the like: in a long, zeros cost next to nothing. */
+  /**
+   * Removes trailing zeros with {@code long} arithmetic. This is the fast path for prices and
+   * similar numbers.
+   */
   private static BigDecimal withoutZeros(long unscaled, int scale) {
     long digits = unscaled;
     int left = scale;

@@ -20,18 +20,21 @@ import org.apache.parquet.hadoop.ParquetWriter;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 
 /**
- * Files of Avro and Parquet with the columns of 0.2.0, by the library that it has used: in the
- * order of the alphabet, and times as bare numbers. Jobs that have begun under it go on so: who
- * reads their directory finds one schema.
+ * Writes Avro and Parquet files with the schema of release 0.2.0, using the same library as that
+ * release. The columns are in alphabetical order, and times are plain numbers. A job that was
+ * started on 0.2.0 keeps writing such files, so that all files in its directory have one schema.
  *
  * @param extension {@code avro} or {@code parquet}
  */
 record EarlierColumns<T extends Record>(AvroType type, String extension) implements WriteFormat<T> {
 
-  /** Of a format that writes them. */
+  /** The format version that stands for this schema. */
   static final int VERSION = 1;
 
-  /** These, if a job goes on with them and their types suffice for its records. */
+  /**
+   * Returns the format that writes the given version. That is the legacy format if the version is
+   * old and 0.2.0 supports all types of the record. Otherwise it is {@code present}.
+   */
   static <T extends Record> WriteFormat<T> orNow(
       int version, Class<T> type, WriteFormat<T> present) {
     if (version > VERSION) {
@@ -40,7 +43,7 @@ record EarlierColumns<T extends Record>(AvroType type, String extension) impleme
     try {
       return new EarlierColumns<>(AvroType.of(type), present.extension());
     } catch (IllegalArgumentException e) {
-      return present; // a new version of the job has types that had no columns before
+      return present; // A newer version of the job uses types that 0.2.0 could not write.
     }
   }
 

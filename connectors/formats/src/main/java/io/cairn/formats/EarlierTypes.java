@@ -6,10 +6,11 @@ import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the bare numbers mean in files of Parquet of 0.2.0: it stands in the schema of Avro that
- * they carry. Immutable.
+ * The Java classes of the columns in a Parquet file that release 0.2.0 wrote. That release stored
+ * times as plain numbers, and recorded their classes in an Avro schema in the file's metadata. This
+ * class is immutable.
  *
- * @param classes by the names of the components that lead to a column, with points between them
+ * @param classes the class names by column path, in which a dot precedes each component name
  */
 record EarlierTypes(Map<String, String> classes) {
   static final EarlierTypes NONE = new EarlierTypes(Map.of());
@@ -17,12 +18,13 @@ record EarlierTypes(Map<String, String> classes) {
   private static final String KEY = "parquet.avro.schema";
   private static final String CLASS = "java-class";
 
-  /** No record of a person is nested deeper; a schema may hold itself. */
+  /**
+   * Limits the recursion, because a schema may be recursive. Real records are not nested this
+   * deeply.
+   */
   private static final int DEEPEST = 16;
 
-  /**
-   * @param metadata of a file
-   */
+  /** Reads the classes from the key-value metadata of a file. */
   static EarlierTypes of(Map<String, String> metadata) {
     String schema = metadata.get(KEY);
     if (schema == null || !schema.contains(CLASS)) {
@@ -54,7 +56,7 @@ record EarlierTypes(Map<String, String> classes) {
     }
   }
 
-  /** The class of a column's values; null if nobody has said it. */
+  /** Returns the class name of a column's values, or null if the file does not record it. */
   @Nullable String of(String path) {
     return classes.get(path);
   }

@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How Excel writes and opens tables of text: as people do where it runs. Immutable. */
+/**
+ * The conventions with which Excel saves and opens CSV files in one locale. This class is
+ * immutable.
+ */
 final class Excel {
 
   private static final Map<String, List<String>> TRUTHS =
@@ -30,15 +33,18 @@ final class Excel {
 
   private static final List<String> TRUTHS_ELSEWHERE = List.of("TRUE", "FALSE");
 
-  /** They write points before decimals, and semicolons between fields. */
+  /** The countries that use a decimal point but still separate fields with semicolons. */
   private static final Set<String> POINT_AND_SEMICOLON = Set.of("CH", "LI");
 
-  /** A text within a formula has no more characters. */
+  /** The greatest length of a string literal in an Excel formula. */
   private static final int MOST_CHARACTERS = 255;
 
   private final Locale locale;
 
-  /** How texts begin that it would take for something else. */
+  /**
+   * Matches the start of strings that Excel would mistake for a formula, a number, a date or a
+   * boolean.
+   */
   private final Pattern taken;
 
   Excel(Locale locale) {
@@ -69,9 +75,9 @@ final class Excel {
   }
 
   /**
-   * How it writes values.
+   * Returns Excel's spelling of dates, booleans and numbers in this locale.
    *
-   * @param given says the zone, and what stands for null
+   * @param given the spelling that supplies the time zone and the null markers
    */
   Spelling spelling(Spelling given) {
     String day =
@@ -82,7 +88,7 @@ final class Excel {
     return hasDecimalComma() ? spelling.decimalComma() : spelling.thousandsComma();
   }
 
-  /** A semicolon where the comma belongs to numbers. */
+  /** Returns the field separator. It is a semicolon wherever numbers have a decimal comma. */
   char separator() {
     return hasDecimalComma() || POINT_AND_SEMICOLON.contains(locale.getCountry()) ? ';' : ',';
   }
@@ -91,7 +97,10 @@ final class Excel {
     return DecimalFormatSymbols.getInstance(locale).getDecimalSeparator() == ',';
   }
 
-  /** A text that would be taken for a formula, a number or a day, as a formula that gives it. */
+  /**
+   * Returns a string unchanged, or wrapped in a formula such as {@code ="007"} if Excel would
+   * otherwise convert it to another type.
+   */
   String guarded(String text) {
     if (!taken.matcher(text).lookingAt()) {
       return text;
@@ -107,7 +116,7 @@ final class Excel {
     return formula.toString();
   }
 
-  /** The text that such a formula gives; any other cell as it is. */
+  /** Reverses {@link #guarded}. A cell that is not such a formula is returned unchanged. */
   static String unguarded(String cell) {
     if (!cell.startsWith("=\"")) {
       return cell;

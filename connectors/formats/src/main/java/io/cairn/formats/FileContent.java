@@ -17,13 +17,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands in a file of which nothing is known: for a person who is about to write the record
- * that reads it.
+ * A preview of a file, together with the Java source of a record class that can read it. {@code
+ * cairn file show} prints this preview for a person who is about to write a job.
  *
- * @param format the class that reads it, such as {@code Parquet}
- * @param rows the first ones, with a text for each column; null where nothing stands
- * @param source the record, and how the file is read with it. The rows were read in just that way.
- * @param notes sentences about what was left out, cannot be read, or can be read in two ways
+ * @param format the simple name of the class that reads the file, such as {@code Parquet}
+ * @param rows the first rows, with one text for each column, or null where a value is missing
+ * @param source the record class and the expression that creates its format. The rows were read
+ *     with exactly these settings.
+ * @param notes sentences about anything that was skipped, cannot be read or is ambiguous
  */
 public record FileContent(
     String format,
@@ -32,35 +33,36 @@ public record FileContent(
     String source,
     List<String> notes) {
 
-  /** From so many objects the fields are told. */
+  /** The number of JSON objects from which the fields are guessed. */
   private static final int OBJECTS = 1_000;
 
   private static final int MAGIC_BYTES = 4;
 
-  /** How an array of JSON begins, unlike a header such as {@code [id],[name]}. */
+  /** Matches the start of a JSON array, but not a CSV header such as {@code [id],[name]}. */
   private static final Pattern ARRAY = Pattern.compile("\\[\\s*($|[\\[\\]{\"\\d-])");
 
-  /** Content without notes. */
+  /** Creates a preview without notes. */
   public FileContent(
       String format, List<Column> columns, List<List<@Nullable String>> rows, String source) {
     this(format, columns, rows, source, List.of());
   }
 
   /**
-   * A column.
+   * One column of the file.
    *
-   * @param name as in the file
-   * @param type of Java, that holds all its values
+   * @param name the name of the column in the file
+   * @param type a Java type that can hold all values of the column
    */
   public record Column(String name, String type) {}
 
   /**
-   * Looks into a file.
+   * Detects the format of a file and returns its preview.
    *
-   * @param name of the file
-   * @param rows how many are read at most
-   * @param encoding of text; null: UTF-8 or UTF-16
-   * @throws IOException if it is of no known format; the message says what it is, or why
+   * @param name the name of the file, after which the record class is named
+   * @param rows the greatest number of rows to return
+   * @param encoding the encoding of a text file, or null to detect UTF-8 or UTF-16
+   * @throws IOException if the file is in no supported format or cannot be read; the message says
+   *     why
    */
   public static FileContent of(BlobInput bytes, String name, int rows, @Nullable Charset encoding)
       throws IOException {
@@ -71,7 +73,7 @@ public record FileContent(
     if (magic.equals("PAR1")) {
       try {
         return of(name, parquet(bytes, String.class), bytes.length(), rows);
-      } catch (IOException e) { // some of its bytes are no text, or it is damaged
+      } catch (IOException e) { // Either a binary column is not valid text, or the file is damaged.
         return of(name, parquet(bytes, byte[].class), bytes.length(), rows);
       }
     }
@@ -91,7 +93,7 @@ public record FileContent(
     }
     String source = JavaSource.of(name, opened.type, opened.format, opened.settings);
     List<String> notes = new ArrayList<>(opened.notes);
-    // The types of a text are a guess, so all rows that it rests on are tried.
+    // The types of a text file are a guess, so every row that was sampled is read as a check.
     boolean guessed = opened.format.equals("Csv") || opened.format.equals("JsonLines");
     int tried = guessed ? Math.max(rows, CsvSample.ROWS) : rows;
     List<List<@Nullable String>> shown = rows(opened.file, length, rows, tried, notes);
@@ -152,7 +154,7 @@ public record FileContent(
         try {
           columns.add(mapper.readTree(lines.next()));
         } catch (JsonProcessingException | BrokenRecordException e) {
-          // Once there are fields, the reader names a broken line as it does in a job.
+          // Once some fields are known, a broken line is left for the reader to report.
           if (columns.record().components().isEmpty()) {
             String why =
                 e instanceof JsonProcessingException json ? Mappers.reason(json) : e.getMessage();
@@ -165,7 +167,7 @@ public record FileContent(
     return new Opened("JsonLines", "", type, JsonLines.of(Row.mapping(type)).open(bytes));
   }
 
-  /** Opens a table with exactly the settings that are shown, as a job would. */
+  /** Opens a CSV file with exactly the settings that the preview shows, as a job would. */
   private static Opened table(BlobInput bytes, TextForm form) throws IOException {
     CsvSample sample = CsvSample.of(bytes, form);
     CsvColumns columns = CsvColumns.of(sample);
@@ -198,21 +200,23 @@ public record FileContent(
     return new Opened("Csv", settings.toString(), columns.type(), csv.open(bytes), notes);
   }
 
-  /** Whether the reader comes to the same separator when it is not told. */
+  /** Returns whether the reader detects the same separator as the sample without being given it. */
   private static boolean findsSeparator(Csv<Row> csv, BlobInput bytes, CsvSample sample) {
     try {
       return csv.open(bytes) instanceof CsvFile<Row> file
           && file.layout().syntax().separator() == sample.separator();
     } catch (IOException e) {
-      return false; // If it fails with the separator too, that failure is told.
+      // If the file also fails to open with the separator, the caller reports that failure.
+      return false;
     }
   }
 
   /**
    * Reads the first rows.
    *
-   * @param most so many are returned; a broken one among them is an error
-   * @param tried so many are read; the first broken one of the others is added to the notes
+   * @param most the number of rows to return; a broken row among them is an error
+   * @param tried the number of rows to read; the first broken row beyond {@code most} is added to
+   *     the notes
    */
   private static List<List<@Nullable String>> rows(
       RecordFile<Row> file, long length, int most, int tried, List<String> notes)

@@ -7,19 +7,22 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Says what is wrong with a file that a library does not take. */
+/** Explains why the Avro or Parquet library cannot open a file. */
 final class Foreign {
 
-  /** With which a file of Parquet begins and ends whose columns cannot even be listed. */
+  /**
+   * The magic bytes of a Parquet file whose footer is encrypted, so that even its schema is
+   * unreadable.
+   */
   private static final String ENCRYPTED = "PARE";
 
   private Foreign() {}
 
   /**
-   * The reason, in a line.
+   * Returns the reason in one line.
    *
-   * @param format it should be of
-   * @param magic with which files of that format begin
+   * @param format the name of the format that the file should have
+   * @param magic the bytes with which files of that format begin
    */
   static String refusal(BlobInput bytes, String format, String magic, Exception cause)
       throws IOException {

@@ -8,20 +8,20 @@ import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Days and times as ISO 8601 writes them. Java's own parser and writer take patterns of any kind,
- * and so long that they were most of what a row costs.
+ * Parses and formats the common forms of ISO 8601 dates and times. It exists for speed: with Java's
+ * general {@code DateTimeFormatter}, times accounted for most of the cost of a row.
  */
 final class IsoText {
   private static final int DAY_LENGTH = 10;
   private static final int NANO_DIGITS = 9;
   private static final int MILLION = 1_000_000;
 
-  /** Other years have signs, or more digits. */
+  /** Later years are written with a sign and more than four digits. */
   private static final int LAST_YEAR = 9_999;
 
   private IsoText() {}
 
-  /** Like {@code 2001-01-31}; null if it is written otherwise. */
+  /** Parses a date such as {@code 2001-01-31}. Returns null if the text has another form. */
   static @Nullable LocalDate day(String text) {
     return text.length() == DAY_LENGTH ? dayIn(text) : null;
   }
@@ -35,10 +35,10 @@ final class IsoText {
   }
 
   /**
-   * Like {@code 2001-01-31T23:59} or {@code 2001-01-31 23:59:58.123}; null if it is written
-   * otherwise.
+   * Parses a date and time such as {@code 2001-01-31T23:59} or {@code 2001-01-31 23:59:58.123}.
+   * Returns null if the text has another form.
    *
-   * @param end where it ends
+   * @param end the index after the last character to parse
    */
   static @Nullable LocalDateTime dayTime(String text, int end) {
     if (end <= DAY_LENGTH || "T ".indexOf(text.charAt(DAY_LENGTH)) < 0) {
@@ -49,7 +49,10 @@ final class IsoText {
     return day == null ? null : LocalDateTime.of(day, time);
   }
 
-  /** Like {@code 23:59}, {@code 23:59:58} or with a fraction; null if it is written otherwise. */
+  /**
+   * Parses a time such as {@code 23:59}, {@code 23:59:58} or {@code 23:59:58.123}. Returns null if
+   * the text has another form.
+   */
   static @Nullable LocalTime time(String text, int from, int end) {
     int length = end - from;
     boolean seconds = length >= 8;
@@ -74,7 +77,7 @@ final class IsoText {
     return LocalTime.of(hour, minute, second, fraction);
   }
 
-  /** The number that these characters are; negative if one is no digit. */
+  /** Parses a range of characters as a number. Returns -1 if one of them is not a digit. */
   private static int digits(String text, int from, int to) {
     int number = 0;
     for (int i = from; i < to; i++) {
@@ -87,7 +90,7 @@ final class IsoText {
     return number;
   }
 
-  /** As {@link Instant#toString()} does. */
+  /** Returns the same text as {@link Instant#toString()}, but faster. */
   static String written(Instant time) {
     LocalDateTime utc = LocalDateTime.ofEpochSecond(time.getEpochSecond(), 0, ZoneOffset.UTC);
     if (utc.getYear() < 0 || utc.getYear() > LAST_YEAR) {

@@ -9,35 +9,45 @@ import java.util.Map;
 import java.util.Set;
 import javax.lang.model.SourceVersion;
 
-/** Writes the records of Java that hold the rows of a file. Of one thread. */
+/**
+ * Generates the Java source of record classes for the rows of a file. This class is not
+ * thread-safe.
+ */
 final class JavaSource {
   private static final int LINE = 80;
 
-  /** No component of a record can be called so. */
+  /** The names that Java forbids for record components. */
   private static final Set<String> TAKEN =
       Set.of(
           "clone", "finalize", "getClass", "hashCode", "notify", "notifyAll", "toString", "wait");
 
-  /** Records by their names, those that another one holds before it. */
+  /**
+   * The source of each record class, by its name. A nested record comes before the record that uses
+   * it.
+   */
   private final Map<String, String> records = new LinkedHashMap<>();
 
   private final Map<RecordType, String> names = new LinkedHashMap<>();
 
-  /** Settings for columns whose components cannot be called like them. */
+  /**
+   * The {@code columnName} calls for columns whose names cannot be turned into matching component
+   * names.
+   */
   private final StringBuilder titles = new StringBuilder();
 
   /**
-   * All records, each in its lines, and how the file is read with them.
+   * Returns the source of all record classes, followed by the expression that creates the format.
    *
-   * @param file its name
-   * @param format {@code Csv} and so on
-   * @param settings that follow
+   * @param file the name of the file, after which the outermost record is named
+   * @param format the simple name of the format class, such as {@code Csv}
+   * @param settings the method calls to append to that expression
    */
   static String of(String file, RecordType type, String format, String settings) {
     JavaSource source = new JavaSource();
     int end = file.indexOf('.', 1);
     String name = (end < 0 ? file : file.substring(0, end)).replaceFirst("^[^\\p{L}]+", "");
-    boolean says = !name.isEmpty() && !name.startsWith("part-"); // else many programs call one so
+    // Many programs name their output files "part-…", which says nothing about the content.
+    boolean says = !name.isEmpty() && !name.startsWith("part-");
     source.add(says ? capital(identifier(name, 0)) : "Row", type, true);
     return String.join("\n\n", source.records.values())
         + "\n\n"
@@ -90,7 +100,7 @@ final class JavaSource {
     return name;
   }
 
-  /** A type of Java by its simple name. */
+  /** Returns the simple Java name of a type, and generates any record classes that it needs. */
   private String typeOf(String column, ValueType type) {
     if (type instanceof ScalarType scalar) {
       return scalar.type().getSimpleName();
@@ -110,12 +120,15 @@ final class JavaSource {
         : typeOf(column, type);
   }
 
-  /** What a column's type is called for a person. */
+  /** Returns the Java type of a column as the preview shows it. */
   static String shown(String column, ValueType type) {
     return new JavaSource().typeOf(column, type);
   }
 
-  /** In the way of Java, without what {@link ColumnNames} leaves out. */
+  /**
+   * Converts a column name to a Java identifier in camel case. It drops only characters that {@link
+   * ColumnNames} ignores, so that the component still matches its column.
+   */
   private static String identifier(String name, int index) {
     StringBuilder identifier = new StringBuilder();
     for (String word : name.split("[^\\p{L}\\p{M}\\p{N}]+", -1)) {

@@ -6,10 +6,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the types of Java that hold the values of a field in some objects. Of one thread. */
+/**
+ * Guesses the Java type of a JSON value from the samples that are added. For objects, it guesses
+ * the type of each field. This class is not thread-safe.
+ */
 final class JsonColumns {
 
-  /** What a field's values can be; of two that were seen, the later one holds both. */
+  /**
+   * The kinds of JSON values. Among the kinds of numbers, a later constant can hold the earlier
+   * ones.
+   */
   private enum Shape {
     NOTHING,
     TRUTH,
@@ -68,7 +74,7 @@ final class JsonColumns {
     };
   }
 
-  /** The type of the objects that were added. */
+  /** Returns the record type of the objects that were added. */
   RecordType record() {
     Map<String, ValueType> columns = new LinkedHashMap<>();
     fields.forEach((name, field) -> columns.put(name, field.type()));

@@ -10,14 +10,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads some of the components of a record from a JSON object that does not hold the whole record,
- * such as its key. Names and values are understood as by {@link Messages#json}. Of one thread.
+ * Reads selected components of a record from a JSON object that does not hold the whole record,
+ * such as the key of a deleted row. Names and values are interpreted as in {@code Messages.json}.
+ * {@code cairn-connect} uses this class. It is not thread-safe.
  */
 public final class JsonComponents {
   private final RecordType record;
   private final JsonInput input;
 
-  /** For the components of this class. */
+  /** Creates a reader for the components of the given record type. */
   public JsonComponents(Class<? extends Record> type) {
     this.record = Mappings.of(type).record();
     this.input =
@@ -25,17 +26,20 @@ public final class JsonComponents {
             Mappers.build(JsonMapper.builder(), new JavaTimeModule()), Spelling.standard());
   }
 
-  /** The name of the component that a field of this name is read into, if there is one. */
+  /**
+   * Returns the name of the component that a field with this name is read into, if there is one.
+   */
   public Optional<String> componentOf(String field) {
     int index = input.names(record, record.names()).find(field);
     return index < 0 ? Optional.empty() : Optional.of(record.names().get(index));
   }
 
   /**
-   * Reads the values of these components, each as the record would hold it.
+   * Reads the given components, and converts each value to the type of its component.
    *
-   * @return the values by the names of their components; those that would be null are left out
-   * @throws BrokenRecordException if it is no object, or a value does not fit its component
+   * @return the values by component name, without those that are null
+   * @throws BrokenRecordException if the JSON is not an object, or a value does not fit its
+   *     component
    */
   public Map<String, Object> read(byte[] json, Collection<String> components)
       throws BrokenRecordException {

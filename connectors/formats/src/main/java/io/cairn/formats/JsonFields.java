@@ -11,24 +11,24 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds out whether a record's components are misspelt. Objects leave out what is null, so a field
- * may be missing; but not where all are, or where one has nearly its name that nobody wants.
+ * Checks the first objects of a JSON Lines file for signs that a component name is misspelled. A
+ * missing field alone is no error, because many writers omit null values. It is an error if no
+ * component has a field at all, or if an unused field has nearly the name of the component.
  */
 record JsonFields(RecordMapping<?> mapping, ObjectMapper mapper) {
 
-  /** So many objects are looked at. */
+  /** The number of objects that are checked. */
   private static final int OBJECTS = 100;
 
   private static final int SHOWN_NAMES = 12;
 
-  /** Of a name, one letter in so many may be another one. */
+  /** Two names count as nearly equal if they differ by at most one edit per this many letters. */
   private static final int LETTERS_PER_SLIP = 4;
 
   /**
-   * Looks at the first objects.
+   * Checks the first objects, and then closes {@code lines}.
    *
-   * @param lines closed afterwards
-   * @throws IOException if a component has no field; names it
+   * @throws IOException if a component appears to be misspelled; the message names it
    */
   void check(TextRecords lines) throws IOException {
     Set<String> fields = new LinkedHashSet<>();
@@ -78,16 +78,16 @@ record JsonFields(RecordMapping<?> mapping, ObjectMapper mapper) {
         }
       }
     } catch (BrokenRecordException | JsonProcessingException e) {
-      return; // whoever reads it tells of it
+      return; // The reader reports the broken line when it gets there.
     }
   }
 
-  /** Whether two names differ by slips of the pen. */
+  /** Returns whether two names differ only by typing errors, measured by their edit distance. */
   private static boolean isNearly(String one, String other) {
     String from = ColumnNames.plain(one);
     String to = ColumnNames.plain(other);
     if (from.replaceAll("\\d", "").equals(to.replaceAll("\\d", ""))) {
-      return false; // a second one is none of them
+      return false; // Names such as address1 and address2 are different fields, not typing errors.
     }
     int[] slips = new int[to.length() + 1];
     for (int i = 0; i <= from.length(); i++) {

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Takes values out of JSON, as {@link ValueType} wants them. Of the task's thread. */
+/**
+ * Parses JSON into the raw values that {@link ValueType} expects. This class is not thread-safe.
+ */
 final class JsonInput {
 
-  /** Stands for a value of another shape than is wanted. */
+  /** The placeholder for an object where a value of another shape is expected. */
   private static final Object[] OTHER = {};
 
   private final ObjectMapper mapper;
@@ -25,25 +27,31 @@ final class JsonInput {
   private final Map<RecordType, JsonNames> names = new HashMap<>();
 
   /**
-   * @param mapper for types that only it knows
-   * @param marks says what stands for null elsewhere, but is a text here
+   * Creates a parser.
+   *
+   * @param mapper reads the values whose type only Jackson supports
+   * @param marks the spelling that will convert the raw values. A JSON string that equals one of
+   *     its null markers is still read as text.
    */
   JsonInput(ObjectMapper mapper, Spelling marks) {
     this.mapper = mapper;
     this.marks = marks;
   }
 
-  /** Sets what the fields of a record are called. */
+  /**
+   * Returns the field names of a record type. The first call for a type sets them to the given
+   * names.
+   */
   JsonNames names(RecordType record, List<String> titles) {
     return names.computeIfAbsent(record, unused -> new JsonNames(titles));
   }
 
-  /** Opens a text, or the bytes of one. */
+  /** Opens a Jackson parser on a string or on bytes. */
   interface Opening {
     JsonParser open(JsonFactory factory) throws IOException;
   }
 
-  /** The value in a text, of which nothing may be left. */
+  /** Parses one JSON value. Anything that follows the value makes the record broken. */
   @Nullable Object parse(Opening text, ValueType type) throws BrokenRecordException {
     try (JsonParser in = text.open(mapper.getFactory())) {
       in.nextToken();
@@ -120,13 +128,13 @@ final class JsonInput {
       case START_ARRAY ->
           type.isTime()
               ? mapper.readValue(in, type.type())
-              : other(in); // [2001,1,31], as Jackson's
+              : other(in); // Jackson may write a date as an array, such as [2001,1,31].
       case START_OBJECT -> other(in);
       default -> text(in.getText());
     };
   }
 
-  /** The bytes of a text are the same, but no mark. */
+  /** Returns a string as it is, or as bytes if it would otherwise be taken for a null marker. */
   private Object text(String text) {
     return marks.isNull(text) ? text.getBytes(StandardCharsets.UTF_8) : text;
   }
@@ -170,7 +178,7 @@ final class JsonInput {
     return elements;
   }
 
-  /** Where keys are no text, each entry is an object with a key and a value. */
+  /** Reads a map whose keys are not scalars. Each entry is an object with a key and a value. */
   private List<@Nullable Object> entries(JsonParser in, MapType type) throws IOException {
     List<@Nullable Object> entries = new ArrayList<>();
     while (in.nextToken() == JsonToken.START_OBJECT) {

@@ -19,12 +19,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One JSON object a line, also in files that gzip or zstd has packed. Fields are known by the names
- * of the record's components, however they are written; others are left out. A component whose
- * field is missing is null, and broken if it is a primitive; a file is refused whose first objects
- * have a field of nearly that name instead, or none of the fields. Immutable.
+ * Reads and writes files with one JSON object per line. A file that is read may be compressed with
+ * gzip or zstd.
  *
- * @param <T> what an object becomes
+ * <p>Fields are matched to the record's components by name, ignoring case, spaces, dashes and
+ * underscores. Other fields are skipped. A missing field is read as null. It makes the record
+ * broken if the component is a primitive or is {@link Required}.
+ *
+ * <p>To catch misspelled components, the reader checks the first objects of each file. It refuses
+ * the file if they have none of the expected fields, or if they lack a field but have one with
+ * nearly the same name. This class is immutable.
+ *
+ * @param <T> the record type
  */
 public final class JsonLines<T extends Record> implements FileFormat<T>, TypedInput<T> {
   private final RecordMapping<T> mapping;
@@ -35,7 +41,7 @@ public final class JsonLines<T extends Record> implements FileFormat<T>, TypedIn
     this.mapper = mapper;
   }
 
-  /** Objects of which each becomes a record. */
+  /** Returns the format for records of the given class. */
   public static <T extends Record> JsonLines<T> of(Class<T> type) {
     return of(Mappings.of(type));
   }
@@ -45,12 +51,14 @@ public final class JsonLines<T extends Record> implements FileFormat<T>, TypedIn
     return new JsonLines<>(mapping, mapper);
   }
 
-  /** The name of a component's field, where it is quite another. */
+  /** Returns a copy in which the given component is read from and written to the given field. */
   public JsonLines<T> columnName(String component, String title) {
     return new JsonLines<>(mapping.columnName(component, title), mapper);
   }
 
-  /** How values are written that are texts in JSON. */
+  /**
+   * Returns a copy that uses the given spelling for values that are JSON strings, such as dates.
+   */
   public JsonLines<T> spelling(Spelling spelling) {
     return new JsonLines<>(mapping.spelling(spelling), mapper);
   }

@@ -7,7 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** An object of JSON by itself. */
+/** Reads and writes messages that each consist of one JSON object. */
 final class JsonMessage<T extends Record> implements MessageForm<T> {
   private final RecordMapping<T> mapping;
   private final JsonMapper mapper;

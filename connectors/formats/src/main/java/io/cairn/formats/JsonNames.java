@@ -5,25 +5,26 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Which component of a record a field of an object is. Of the task's thread. */
+/**
+ * Maps the field names of JSON objects to the components of a record, and caches the results. This
+ * class is not thread-safe.
+ */
 final class JsonNames {
 
-  /** Some files have data in the names of fields: no more of them are kept. */
+  /** Limits the cache, because some files use data as field names. */
   private static final int MOST_KNOWN = 1_000;
 
   private final List<String> titles;
   private final ColumnNames components;
   private final Map<String, Integer> known = new HashMap<>();
 
-  /**
-   * @param titles what the fields of the components are called
-   */
+  /** Creates the mapping from the expected field name of each component. */
   JsonNames(List<String> titles) {
     this.titles = titles;
     this.components = new ColumnNames(titles);
   }
 
-  /** The place of the component; negative if it is none. */
+  /** Returns the index of the component for a field, or a negative number if there is none. */
   int find(String field) {
     Integer place = known.get(field);
     if (place != null) {
@@ -37,10 +38,11 @@ final class JsonNames {
   }
 
   /**
-   * Whether a field is the one that is meant: {@code id} is, where an object also has {@code _id}.
+   * Returns whether a field should be read into its component. An exact match wins: if an object
+   * has both {@code id} and {@code _id}, then {@code id} is read.
    *
-   * @param taken the fields that were taken for the components; gets this one
-   * @throws UnfitValueException if another one may be meant as well
+   * @param taken the field that was chosen for each component so far; this method updates it
+   * @throws UnfitValueException if two fields match equally well
    */
   boolean isMeant(String field, int component, @Nullable String[] taken) {
     String before = taken[component];

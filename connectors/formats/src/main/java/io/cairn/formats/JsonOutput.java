@@ -18,23 +18,24 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes values as JSON. The generator's own mapper writes those of which only it knows the type.
- * Of one thread.
+ * Writes records and their values as JSON. Values whose type only Jackson supports are written by
+ * the mapper of the generator. This class is not thread-safe.
  */
 final class JsonOutput {
   private final Spelling spelling;
 
-  /** Encoded once, not for each record. */
+  /** The field names of each record type, encoded once and reused for every record. */
   private final Map<RecordType, SerializableString[]> names = new HashMap<>();
 
-  /**
-   * @param spelling of days and times
-   */
+  /** Creates a writer that formats dates and times with the given spelling. */
   JsonOutput(Spelling spelling) {
     this.spelling = spelling;
   }
 
-  /** Sets what the fields of a record are called. */
+  /**
+   * Returns the field names of a record type. The first call for a type sets them to the given
+   * names.
+   */
   SerializableString[] names(RecordType record, List<String> titles) {
     return names.computeIfAbsent(
         record,

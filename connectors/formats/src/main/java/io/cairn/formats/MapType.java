@@ -8,14 +8,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps with keys of any type.
+ * The type of a map, whose keys may be of any type.
  *
- * @param map makes an empty one
+ * @param map creates an empty map of the declared class
  */
 record MapType(ValueType key, ValueType value, Supplier<Map<Object, Object>> map)
     implements ValueType {
 
-  /** Where a format has no map for such keys, it is a list of records with these components. */
+  /**
+   * The field name of an entry's key. A format that has no map for the key type stores a list of
+   * entries, each with the fields {@code KEY} and {@link #VALUE}.
+   */
   static final String KEY = "key";
 
   static final String VALUE = "value";
@@ -24,7 +27,9 @@ record MapType(ValueType key, ValueType value, Supplier<Map<Object, Object>> map
     return new MapType(key, value, LinkedHashMap::new);
   }
 
-  /** What a map is made as; null if we have none that fits. */
+  /**
+   * Returns a factory for maps that are assignable to the given class, or null if there is none.
+   */
   static @Nullable Supplier<Map<Object, Object>> maker(Class<?> type) {
     if (type.isAssignableFrom(LinkedHashMap.class)) {
       return LinkedHashMap::new;
@@ -32,7 +37,9 @@ record MapType(ValueType key, ValueType value, Supplier<Map<Object, Object>> map
     return type.isAssignableFrom(TreeMap.class) ? TreeMap::new : null;
   }
 
-  /** Whether its keys can be the names in an object, written as text. */
+  /**
+   * Returns whether the keys are scalars, and so can be written as the field names of an object.
+   */
   boolean hasKeysOfText() {
     return key instanceof ScalarType;
   }
@@ -72,7 +79,7 @@ record MapType(ValueType key, ValueType value, Supplier<Map<Object, Object>> map
     return key;
   }
 
-  @SuppressWarnings("NullAway") // these maps take null
+  @SuppressWarnings("NullAway") // These maps accept null values.
   private static void put(Map<Object, Object> made, Object name, @Nullable Object value) {
     made.put(name, value);
   }

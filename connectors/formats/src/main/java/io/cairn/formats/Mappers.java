@@ -18,13 +18,14 @@ import com.fasterxml.jackson.databind.util.LookupCache;
 import java.util.List;
 import java.util.Locale;
 
-/** How Jackson makes records, the same for all formats. */
+/** Configures Jackson's mappers in the same way for all formats. */
 final class Mappers {
 
   private Mappers() {}
 
   /**
-   * Fields are known whatever their case, and as {@code delay_minutes} or {@code delay-minutes}.
+   * Lets Jackson also accept {@code delay_minutes} and {@code delay-minutes} for {@code
+   * delayMinutes}.
    */
   private static final class Names extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1L;
@@ -40,10 +41,13 @@ final class Mappers {
   }
 
   /**
-   * @param times how the times of Java are written
+   * Builds a mapper.
+   *
+   * @param times the Jackson module that reads and writes the types of {@code java.time}
    */
   static <M extends ObjectMapper, B extends MapperBuilder<M, B>> M build(B builder, Module times) {
-    // Not the one of all mappers: it would hold a job's classes when the job is gone.
+    // Each mapper gets its own type cache. Jackson's shared cache would keep a job's classes loaded
+    // after the job has ended.
     LookupCache<Object, JavaType> types = new LRUMap<>(16, 200);
     return builder
         .addModule(times)
@@ -59,7 +63,7 @@ final class Mappers {
         .build();
   }
 
-  /** What is wrong, in a line and without the parser's own affairs. */
+  /** Returns the reason for a parse error in one line, without the parser's internal details. */
   static String reason(JsonProcessingException e) {
     String what = e.getOriginalMessage().lines().findFirst().orElse("it cannot be read");
     if (e instanceof JsonMappingException mapping && !mapping.getPath().isEmpty()) {

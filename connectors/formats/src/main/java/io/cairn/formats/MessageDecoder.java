@@ -10,16 +10,17 @@ import org.apache.avro.util.Utf8;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Avro's binary decoder for one message at a time. Avro's own allocates as many bytes as a length
- * says before it reads them, so five broken bytes could take 2 GiB and fail the task with an error
- * that no policy can skip. This one refuses a length that the message cannot hold.
+ * An Avro binary decoder for one message at a time, which refuses any length that exceeds the size
+ * of the message. Avro's own decoder allocates the declared length before it reads. Five corrupt
+ * bytes could make it allocate 2 GiB, and fail the task with an error that no bad-record policy can
+ * skip.
  */
 final class MessageDecoder extends Decoder {
   private BinaryDecoder in = DecoderFactory.get().binaryDecoder(new byte[0], null);
   private byte[] text = new byte[0];
   private int size;
 
-  /** Goes to a message, behind so many bytes of it. */
+  /** Starts decoding a message at the given offset. */
   void begin(byte[] message, int offset) {
     size = message.length - offset;
     in = DecoderFactory.get().binaryDecoder(message, offset, size, in);

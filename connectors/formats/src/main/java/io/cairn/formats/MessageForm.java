@@ -4,26 +4,29 @@ import java.io.IOException;
 import java.util.function.Supplier;
 
 /**
- * How a record by itself lies in bytes, as in a message of a queue. Of one thread: whoever has
- * several makes one for each, so descriptions are {@link Supplier}s, as those of {@link Messages}.
+ * Converts between one record and the bytes of one message, such as a Kafka message. An instance is
+ * not thread-safe. Connectors therefore take a {@link Supplier} of forms, such as those from {@link
+ * Messages}, and create one form for each thread.
  *
  * @param <T> the record type
  */
 public interface MessageForm<T> {
 
   /**
-   * Reads a record.
+   * Reads a record from the bytes of a message.
    *
-   * @throws Exception what is wrong with it, in one line, which may quote it. Among its causes or
-   *     its suppressed exceptions may be an {@link io.cairn.api.BadRecordException} that says it
-   *     without any value. A {@link RegistryException} says nothing about the message.
+   * @throws Exception if the message cannot be read. The exception's text is one line and may quote
+   *     the message. Its causes or suppressed exceptions may include a {@link
+   *     io.cairn.api.BadRecordException} that gives the reason without any values. A {@link
+   *     RegistryException} means that the schema registry failed, so the message itself may be
+   *     valid.
    */
   T read(byte[] bytes) throws Exception;
 
   /**
-   * This form for a source, which must not wait. Where {@link #read} would wait for a schema
-   * registry, it throws a {@link RegistryException#isTransient transient} exception at once, and
-   * the caller offers the same message again later.
+   * Returns a variant of this form for sources, which must not block. Instead of waiting for a
+   * schema registry, its {@link #read} throws a {@link RegistryException#isTransient transient}
+   * exception at once. The caller then tries the same message again later.
    */
   default MessageForm<T> nonBlocking() {
     return this;

@@ -12,7 +12,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.avro.Schema;
 
-/** The forms in which others send records, one by one. */
+/**
+ * Provides the {@linkplain MessageForm forms} of messages that hold one record each, such as Kafka
+ * messages: JSON, Avro, text and raw bytes. All suppliers except those from {@link #of} know the
+ * class of their records, so a job need not name a serializer for a source that uses them.
+ */
 public final class Messages {
 
   private Messages() {}
@@ -24,15 +28,18 @@ public final class Messages {
   }
 
   /**
-   * Objects of JSON. Fields are known by the names of the record's components, however they are
-   * written; others are left out, and a component whose field is missing is null, or broken if it
-   * is a primitive.
+   * Returns the form for JSON objects. Fields are matched to the record's components by name,
+   * ignoring case, spaces, dashes and underscores. Other fields are skipped. A missing field is
+   * read as null. It makes the message broken if the component is a primitive or is {@link
+   * Required}.
    */
   public static <T extends Record> Supplier<MessageForm<T>> json(Class<T> type) {
     return json(type, Spelling.standard());
   }
 
-  /** The same, with values written in some other way where they are texts in JSON. */
+  /**
+   * Returns the form for JSON objects, with the given spelling for values that are JSON strings.
+   */
   public static <T extends Record> Supplier<MessageForm<T>> json(Class<T> type, Spelling spelling) {
     RecordMapping<T> mapping = Mappings.of(type).spelling(spelling);
     return new TypedForms<>(
@@ -42,11 +49,12 @@ public final class Messages {
   }
 
   /**
-   * Records of Avro in its binary form, without a header, all of one schema. What is written has
-   * that of {@link #avroSchema}.
+   * Returns the form for Avro records in binary encoding, without a header. All messages are read
+   * with the given schema. Messages are written with the schema from {@link #avroSchema}.
    *
-   * @param schema of those that are read, as Avro's JSON
-   * @throws IllegalArgumentException if the schema lacks a component that is no {@code Optional}
+   * @param schema the schema with which the messages to be read were written, as JSON
+   * @throws IllegalArgumentException if the schema has no field for a component that is not an
+   *     {@code Optional}
    */
   public static <T extends Record> Supplier<MessageForm<T>> avro(Class<T> type, String schema) {
     RecordMapping<T> mapping = Mappings.of(type).inColumns(true);
@@ -54,12 +62,15 @@ public final class Messages {
     return new TypedForms<>(type, () -> new AvroMessage<>(mapping, written));
   }
 
-  /** The schema that a record has by itself, as Avro's JSON: for {@link #avro} and for others. */
+  /**
+   * Returns the Avro schema that Cairn derives from a record class, as JSON. Pass it to {@link
+   * #avro}, or to other programs that read the messages.
+   */
   public static String avroSchema(Class<? extends Record> type) {
     return AvroOutput.of(Mappings.of(type).inColumns(true)).schema().toString();
   }
 
-  /** Text in UTF-8. */
+  /** Returns the form for UTF-8 text. */
   public static Supplier<MessageForm<String>> text() {
     return new TypedForms<>(String.class, of(Messages::text, text -> text.getBytes(UTF_8)));
   }
@@ -72,15 +83,14 @@ public final class Messages {
     }
   }
 
-  /** The bytes as they are. */
+  /** Returns the form that passes the bytes of a message through unchanged. */
   public static Supplier<MessageForm<byte[]>> bytes() {
     return new TypedForms<>(byte[].class, of(bytes -> bytes, bytes -> bytes));
   }
 
   /**
-   * Any other form, such as protobuf's: {@code Messages.of(Order::parseFrom, Order::toByteArray)}.
-   *
-   * @param read called by several threads, as is the other one
+   * Returns a form that is made of two functions, for example for protobuf: {@code
+   * Messages.of(Order::parseFrom, Order::toByteArray)}. Both functions must be thread-safe.
    */
   public static <T> Supplier<MessageForm<T>> of(Reader<T> read, Function<T, byte[]> write) {
     MessageForm<T> form =

@@ -4,21 +4,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How numbers are written. Spaces and apostrophes between groups of three digits can mean nothing
- * else and are always read.
+ * The notations of numbers in text. Every notation also accepts spaces and apostrophes between
+ * groups of three digits, because they are never ambiguous.
  */
 enum NumberText {
-  /** {@code 1234.5}; commas only where they cannot stand before decimals. */
+  /**
+   * A decimal point, as in {@code 1234.5}. Commas are accepted only where they cannot be decimal
+   * commas.
+   */
   POINT(".,"),
-  /** {@code 1.234,5}. */
+  /** A decimal comma, as in {@code 1.234,5}. */
   DECIMAL_COMMA("."),
-  /** {@code 1,234.5}. */
+  /** Commas as thousands separators, as in {@code 1,234.5}. */
   THOUSANDS_COMMA(",");
 
   private final Pattern form;
 
   /**
-   * @param groups what may stand between groups of digits besides spaces and apostrophes
+   * Creates a notation.
+   *
+   * @param groups the characters that may separate groups of digits, besides spaces and apostrophes
    */
   NumberText(String groups) {
     String group = "([ \u00A0\u2009\u202F'\u2019" + groups + "])";
@@ -29,10 +34,10 @@ enum NumberText {
                 + "\\d{3}(?:\\3\\d{3})*|\\d*)(?:([.,])(\\d*))?([eE][-+]?\\d+)?");
   }
 
-  /** A longer one is surely none. */
+  /** A longer text is rejected without being parsed. */
   private static final int MOST_CHARACTERS = 1_000;
 
-  /** As Java reads it. */
+  /** Converts a number in this notation to the notation that Java parses. */
   String plain(String text) {
     if (text.length() > MOST_CHARACTERS) {
       throw new NumberFormatException("it is too long");
@@ -97,7 +102,7 @@ enum NumberText {
     return text.chars().filter(c -> c == wanted).count();
   }
 
-  /** A number of Java as it is written here. */
+  /** Converts a number in Java's notation to this notation. */
   String written(String number) {
     return this == DECIMAL_COMMA ? number.replace('.', ',') : number;
   }

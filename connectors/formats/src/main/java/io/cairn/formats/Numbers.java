@@ -3,21 +3,26 @@ package io.cairn.formats;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
-/** Numbers of files as those of Java. One that would not stay what it is, is refused. */
+/**
+ * Converts raw values from files to Java's number types. A value that is out of range is refused,
+ * and so is a fraction where a whole number is expected.
+ */
 final class Numbers {
 
-  /** No long has more digits. */
+  /** The greatest number of digits in a {@code long}. */
   private static final int MOST_DIGITS = 19;
 
-  /** More, and arithmetic with them would take a processor for long. */
+  /**
+   * Limits the size of a {@code BigInteger}, because arithmetic on longer numbers takes too long.
+   */
   private static final int MOST_DIGITS_OF_ANY = 1_000;
 
   private Numbers() {}
 
   /**
-   * A whole number; spreadsheets also write 66.0 and 6.6E+01.
+   * Converts a value to a whole number. It also accepts 66.0 and 6.6E+01, which spreadsheets write.
    *
-   * @param most the largest that fits; the smallest is {@code -most - 1}
+   * @param most the largest allowed value; the smallest is {@code -most - 1}
    */
   static long whole(Object found, Spelling spelling, long most) {
     long number =
@@ -73,7 +78,8 @@ final class Numbers {
       return new BigDecimal(number);
     }
     if (found instanceof Double || found instanceof Float) {
-      return new BigDecimal(found.toString()); // 0.1, not what is nearest to it in binary
+      // Going through text gives 0.1, and not the nearest binary fraction.
+      return new BigDecimal(found.toString());
     }
     if (found instanceof String text) {
       return new BigDecimal(spelling.number(text));
@@ -109,7 +115,7 @@ final class Numbers {
     return number;
   }
 
-  /** As Java, databases and pandas write what is no number. */
+  /** Returns whether a text may be NaN or infinity, as Java, databases and pandas spell them. */
   private static boolean isSpecial(String text) {
     char last = text.charAt(text.length() - 1);
     return last == 'N' || last == 'n' || last == 'y' || last == 'f';

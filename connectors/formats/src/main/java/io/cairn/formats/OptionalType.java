@@ -3,7 +3,9 @@ package io.cairn.formats;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What may be missing: as a value, and as a column. */
+/**
+ * The type of an {@code Optional}. Its value may be null in a file, and its column may be missing.
+ */
 record OptionalType(ValueType value) implements ValueType {
 
   @Override

@@ -4,17 +4,18 @@ import java.lang.reflect.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A type of which only Jackson knows how it stands in JSON; other formats have no column for it.
+ * A type that the mapping does not know. JSON formats leave such values to Jackson, and the other
+ * formats refuse the type.
  */
 record OtherType(Type type) implements ValueType {
 
-  /** What Jackson has made. */
+  /** Returns the value unchanged, because Jackson has already converted it. */
   @Override
   public @Nullable Object from(@Nullable Object found, Spelling spelling) {
     return found;
   }
 
-  /** That of a component that no column can hold. */
+  /** Returns the exception with which a format that has columns refuses this type. */
   IllegalArgumentException refused() {
     return new IllegalArgumentException("no column holds a " + type.getTypeName());
   }

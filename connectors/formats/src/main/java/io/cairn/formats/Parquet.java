@@ -13,13 +13,17 @@ import java.io.OutputStream;
 import java.util.Optional;
 
 /**
- * Files of Parquet. Columns are known by the names of the record's components, however they are
- * written; others are not even read, and one may be missing whose component is an {@code Optional}.
- * A task reads whole groups of rows, so a file is shared by as many tasks as it has groups. Written
- * files have a column for each component, with a type that others know, and a group for each 16
- * MiB: so much waits in the agent's memory until it is written. Immutable.
+ * Reads and writes Parquet files.
  *
- * @param <T> a row
+ * <p>Columns are matched to the record's components by name, ignoring case, spaces, dashes and
+ * underscores. Other columns are not read. A column may be missing from the file if its component
+ * is an {@code Optional}. A task reads whole row groups, so at most as many tasks can share a file
+ * as it has row groups.
+ *
+ * <p>Written files have one column for each component, with a standard Parquet type. A row group
+ * holds about 16 MiB, and stays in the agent's memory until it is full. This class is immutable.
+ *
+ * @param <T> the record type of a row
  */
 public final class Parquet<T extends Record> implements FileFormat<T>, TypedInput<T> {
   private final RecordMapping<T> mapping;
@@ -29,30 +33,30 @@ public final class Parquet<T extends Record> implements FileFormat<T>, TypedInpu
   }
 
   /**
-   * Rows with the components of this record.
+   * Returns the format for records of the given class.
    *
-   * @throws IllegalArgumentException if one is of a type that no column can have
+   * @throws IllegalArgumentException if a component has a type that Parquet cannot represent
    */
   public static <T extends Record> Parquet<T> of(Class<T> type) {
     return new Parquet<>(Mappings.of(type).inColumns(false));
   }
 
-  /** The name of a component's column, where it is quite another. */
+  /** Returns a copy in which the given component is read from and written to the given column. */
   public Parquet<T> columnName(String component, String title) {
     return new Parquet<>(mapping.columnName(component, title));
   }
 
-  /** How values are written that the file has as text. */
+  /** Returns a copy that uses the given spelling for values that the file holds as text. */
   public Parquet<T> spelling(Spelling spelling) {
     return new Parquet<>(mapping.spelling(spelling));
   }
 
   /**
-   * How a component of type {@code BigDecimal} is written; if nothing is said, with 18 digits after
-   * the point, and 20 before it.
+   * Returns a copy that writes the given {@code BigDecimal} component with this precision and
+   * scale. The default is 20 digits before the decimal point and 18 after it.
    *
-   * @param precision digits in all, at most 38
-   * @param scale digits after the point
+   * @param precision the total number of digits, at most 38
+   * @param scale the number of digits after the decimal point
    */
   public Parquet<T> decimal(String component, int precision, int scale) {
     return new Parquet<>(mapping.decimal(component, precision, scale));
@@ -88,9 +92,7 @@ public final class Parquet<T extends Record> implements FileFormat<T>, TypedInpu
     return begin(bytes, Integer.MAX_VALUE);
   }
 
-  /**
-   * @param groupRows how many rows a group has at most
-   */
+  /** Begins a file whose row groups hold at most {@code groupRows} rows. */
   RecordWriter<T> begin(OutputStream bytes, int groupRows) throws IOException {
     return new ParquetRows<>(mapping, bytes, groupRows);
   }

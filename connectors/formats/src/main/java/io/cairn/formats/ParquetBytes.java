@@ -9,12 +9,12 @@ import org.apache.parquet.io.OutputFile;
 import org.apache.parquet.io.PositionOutputStream;
 import org.apache.parquet.io.SeekableInputStream;
 
-/** Files as Parquet's library reads and writes them. */
+/** Adapts Cairn's files and streams to the input and output interfaces of the Parquet library. */
 final class ParquetBytes {
 
   private ParquetBytes() {}
 
-  /** One that is read. */
+  /** A file to be read. */
   record In(BlobInput bytes) implements InputFile {
 
     @Override
@@ -39,7 +39,7 @@ final class ParquetBytes {
     }
   }
 
-  /** One that is written, and closed by whoever has opened it. */
+  /** A file to be written. The caller that opened the stream also closes it. */
   record Out(OutputStream bytes) implements OutputFile {
 
     @Override

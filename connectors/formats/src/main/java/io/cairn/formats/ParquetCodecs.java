@@ -18,12 +18,13 @@ import org.brotli.dec.BrotliInputStream;
 import org.xerial.snappy.Snappy;
 
 /**
- * How the pages of Parquet are packed, by libraries that need neither Hadoop's settings nor its
- * native parts: those of the format's own library cost more time than a small file. Any thread.
+ * Compresses and decompresses Parquet pages with libraries that need neither Hadoop's configuration
+ * nor its native code. Setting up the Parquet library's own codecs takes longer than reading a
+ * small file. This class is thread-safe.
  */
 final class ParquetCodecs implements CompressionCodecFactory {
 
-  /** Unpacks a page, whose length is known. */
+  /** Decompresses a page whose uncompressed length is known. */
   private interface Unpacking {
     byte[] of(byte[] packed, int length) throws IOException;
   }
@@ -68,8 +69,9 @@ final class ParquetCodecs implements CompressionCodecFactory {
   }
 
   /**
-   * Hadoop writes pieces, each after its two lengths; others have written the plain form under the
-   * same name.
+   * Decompresses a page of the codec {@code LZ4}. Hadoop writes chunks, each preceded by its
+   * uncompressed and its compressed length. Other writers use raw LZ4 under the same codec name, so
+   * this method falls back to that.
    */
   private static byte[] hadoopLz4(byte[] packed, int length) {
     byte[] page = new byte[length];
@@ -115,7 +117,9 @@ final class ParquetCodecs implements CompressionCodecFactory {
         page.put(unpacked(bytes, length));
       }
 
-      /** Some write nothing at all for a page in which all is null. */
+      /**
+       * Decompresses a page. Some writers store no bytes at all for a page that holds only nulls.
+       */
       private byte[] unpacked(byte[] packed, int length) throws IOException {
         return length == 0 ? new byte[0] : unpacking.of(packed, length);
       }
@@ -125,7 +129,7 @@ final class ParquetCodecs implements CompressionCodecFactory {
     };
   }
 
-  /** Pages are written with Snappy only. */
+  /** Returns the Snappy compressor, because Cairn writes no other codec. */
   @Override
   public BytesInputCompressor getCompressor(CompressionCodecName codec) {
     return new BytesInputCompressor() {

@@ -19,10 +19,12 @@ import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which types of Java hold all that the columns of a file can have.
+ * Derives a record type from a Parquet schema, choosing Java types that can hold every value of
+ * each column.
  *
- * @param earlier what the file says itself of its bare numbers
- * @param unmarked what bytes are of which it says nothing: older programs write text so
+ * @param legacy the classes that release 0.2.0 recorded in the file, if it wrote the file
+ * @param unmarked the class for binary columns without a logical type. Older programs store text in
+ *     such columns.
  */
 record ParquetColumns(EarlierTypes earlier, Class<?> unmarked) {
 
@@ -62,7 +64,8 @@ record ParquetColumns(EarlierTypes earlier, Class<?> unmarked) {
     if (one && meaning != null && !group.getType(0).isPrimitive()) {
       GroupType entry = group.getType(0).asGroupType();
       ValueType key = field(entry.getType(0), path);
-      boolean isSet = entry.getFieldCount() == 1; // its values are null
+      // A map without a value column is a set, and its values are read as null.
+      boolean isSet = entry.getFieldCount() == 1;
       return MapType.of(
           key, isSet ? ScalarTypes.known(String.class) : field(entry.getType(1), path));
     }

@@ -7,7 +7,10 @@ import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.io.api.GroupConverter;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the elements of a list together, or a map's entries. Of one thread. */
+/**
+ * Collects the elements of a list, or the entries of a map, while a row is read. This class is not
+ * thread-safe.
+ */
 final class ParquetElements extends GroupConverter {
   private final Converter element;
   private final ParquetInput.Slot slot;

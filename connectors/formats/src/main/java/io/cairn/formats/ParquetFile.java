@@ -19,10 +19,10 @@ import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of Parquet. Its rows lie in groups; those of a group begin where it does, and are told
- * apart by their index.
+ * A Parquet file that is open for reading. Its rows are stored in row groups. All rows of a group
+ * have the position of that group, and differ in their index within the group.
  *
- * @param parts the columns that the record needs
+ * @param columns the columns that the record needs
  */
 record ParquetFile<T extends Record>(
     BlobInput bytes,
@@ -34,7 +34,7 @@ record ParquetFile<T extends Record>(
 
   private static final String MAGIC = "PAR1";
 
-  /** Some rows that lie together. */
+  /** One row group, with its byte position and its number of rows. */
   record Group(int number, long position, long rows) {}
 
   static <T extends Record> ParquetFile<T> open(BlobInput bytes, RecordMapping<T> mapping)
@@ -61,11 +61,7 @@ record ParquetFile<T extends Record>(
     }
   }
 
-  /**
-   * All that a file has, as types of Java.
-   *
-   * @param unmarked as for {@link ParquetColumns}
-   */
+  /** Returns the metadata in the footer of a file. */
   static RecordType columns(BlobInput bytes, Class<?> unmarked) throws IOException {
     try (ParquetFileReader file = reader(bytes)) {
       FileMetaData about = file.getFileMetaData();

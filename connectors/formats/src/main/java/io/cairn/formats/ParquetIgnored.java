@@ -6,7 +6,7 @@ import org.apache.parquet.io.api.GroupConverter;
 import org.apache.parquet.io.api.PrimitiveConverter;
 import org.apache.parquet.schema.Type;
 
-/** A column that is read only to count the rows. */
+/** Discards the values of a column that is read only so that the rows can be counted. */
 final class ParquetIgnored extends GroupConverter {
   private final Converter inner;
 
@@ -17,7 +17,7 @@ final class ParquetIgnored extends GroupConverter {
             : new ParquetIgnored(type.asGroupType().getType(0));
   }
 
-  /** That of a column, which is a group or not. */
+  /** Returns a converter that discards the values of a primitive column or a group. */
   static Converter of(Type type) {
     return type.isPrimitive() ? new Value() : new ParquetIgnored(type);
   }

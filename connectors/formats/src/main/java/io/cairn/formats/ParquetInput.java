@@ -13,11 +13,11 @@ import org.apache.parquet.schema.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the columns of a file that a record needs: only those are read, so that whatever else is in
- * the file does not matter. Lists and maps are known in all forms that the format's specification
- * lists.
+ * Selects the columns of a Parquet file that a record needs, and builds their converters. Other
+ * columns are not read, so their types do not matter. Lists and maps are supported in all the
+ * layouts that the Parquet specification describes.
  *
- * @param earlier what the file says itself of its bare numbers
+ * @param legacy the classes that release 0.2.0 recorded in the file, if it wrote the file
  */
 record ParquetInput(EarlierTypes earlier) {
 
@@ -27,17 +27,17 @@ record ParquetInput(EarlierTypes earlier) {
           PrimitiveType.PrimitiveTypeName.FIXED_LEN_BYTE_ARRAY,
           PrimitiveType.PrimitiveTypeName.INT96);
 
-  /** Takes values. */
+  /** Receives the values of a column. */
   interface Slot {
     void put(@Nullable Object value);
   }
 
   /**
-   * A part of a file that is read.
+   * A column or a group of columns that is read.
    *
-   * @param type without what nobody needs
-   * @param converter puts the values into a slot
-   * @param several whether a record has any number of them, without anything around them
+   * @param type the Parquet type, reduced to the fields that the record needs
+   * @param converter creates a converter that puts each value into the given slot
+   * @param repeated whether this is a repeated field without an enclosing list group
    */
   record Column(Type type, Function<Slot, Converter> converter, boolean several) {
     Column(Type type, Function<Slot, Converter> converter) {
@@ -46,10 +46,10 @@ record ParquetInput(EarlierTypes earlier) {
   }
 
   /**
-   * The columns of a record.
+   * Returns the group of columns for a record type.
    *
-   * @param titles what they are called where it is not like their component
-   * @throws UnfitValueException if the file lacks one
+   * @param columnNames the column names of those components that the job has renamed
+   * @throws UnfitValueException if the file has no column for a component that needs one
    */
   Column record(GroupType group, RecordType type, Map<String, String> titles, String path) {
     List<Type> fields = group.getFields();
@@ -69,7 +69,7 @@ record ParquetInput(EarlierTypes earlier) {
         components.add(i);
       }
     }
-    if (columns.isEmpty()) { // it must have one, so that its rows are counted
+    if (columns.isEmpty()) { // At least one column must be read, so that the rows can be counted.
       columns.add(leftOut(fields.get(0)));
       components.add(ColumnNames.NONE);
     }
@@ -91,7 +91,7 @@ record ParquetInput(EarlierTypes earlier) {
       return field(field, optional.value(), path);
     }
     if (field.isRepetition(
-        Type.Repetition.REPEATED)) { // a list of which nobody says that it is one
+        Type.Repetition.REPEATED)) { // A repeated field is a list, even without a list annotation.
       if (type instanceof SequenceType sequence) {
         Column element = value(field, sequence.element(), path);
         return new Column(element.type, element.converter, true);
@@ -149,7 +149,10 @@ record ParquetInput(EarlierTypes earlier) {
     return parts instanceof @Nullable Object[] some ? some[0] : null;
   }
 
-  /** By the rules of the specification for lists of older writers. */
+  /**
+   * Returns whether the repeated field of a list is the element itself and not a wrapper around it.
+   * This follows the backward-compatibility rules of the Parquet specification.
+   */
   static boolean isElement(GroupType list, Type repeated) {
     if (repeated.isPrimitive()) {
       return true;

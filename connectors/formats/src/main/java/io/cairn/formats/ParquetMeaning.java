@@ -17,8 +17,9 @@ import org.apache.parquet.schema.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the values of a column mean by the type that the file gives it. What cannot mean that stays
- * as it is, and is told of where the record wants it. Immutable.
+ * Converts the scalar values of a Parquet column according to its logical type, such as a date or a
+ * decimal. A value that cannot be converted is returned unchanged, so that the record mapping can
+ * report it with the name of its component. This class is immutable.
  */
 record ParquetMeaning(LongFunction<Object> number, Function<Binary, Object> bytes) {
   private static final long JULIAN_DAY_OF_1970 = 2_440_588;
@@ -26,9 +27,10 @@ record ParquetMeaning(LongFunction<Object> number, Function<Binary, Object> byte
   private static final long HIGHEST_BIT = Long.MIN_VALUE;
 
   /**
-   * That of a column.
+   * Returns the conversions for a column.
    *
-   * @param earlier the class that 0.2.0 has named; null: none
+   * @param legacy the class name that release 0.2.0 recorded for the column, or null if there is
+   *     none
    */
   static ParquetMeaning of(PrimitiveType type, @Nullable String earlier) {
     LogicalTypeAnnotation logical = type.getLogicalTypeAnnotation();
@@ -111,15 +113,16 @@ record ParquetMeaning(LongFunction<Object> number, Function<Binary, Object> byte
         : Binary::getBytes;
   }
 
-  /** Bytes that are no UTF-8 stay bytes. */
+  /** Decodes UTF-8 text. Bytes that may not be valid UTF-8 are returned as bytes. */
   private static Object text(Binary bytes) {
     String text = bytes.toStringUsingUTF8();
     return text.indexOf('\uFFFD') < 0 ? text : bytes.getBytes();
   }
 
   /**
-   * Nanoseconds of a day, and the day: as Impala, Hive and Spark have written times. Spark lets
-   * late days overflow when it writes them as microseconds, and when it reads them.
+   * Decodes an INT96 timestamp from Impala, Hive or Spark, which holds the nanoseconds of the day
+   * and a Julian day. Spark's microsecond arithmetic overflows for very late dates when it writes
+   * and when it reads, so this method overflows in the same way.
    */
   private static Object impalaTime(Binary bytes) {
     var parts = bytes.toByteBuffer().order(ByteOrder.LITTLE_ENDIAN);
@@ -128,7 +131,10 @@ record ParquetMeaning(LongFunction<Object> number, Function<Binary, Object> byte
     return Ticks.MICROS.instant(day * DAY_MICROS + nanos / 1_000).plusNanos(nanos % 1_000);
   }
 
-  /** A floating-point number of 16 bits: 1 for its sign, 5 for its exponent. */
+  /**
+   * Decodes a 16-bit floating-point number, which has 1 sign bit, 5 exponent bits and 10 fraction
+   * bits.
+   */
   private static Object half(short bits) {
     int exponent = bits >> 10 & 0x1F;
     int fraction = bits & 0x3FF;

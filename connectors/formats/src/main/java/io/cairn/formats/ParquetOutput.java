@@ -27,10 +27,10 @@ import org.apache.parquet.schema.Types;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How records are written to Parquet: a column for each component, in their order, of a type that
- * others know.
+ * Derives a Parquet schema from a record class and builds the writer for it. The schema has one
+ * column for each component, in the same order, with a standard Parquet type.
  *
- * @param mapping says the forms of decimals
+ * @param mapping the record type, with its column names and its decimal precisions
  */
 record ParquetOutput(RecordMapping<?> mapping) {
 
@@ -39,10 +39,10 @@ record ParquetOutput(RecordMapping<?> mapping) {
     void write(Object value, RecordConsumer out);
   }
 
-  /** A type, and what writes by it. */
+  /** A Parquet type together with the writer for its values. */
   record Column(Type type, Value value) {}
 
-  /** The columns of the record, as fields of one group. */
+  /** Returns the top-level group, which has one field for each component of the record. */
   Column record() {
     return fields(mapping.type().getSimpleName(), mapping.record(), Type.Repetition.REQUIRED);
   }
@@ -63,7 +63,10 @@ record ParquetOutput(RecordMapping<?> mapping) {
     throw new IllegalArgumentException("no column of Parquet holds a " + type);
   }
 
-  /** What is not said to be there always may be null. */
+  /**
+   * Returns the repetition of a column that is not a primitive. Callers pass {@code REPEATED} to
+   * ask for the default, which is {@code OPTIONAL}.
+   */
   private static Type.Repetition repetitionOf(Type.Repetition wanted) {
     return wanted == Type.Repetition.REPEATED ? Type.Repetition.OPTIONAL : wanted;
   }
@@ -218,7 +221,7 @@ record ParquetOutput(RecordMapping<?> mapping) {
     byte[] of(Object value);
   }
 
-  /** A column without parts. */
+  /** Builds primitive columns with the given name and repetition. */
   private record Plain(String name, Type.Repetition repetition) {
     private static final int FIXED_BYTES = 16;
 

@@ -6,11 +6,17 @@ import org.apache.parquet.io.api.Converter;
 import org.apache.parquet.io.api.GroupConverter;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the parts of a record together, or a map's key and value. Of one thread. */
+/**
+ * Collects the component values of a record, or the key and value of a map entry, while a row is
+ * read. This class is not thread-safe.
+ */
 final class ParquetParts extends GroupConverter {
   private final Converter[] converters;
 
-  /** The components that are lists of which the file does not say where they begin. */
+  /**
+   * The indexes of the components that are repeated fields without an enclosing list group. Their
+   * lists are created when the record starts.
+   */
   private final List<Integer> several = new ArrayList<>();
 
   private final ParquetInput.Slot slot;
@@ -18,8 +24,10 @@ final class ParquetParts extends GroupConverter {
   private @Nullable Object[] parts;
 
   /**
-   * @param components for each column whose place it takes among the parts
-   * @param size how many parts there are
+   * Creates a converter.
+   *
+   * @param components for each column, the index at which its value is stored
+   * @param size the number of values in the result
    */
   ParquetParts(
       List<ParquetInput.Column> columns,
@@ -41,7 +49,7 @@ final class ParquetParts extends GroupConverter {
     }
   }
 
-  @SuppressWarnings("unchecked") // made in start()
+  @SuppressWarnings("unchecked") // start() has put a list there.
   private void add(int component, @Nullable Object value) {
     ((List<@Nullable Object>) parts[component]).add(value);
   }

@@ -4,7 +4,10 @@ import org.apache.parquet.io.api.GroupConverter;
 import org.apache.parquet.io.api.RecordMaterializer;
 import org.jspecify.annotations.Nullable;
 
-/** Hands out the parts of one record after the other. Of one thread. */
+/**
+ * Hands the raw component values of each row to the Parquet library's record reader. This class is
+ * not thread-safe.
+ */
 final class ParquetRecords extends RecordMaterializer<@Nullable Object[]> {
   private final GroupConverter parts;
   private @Nullable Object[] current = {};

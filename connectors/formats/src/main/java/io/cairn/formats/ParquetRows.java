@@ -15,15 +15,16 @@ import org.apache.parquet.schema.MessageType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes rows of Parquet in groups. The library's own writer of rows wants settings of Hadoop,
- * which only the blob store knows; so this puts its parts together. Of the task's thread.
+ * Writes records to a Parquet file, one row group at a time. The library's {@code ParquetWriter}
+ * needs a Hadoop configuration, which only the blob store has, so this class uses the library's
+ * lower-level writers. Only the task's thread may use it.
  */
 final class ParquetRows<T extends Record> implements RecordWriter<T> {
 
-  /** A group of so many bytes is written: so much waits in memory. */
+  /** The size at which a row group is written out. Until then, the group stays in memory. */
   static final long GROUP_BYTES = 16 << 20;
 
-  /** So many rows are written at most before it is looked how long the group is. */
+  /** The greatest number of rows between two checks of the group's size. */
   private static final long MOST_UNSEEN_ROWS = 10_000;
 
   private final ParquetOutput.Column record;
@@ -33,9 +34,7 @@ final class ParquetRows<T extends Record> implements RecordWriter<T> {
   private final ParquetFileWriter file;
   private @Nullable Group group;
 
-  /**
-   * @param groupRows how many rows a group has at most
-   */
+  /** Begins a file whose row groups hold at most {@code groupRows} rows. */
   ParquetRows(RecordMapping<T> mapping, OutputStream bytes, int groupRows) throws IOException {
     this.record = new ParquetOutput(mapping).record();
     this.schema =
@@ -89,7 +88,7 @@ final class ParquetRows<T extends Record> implements RecordWriter<T> {
     private long rows;
     private long lookAt = 1;
 
-    /** Whether the group is full now. */
+    /** Adds a row, and returns whether the group is full now. */
     boolean write(T row) throws IOException {
       try {
         out.startMessage();

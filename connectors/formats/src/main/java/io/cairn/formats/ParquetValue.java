@@ -5,19 +5,26 @@ import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.io.api.PrimitiveConverter;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the values of a column without parts. Of one thread. */
+/**
+ * Receives the values of a primitive column from the Parquet library, converts them and puts them
+ * into a slot. This class is not thread-safe.
+ */
 final class ParquetValue extends PrimitiveConverter {
   private final ParquetMeaning meaning;
   private final boolean ofBytes;
   private final ParquetInput.Slot slot;
 
-  /** What the file has once and refers to; made a value only once, too. */
+  /**
+   * The converted entries of the column's dictionary, so that each entry is converted only once.
+   */
   private @Nullable Object[] made = {};
 
   private @Nullable Dictionary dictionary;
 
   /**
-   * @param ofBytes whether the column holds bytes, not numbers or truths
+   * Creates a converter.
+   *
+   * @param ofBytes whether the column holds bytes, as opposed to numbers or booleans
    */
   ParquetValue(ParquetMeaning meaning, boolean ofBytes, ParquetInput.Slot slot) {
     this.meaning = meaning;

@@ -10,10 +10,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How records of a class lie in files, whatever the format. Immutable.
+ * A record class together with the job's settings for it, which apply in the same way to every
+ * format. This class is immutable.
  *
- * @param titles what columns are called that are not called like their component
- * @param decimals the forms of columns of decimals, by their component
+ * @param record the components of the class and their types
+ * @param columnNames the column names of those components that the job has renamed
+ * @param decimals the precision and scale of decimal columns, by component name
+ * @param spelling how values are written as text
  */
 record RecordMapping<T extends Record>(
     Class<T> type,
@@ -54,9 +57,9 @@ record RecordMapping<T extends Record>(
   }
 
   /**
-   * The form of a column of decimals.
+   * Returns the precision and scale of a decimal column.
    *
-   * @param column as its component or its title
+   * @param column the name of the column or of its component
    */
   DecimalForm decimalOf(String column) {
     return decimals.entrySet().stream()
@@ -66,15 +69,16 @@ record RecordMapping<T extends Record>(
         .orElse(DecimalForm.ANY);
   }
 
-  /** What columns are called in messages where the file's own names are not at hand. */
+  /** Returns the column name of each component, in the order of the components. */
   List<String> calledInFile() {
     return titles.isEmpty() ? record.names() : record.names().stream().map(this::titleOf).toList();
   }
 
   /**
-   * Refuses types that only JSON can hold.
+   * Checks that columns can hold all types of the record, and returns this mapping.
    *
-   * @param recursive whether a record may hold others of its own type
+   * @param recursive whether the format allows a record to contain records of its own type
+   * @throws IllegalArgumentException if a type can only be represented in JSON
    */
   RecordMapping<T> inColumns(boolean recursive) {
     check(record, new HashSet<>(), recursive);
@@ -115,12 +119,7 @@ record RecordMapping<T extends Record>(
     within.remove(record);
   }
 
-  /**
-   * Makes a record.
-   *
-   * @param parts as for {@link RecordType#make}
-   * @param called as for {@link RecordType#make}
-   */
+  /** Creates a record from raw values. The parameters are those of {@link RecordType#make}. */
   T make(@Nullable Object[] parts, List<String> called) throws BrokenRecordException {
     try {
       return type.cast(record.make(parts, called, spelling));
@@ -129,7 +128,10 @@ record RecordMapping<T extends Record>(
     }
   }
 
-  /** What a record's own constructor has refused is told in its words. */
+  /**
+   * Converts the error about a value to the error about its record. If the record's own constructor
+   * threw the exception, the constructor's message is used.
+   */
   static BrokenRecordException broken(UnfitValueException e) {
     return e.isOfWhole() && e.getCause() instanceof Exception refused
         ? new BrokenRecordException(refused)

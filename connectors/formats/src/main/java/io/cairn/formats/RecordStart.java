@@ -7,14 +7,17 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Finds the first record that begins at a byte or later, without reading the file up to there.
+ * Finds the first record that begins at or after a given byte offset, without reading the file up
+ * to that offset. This lets several tasks share one text file.
  *
- * <p>Whether a byte is within quotes depends on all before it. So all cases are followed from there
- * on at once. The wrong ones end soon: behind what they take for the end of quotes there is a
- * character that cannot be there, or a field is longer than any may be. When those that are left
- * agree on where a record begins, and go on without a contradiction for a while, that is where. If
- * none is left, or if they never will agree, the file is read from its beginning: this takes time,
- * but is right.
+ * <p>Whether a byte is inside quotes depends on everything before it. The search therefore starts
+ * one candidate parser for each possible state, and runs them side by side. A wrong candidate soon
+ * fails: either it finds an illegal character after what it takes for a closing quote, or its
+ * record exceeds the greatest length. The answer is the record start on which all remaining
+ * candidates agree, provided that they continue for a while without failing.
+ *
+ * <p>If no candidate remains, or the candidates can never agree, the file is read from its
+ * beginning. That is slow, but correct.
  */
 final class RecordStart {
   private static final int[] CASES = {
@@ -30,7 +33,9 @@ final class RecordStart {
   private static final int BUFFER_BYTES = 1 << 16;
 
   /**
-   * Who is left may be wrong where a broken row has ended the right one: it would soon end, too.
+   * The number of bytes that are read as confirmation once the candidates agree. A broken row may
+   * have eliminated the right candidate, and then the wrong ones are likely to fail within this
+   * distance.
    */
   private static final int PROOF_BYTES = 1 << 14;
 
@@ -38,13 +43,15 @@ final class RecordStart {
   private final Syntax syntax;
   private final int[] states = CASES.clone();
 
-  /** Where the record began in which each stands, as far as it knows. */
+  /** For each candidate, the offset at which its current record began. */
   private final long[] begun = new long[CASES.length];
 
-  /** Where each has found the beginning of a record first; 0: not yet. */
+  /**
+   * For each candidate, the first record start that it has found, or 0 if it has found none yet.
+   */
   private final long[] found = new long[CASES.length];
 
-  /** Whether one of them has ended. */
+  /** Whether any candidate has failed. */
   private boolean contradicted;
 
   private RecordStart(TextForm form, Syntax syntax, long from) {
@@ -62,17 +69,18 @@ final class RecordStart {
   }
 
   /**
-   * Finds it.
+   * Returns the offset of the first record that begins at or after {@code offset}, or the length of
+   * the file if there is none.
    *
-   * @param begin of the first record
-   * @return the file's length if there is none
+   * @param begin the offset of the file's first record
    */
   static long atOrAfter(BlobInput bytes, TextForm form, Syntax syntax, long begin, long octet)
       throws IOException {
     if (octet <= begin) {
       return begin;
     }
-    // From one character before: if that one ends a record, the next begins exactly here.
+    // Start one character earlier: if that character ends a record, the next record begins exactly
+    // at the offset.
     long from = form.aligned(octet) - form.unit();
     long found = new RecordStart(form, syntax, from).follow(bytes, from);
     return found >= 0 ? found : afterAll(bytes, form, syntax, begin, octet);
@@ -92,11 +100,14 @@ final class RecordStart {
     try {
       var unused = records.next();
     } catch (BrokenRecordException e) {
-      return; // whoever reads it tells of it
+      return; // The task that reads this record reports the error.
     }
   }
 
-  /** Answers -1 if they do not agree. */
+  /**
+   * Runs the candidates and returns the record start on which they agree, or -1 if they do not
+   * agree.
+   */
   private long follow(BlobInput bytes, long from) throws IOException {
     byte[] buffer = new byte[BUFFER_BYTES];
     long position = from;
@@ -123,7 +134,9 @@ final class RecordStart {
     }
   }
 
-  /** Takes a character; whether something has changed that may decide. */
+  /**
+   * Feeds one character to all candidates. Returns whether any candidate ended a record or failed.
+   */
   private boolean step(char c, long after) {
     boolean changed = false;
     for (int i = 0; i < states.length; i++) {
@@ -160,7 +173,10 @@ final class RecordStart {
     return one < 0 || all || (same && differ());
   }
 
-  /** Whether they stand alike, but have found different beginnings: nothing to come can help. */
+  /**
+   * Returns whether the remaining candidates have found different record starts. If they are also
+   * in the same state, no further input can tell them apart.
+   */
   private boolean differ() {
     long one = -1;
     for (int i = 0; i < states.length; i++) {

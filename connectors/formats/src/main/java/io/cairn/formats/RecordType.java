@@ -4,17 +4,21 @@ import java.lang.invoke.MethodHandle;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A Java record. Immutable once {@link ValueTypes} has made it. */
+/**
+ * The type of a Java record class, with access to its components and its canonical constructor. An
+ * instance is immutable once {@link ValueTypes} has completed it.
+ */
 final class RecordType implements ValueType {
 
   /**
-   * One component.
+   * One component of a record.
    *
-   * @param getter as (Object)Object
+   * @param required whether a null value makes the record broken when it is read
+   * @param getter the accessor, adapted to the method type {@code (Object)Object}
    */
   record Component(String name, ValueType type, boolean required, MethodHandle getter) {
 
-    /** Its value in a record. */
+    /** Returns the value of this component in the given record. */
     @Nullable Object in(Object record) {
       try {
         return (Object) getter.invokeExact(record);
@@ -29,13 +33,16 @@ final class RecordType implements ValueType {
   private final Class<?> type;
   private final MethodHandle constructor;
 
-  /** Known after the type itself: a record may hold others of its own type. */
+  /** The components. They are set after construction, because a record may contain its own type. */
   private List<Component> components = List.of();
 
   private List<String> names = List.of();
 
   /**
-   * @param constructor the canonical one, as (Object[])Object
+   * Creates a type that has no components until {@link #complete} is called.
+   *
+   * @param constructor the canonical constructor, adapted to the method type {@code
+   *     (Object[])Object}
    */
   RecordType(Class<?> type, MethodHandle constructor) {
     this.type = type;
@@ -71,10 +78,10 @@ final class RecordType implements ValueType {
   }
 
   /**
-   * Makes a record.
+   * Converts raw values and creates a record from them.
    *
-   * @param parts what stands in the file for each component; used up
-   * @param called what the file calls them
+   * @param values the raw value of each component; this method overwrites the array
+   * @param fileNames the name of each component in the file, for error messages
    */
   Object make(@Nullable Object[] parts, List<String> called, Spelling spelling) {
     for (int i = 0; i < parts.length; i++) {

@@ -18,14 +18,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Reads files of this machine without a job: an input before it is submitted, an output in a test.
+ * Reads local files without running a job. Use it to check an input before you submit a job, or to
+ * check a job's output in a test.
  */
 public final class Records {
 
   private Records() {}
 
   /**
-   * Takes the records of a file.
+   * Receives the records of a file.
    *
    * @param <T> the record type
    */
@@ -34,16 +35,17 @@ public final class Records {
     void record(T record);
 
     /**
-     * One cannot be understood. If nothing else is said, this ends the reading.
+     * Handles a record that cannot be parsed. By default it throws an exception, which ends the
+     * reading.
      *
-     * @param line in which it begins; 0 if the format has no lines
+     * @param line the line on which the record begins, or 0 if the format has no lines
      */
     default void broken(long line, String why) throws IOException {
       throw new IOException((line == 0 ? "" : line + ": ") + why);
     }
   }
 
-  /** Reads a file from its beginning to its end. */
+  /** Reads a whole file and passes each record to the visitor. */
   public static <T> void forEach(Path file, ReadFormat<T> format, Visitor<? super T> visitor)
       throws IOException {
     try (FileChannel channel = FileChannel.open(file)) {
@@ -66,8 +68,9 @@ public final class Records {
   }
 
   /**
-   * All records of the files in a directory, such as a sink's {@code committed}; none without it.
-   * Files whose names begin with a point or an underscore are notes of who has written the others.
+   * Returns the records of all files in a directory, such as the {@code committed} directory of a
+   * file sink. Returns an empty list if the directory does not exist. Files whose names begin with
+   * a dot or an underscore hold metadata and are skipped.
    */
   public static <T> List<T> in(Path directory, ReadFormat<T> format) throws IOException {
     List<T> records = new ArrayList<>();

@@ -30,15 +30,15 @@ import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a schema registry, by Confluent's interface. A request is repeated after errors that pass,
- * for as long as the client's patience lasts. Any thread may use it.
+ * A client for the REST API of Confluent's schema registry. After a transient error, a request is
+ * retried until the retry timeout has passed. This class is thread-safe.
  */
 final class RegistryClient {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
   private static final long FIRST_PAUSE_MILLIS = 100;
   private static final long LONGEST_PAUSE_MILLIS = 2_000;
 
-  /** Bounds the requests for one schema, and the depth of the recursion. */
+  /** Limits the number of requests for one schema, and the depth of the recursion. */
   private static final int MAX_REFERENCES = 1_000;
 
   private static final int MAX_CHARACTERS = 300;
@@ -55,7 +55,9 @@ final class RegistryClient {
   private volatile @Nullable HttpClient client;
 
   /**
-   * @param name of the registry in messages, without a password
+   * Creates a client.
+   *
+   * @param name the name of the registry in error messages, which must contain no password
    */
   RegistryClient(URI place, String name, Optional<Login> login, Duration patience) {
     this.place = place;
@@ -64,7 +66,7 @@ final class RegistryClient {
     this.patience = patience;
   }
 
-  /** The registry is well, but has no schema with this id that a message could be read by. */
+  /** Signals that the registry works, but has no usable Avro schema with the requested id. */
   static final class UnusableSchemaException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -74,16 +76,19 @@ final class RegistryClient {
   }
 
   /**
-   * The schema with this id, and with those that it refers to.
+   * Fetches the schema with this id, including the schemas that it refers to.
    *
-   * @param waiting is told of each error after which the request is repeated
-   * @throws UnusableSchemaException if there is none, or it is not one of Avro
+   * @param waiting receives each error after which the request is retried
+   * @throws UnusableSchemaException if there is no such schema, or it is not a valid Avro schema
    */
   Schema schema(int id, Consumer<RegistryException> waiting) throws IOException {
     return parse(ask(BY_ID + id, null, waiting), new Schema.Parser(), new HashSet<>(), waiting);
   }
 
-  /** Avro refuses a second definition of a name, so {@code seen} has what the parser has got. */
+  /**
+   * Parses a schema after fetching its references. Avro refuses a second definition of a name, so
+   * {@code seen} holds the paths and the texts of the references that are already parsed.
+   */
   private Schema parse(
       JsonNode answer, Schema.Parser parser, Set<String> seen, Consumer<RegistryException> waiting)
       throws IOException {
@@ -96,12 +101,12 @@ final class RegistryClient {
           subject(reference.path("subject").asText())
               + "/versions/"
               + reference.path("version").asInt();
-      if (seen.size() > 2 * MAX_REFERENCES) { // a path and a text for each
+      if (seen.size() > 2 * MAX_REFERENCES) { // The set holds a path and a text for each reference.
         throw new UnusableSchemaException("it has more than " + MAX_REFERENCES + " references");
       }
       if (seen.add(path)) {
         JsonNode other = ask(path, null, waiting);
-        if (seen.add(other.path("schema").asText())) { // two subjects may have the same schema
+        if (seen.add(other.path("schema").asText())) { // Two subjects may have the same schema.
           Schema unused = parse(other, parser, seen, waiting);
         }
       }
@@ -113,7 +118,9 @@ final class RegistryClient {
     }
   }
 
-  /** Its id, which it has already if it is known. */
+  /**
+   * Registers a schema under a subject and returns its id. A known schema keeps the id that it has.
+   */
   int register(String subject, Schema schema) throws IOException {
     ObjectNode body = JSON.createObjectNode().put("schema", schema.toString());
     return ask(subject(subject) + "/versions", body, error -> {}).path("id").asInt();
@@ -176,7 +183,10 @@ final class RegistryClient {
     }
   }
 
-  /** A request's own timeout would end with the headers, and not bound a body that stalls. */
+  /**
+   * Sends a request and waits for the whole response. The timeout of {@code HttpRequest} is not
+   * used, because it covers only the headers and would not limit a body that stalls.
+   */
   private HttpResponse<String> send(HttpRequest request)
       throws RegistryException, InterruptedException {
     CompletableFuture<HttpResponse<String>> answer =
@@ -210,7 +220,9 @@ final class RegistryClient {
         .orElse(0L);
   }
 
-  /** The answer, if it is a success that has the expected field. */
+  /**
+   * Returns the body of a successful response that has the expected field, and otherwise throws.
+   */
   private JsonNode content(String path, HttpResponse<String> answer, String expected)
       throws IOException {
     int status = answer.statusCode();
@@ -218,7 +230,8 @@ final class RegistryClient {
     if (status == OK && json.has(expected)) {
       return json;
     }
-    // A plain 404 comes from a wrong address too, with which every message would be skipped.
+    // The status 404 alone is not enough. A wrong address returns it too, and then every message
+    // would be skipped as broken.
     if (json.path("error_code").asInt() == SCHEMA_NOT_FOUND && path.startsWith(BY_ID)) {
       throw new UnusableSchemaException(name + " has no schema with this id");
     }
@@ -252,7 +265,9 @@ final class RegistryClient {
     }
   }
 
-  /** The error page of a proxy may repeat the request's credentials. */
+  /**
+   * Returns an error text as one line without credentials, which a proxy's error page may repeat.
+   */
   private String reason(String text) throws RegistryException {
     if (login.isEmpty() || password(login.get()).isEmpty()) {
       return line(text);

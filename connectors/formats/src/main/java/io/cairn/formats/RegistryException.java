@@ -3,7 +3,10 @@ package io.cairn.formats;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A schema registry does not answer, or refuses: what was to be read may be in order. */
+/**
+ * Signals that a schema registry did not answer or refused a request. The message that was being
+ * read may be valid, so it must not be treated as a bad record.
+ */
 public final class RegistryException extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -14,17 +17,17 @@ public final class RegistryException extends IOException {
     this.isTransient = isTransient;
   }
 
-  /** An error that will probably pass. */
+  /** Returns an exception for an error that will probably go away by itself. */
   static RegistryException passing(String message, @Nullable Throwable cause) {
     return new RegistryException(message, cause, true);
   }
 
-  /** An error that somebody has to mend; the message says how. */
+  /** Returns an exception for an error that a person has to fix. The message says how. */
   static RegistryException lasting(String message, @Nullable Throwable cause) {
     return new RegistryException(message, cause, false);
   }
 
-  /** Whether the same call may succeed later, without anybody changing anything. */
+  /** Returns whether the same call may succeed later without any intervention. */
   public boolean isTransient() {
     return isTransient;
   }

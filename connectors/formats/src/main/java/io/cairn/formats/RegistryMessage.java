@@ -9,7 +9,10 @@ import java.util.Map;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** A record of Avro behind a header that names its schema in a {@link SchemaRegistry}. */
+/**
+ * Reads and writes Avro messages whose header holds the id of their schema in a {@link
+ * SchemaRegistry}.
+ */
 final class RegistryMessage<T extends Record> implements MessageForm<T> {
   private static final int HEADER_BYTES = 1 + Integer.BYTES;
 
@@ -20,7 +23,10 @@ final class RegistryMessage<T extends Record> implements MessageForm<T> {
   private final AvroMessage<T> own;
   private final Map<Integer, AvroMessage<T>> readers = new HashMap<>();
 
-  /** Why the record cannot be read by these schemas. A registered schema never changes. */
+  /**
+   * The schemas that do not fit the record, by id, each with the reason. The result can be cached,
+   * because a registered schema never changes.
+   */
   private final Map<Integer, String> unfit = new HashMap<>();
 
   private @Nullable SchemaLookup lookup;
@@ -69,7 +75,10 @@ final class RegistryMessage<T extends Record> implements MessageForm<T> {
     throw BrokenMessage.because("schema " + id + ": " + unfit.get(id));
   }
 
-  /** The schema if it has come; until then a transient {@link RegistryException} is thrown. */
+  /**
+   * Returns a schema if its background lookup has finished. Until then, it throws a transient
+   * {@link RegistryException}.
+   */
   private Schema fetched(int id) throws IOException {
     SchemaLookup open = lookup;
     if (open == null || open.id() != id) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A record of a file for which nobody has written a class. Immutable. */
+/** A generic record for previewing a file that has no record class. This class is immutable. */
 record Row(List<@Nullable Object> values) {
   private static final MethodHandle OF;
   private static final MethodHandle NO_GETTER =
@@ -31,14 +31,17 @@ record Row(List<@Nullable Object> values) {
     return new Row(Arrays.asList(parts));
   }
 
-  /** The type of rows with these columns, which can only be read. */
+  /** Returns the record type of rows with these columns. The type supports reading only. */
   static RecordType type(Map<String, ValueType> columns) {
     RecordType type = new RecordType(Row.class, OF);
     complete(type, columns);
     return type;
   }
 
-  /** Says what a type's columns are that may hold the type itself. */
+  /**
+   * Sets the columns of a type that already exists, so that the columns can refer to the type
+   * itself.
+   */
   static void complete(RecordType type, Map<String, ValueType> columns) {
     List<RecordType.Component> components = new ArrayList<>();
     columns.forEach(
@@ -50,7 +53,7 @@ record Row(List<@Nullable Object> values) {
     return RecordMapping.of(Row.class, type);
   }
 
-  /** Its values as text; null where nothing stands. */
+  /** Returns each value as text, or null where a value is missing. */
   List<@Nullable String> shown() {
     List<@Nullable String> texts = new ArrayList<>();
     for (Object value : values) {

@@ -3,10 +3,13 @@ package io.cairn.formats;
 import java.time.DateTimeException;
 import org.jspecify.annotations.Nullable;
 
-/** A type without parts. Immutable. */
+/**
+ * A type that is neither a record nor a container, such as a number, a string or a time. This class
+ * is immutable.
+ */
 final class ScalarType implements ValueType {
 
-  /** What typed formats tell apart. */
+  /** The kinds of scalars for which Avro and Parquet have different column types. */
   enum Kind {
     BOOLEAN,
     BYTE,
@@ -26,7 +29,10 @@ final class ScalarType implements ValueType {
     UUID
   }
 
-  /** Makes a value of one that a file holds; any exception of numbers or times refuses it. */
+  /**
+   * Converts a raw value from a file. It refuses the value by throwing {@code
+   * IllegalArgumentException}, {@code ArithmeticException} or {@code DateTimeException}.
+   */
   interface Reading {
     Object of(Object found, Spelling spelling);
   }
@@ -38,8 +44,10 @@ final class ScalarType implements ValueType {
   private final Reading reading;
 
   /**
-   * @param what it should be, for a person
-   * @param example written after that; null: none is needed
+   * Creates a type.
+   *
+   * @param what describes a valid value in error messages, such as "a whole number"
+   * @param example a sample value for error messages if this is a time type, and otherwise null
    */
   ScalarType(Class<?> type, Kind kind, String what, @Nullable Object example, Reading reading) {
     this.type = type;
@@ -57,12 +65,12 @@ final class ScalarType implements ValueType {
     return kind;
   }
 
-  /** Whether it is a day, a time or a duration. */
+  /** Returns whether this is a date, a time or a duration. */
   boolean isTime() {
     return example != null;
   }
 
-  /** Whether any text is one, also an empty one. */
+  /** Returns whether this is {@code String}, for which even an empty text is a valid value. */
   boolean isText() {
     return type == String.class;
   }

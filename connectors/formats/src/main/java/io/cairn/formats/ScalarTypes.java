@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** All types without parts, and how each is made of a file's values. */
+/** The table of all supported scalar types, each with its conversion from raw values. */
 final class ScalarTypes {
   private static final Map<Class<?>, ScalarType> TYPES = new HashMap<>();
   private static final String WHOLE = "a whole number";
@@ -87,20 +87,18 @@ final class ScalarTypes {
     TYPES.put(type, new ScalarType(type, kind, what, example, reading));
   }
 
-  /** The type of a class; null if it is none of these. */
+  /** Returns the scalar type of a class, or null if the class is not a supported scalar. */
   static @Nullable ScalarType of(Class<?> type) {
     return type.isEnum() ? ofEnum(type) : TYPES.get(type);
   }
 
-  /** The type of one of the classes above. */
+  /** Returns the scalar type of a class that is known to be in the table. */
   static ScalarType known(Class<?> type) {
     return Objects.requireNonNull(TYPES.get(type), type::getName);
   }
 
   /**
-   * The one of these classes that is called so.
-   *
-   * @param otherwise if none is
+   * Returns the class in the table that has the given name, or {@code otherwise} if there is none.
    */
   static Class<?> named(String name, Class<?> otherwise) {
     return TYPES.keySet().stream()
@@ -109,7 +107,10 @@ final class ScalarTypes {
         .orElse(otherwise);
   }
 
-  /** Constants are known as columns are, so {@code In progress} is {@code IN_PROGRESS}. */
+  /**
+   * Returns the type of an enum. Constants are matched like column names, so {@code In progress} is
+   * read as {@code IN_PROGRESS}.
+   */
   private static ScalarType ofEnum(Class<?> type) {
     Map<String, Object> exact = new TreeMap<>();
     Map<String, Object> plain = new HashMap<>();

@@ -7,8 +7,8 @@ import java.util.concurrent.FutureTask;
 import org.apache.avro.Schema;
 
 /**
- * Fetches one schema on a thread of its own, for a reader that must not wait. The thread ends with
- * the patience of the client. One thread uses it.
+ * Fetches one schema on a background thread, for a reader that must not block. The thread ends at
+ * the latest when the client stops retrying. Only one thread may call the methods of an instance.
  */
 final class SchemaLookup {
   private final int id;
@@ -21,13 +21,13 @@ final class SchemaLookup {
     this.answer = new FutureTask<>(() -> client.schema(id, error -> this.lastError = error));
   }
 
-  /** Asks for the first time. */
+  /** Starts the first lookup of a schema. */
   static SchemaLookup start(RegistryClient client, int id) {
     String waiting = client + " has not yet answered the request for schema " + id;
     return start(client, id, RegistryException.passing(waiting, null));
   }
 
-  /** Asks again after this error. */
+  /** Starts another lookup after the previous one failed with the given error. */
   static SchemaLookup start(RegistryClient client, int id, RegistryException lastError) {
     SchemaLookup lookup = new SchemaLookup(client, id, lastError);
     Thread thread = new Thread(lookup.answer, "schema-registry");
@@ -44,12 +44,12 @@ final class SchemaLookup {
     return answer.isDone();
   }
 
-  /** Why there is no answer yet. */
+  /** Returns the reason why there is no result yet. */
   RegistryException lastError() {
     return lastError;
   }
 
-  /** Returns or throws what {@link RegistryClient#schema} did. */
+  /** Returns the result of {@link RegistryClient#schema}, or throws its exception. */
   Schema result() throws IOException {
     try {
       return answer.get();

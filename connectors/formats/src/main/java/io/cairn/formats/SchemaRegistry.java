@@ -8,19 +8,19 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Messages that name their schema instead of having it in them: it is in a registry with the
- * interface of Confluent's, such as Karapace, Apicurio or Redpanda. A message begins with 0 and the
- * number of its schema (4 bytes). Immutable.
+ * Provides the forms of Avro messages whose schemas are stored in a schema registry. It works with
+ * any registry that has Confluent's REST API, such as Karapace, Apicurio or Redpanda. Each message
+ * begins with a zero byte and the 4-byte id of its schema. This class is immutable.
  */
 public final class SchemaRegistry {
-  /** A call that may block repeats its request for so long; a source then calls again. */
+  /** How long a blocking call retries its request. A source starts a new lookup after this time. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private final URI place;
   private final Optional<Login> login;
   private final Duration patience;
 
-  /** Who asks. */
+  /** The credentials for HTTP basic authentication. */
   record Login(String user, Secret password) {}
 
   private SchemaRegistry(URI place, Optional<Login> login, Duration patience) {
@@ -30,12 +30,13 @@ public final class SchemaRegistry {
   }
 
   /**
-   * A registry by its address.
+   * Returns the registry at the given address.
    *
-   * @param url such as {@code https://registry.example:8081}
+   * @param url an address such as {@code https://registry.example:8081}
    */
   public static SchemaRegistry at(String url) {
-    // The address may hold a password, so neither it nor the parser's words are repeated.
+    // The address may contain a password, so errors quote neither the address nor the parser's
+    // message.
     String advice = "the address of a schema registry has the form https://HOST:PORT";
     URI place;
     try {
@@ -49,26 +50,30 @@ public final class SchemaRegistry {
     return new SchemaRegistry(place, Optional.empty(), PATIENCE);
   }
 
-  /** Asks with a password. */
+  /** Returns a copy that logs in with the given user and password. */
   public SchemaRegistry login(String user, Secret password) {
     return new SchemaRegistry(place, Optional.of(new Login(user, password)), patience);
   }
 
-  /** Gives up after another time. */
+  /** Returns a copy that stops retrying a request after the given time. */
   SchemaRegistry patience(Duration other) {
     return new SchemaRegistry(place, login, other);
   }
 
-  /** Records of Avro that are only read: each by the schema that it names. */
+  /**
+   * Returns a form that reads Avro messages, each with the schema that it names. The form cannot
+   * write.
+   */
   public <T extends Record> Supplier<MessageForm<T>> avro(Class<T> type) {
     return avro(type, "");
   }
 
   /**
-   * Records of Avro. What is written has the schema of {@link Messages#avroSchema}, which is
-   * registered with the first one.
+   * Returns a form that reads and writes Avro messages. Messages are written with the schema from
+   * {@link Messages#avroSchema}, which is registered when the first message is written.
    *
-   * @param subject under which it is: usually the name of the topic, and {@code -value}
+   * @param subject the subject under which the schema is registered, usually the topic name
+   *     followed by {@code -value}
    */
   public <T extends Record> Supplier<MessageForm<T>> avro(Class<T> type, String subject) {
     RecordMapping<T> mapping = Mappings.of(type).inColumns(true);
@@ -76,7 +81,7 @@ public final class SchemaRegistry {
     return new TypedForms<>(type, () -> new RegistryMessage<>(mapping, client, subject, true));
   }
 
-  /** Names it, without what may be secret. */
+  /** Returns the scheme, host and port of the registry, without anything that may be secret. */
   @Override
   public String toString() {
     String port = place.getPort() < 0 ? "" : ":" + place.getPort();

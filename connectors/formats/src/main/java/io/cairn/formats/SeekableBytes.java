@@ -4,7 +4,10 @@ import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Reads a file at a position that moves; a new stream is opened when it has moved. */
+/**
+ * An input stream over a file that supports seeking. Each seek to another position opens a new
+ * stream.
+ */
 final class SeekableBytes extends InputStream {
   private final BlobInput bytes;
   private InputStream in;

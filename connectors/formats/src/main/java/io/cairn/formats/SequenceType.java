@@ -11,10 +11,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists, sets and arrays. Any of their elements may be null, unless it is a primitive.
+ * The type of a list, a set or an array. Elements may be null, unless they are primitives.
  *
- * @param collection makes an empty one; null: it is an array
- * @param component the type in an array's type
+ * @param collection creates an empty collection of the declared class, or is null for an array
+ * @param component the component class of an array
  */
 record SequenceType(
     ValueType element, @Nullable Supplier<Collection<Object>> collection, Class<?> component)
@@ -28,7 +28,10 @@ record SequenceType(
     return new SequenceType(element, null, component);
   }
 
-  /** What a collection is made as; null if we have none that fits. */
+  /**
+   * Returns a factory for collections that are assignable to the given class, or null if there is
+   * none.
+   */
   static @Nullable Supplier<Collection<Object>> maker(Class<?> type) {
     if (type.isAssignableFrom(ArrayList.class)) {
       return ArrayList::new;
@@ -58,7 +61,7 @@ record SequenceType(
     return collection == null ? toArray(made) : made;
   }
 
-  @SuppressWarnings("NullAway") // these collections take null
+  @SuppressWarnings("NullAway") // These collections accept null elements.
   private static void add(Collection<Object> made, @Nullable Object value) {
     made.add(value);
   }
@@ -72,7 +75,7 @@ record SequenceType(
     return array;
   }
 
-  /** The elements of a value, to be written. */
+  /** Returns the elements of a collection or an array. */
   static Collection<?> elements(Object value) {
     if (value instanceof Collection<?> collection) {
       return collection;

@@ -9,9 +9,10 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How values are written where a file has them as text: in each cell of a table, and in each text
- * that is to be a number or a time, whatever the format. What can be read in two ways is refused,
- * and the message names both. Immutable: each method returns one with one thing changed.
+ * Describes how null, numbers, booleans, dates and times are written as text. A spelling applies to
+ * every cell of a CSV file. In other formats, it applies to strings that are read as another type.
+ * An ambiguous value is refused, and the error names both possible readings. This class is
+ * immutable: each method returns a copy with one setting changed.
  *
  * <pre>{@code
  * Spelling german = Spelling.standard().decimalComma().days("dd.MM.yyyy").nulls("", "k. A.");
@@ -22,12 +23,18 @@ public final class Spelling {
   private static final Spelling STANDARD =
       new Spelling(List.of(), List.of(), NumberText.POINT, TimeText.ISO);
 
-  /** Longer numbers are written with an exponent: a short one can have a billion zeros. */
+  /**
+   * A number with more zeros than this is written with an exponent. Otherwise a value as short as
+   * {@code 1E+1000000000} would expand to a billion digits.
+   */
   private static final int MOST_ZEROS = 1_000;
 
   private final List<String> nulls;
 
-  /** What is written for true, and for false; empty: these words. */
+  /**
+   * The words for true and false, in this order. If the list is empty, "true" and "false" are
+   * written.
+   */
   private final List<String> truths;
 
   private final NumberText numbers;
@@ -41,64 +48,74 @@ public final class Spelling {
   }
 
   /**
-   * As most programs write: {@code 1234.5}, {@code 2001-01-31}, {@code 2001-01-31 23:59:00+01}, and
-   * true, t, yes, y, on or 1. Nothing is null but what the format itself says to be.
+   * Returns the spelling that most programs use: {@code 1234.5}, {@code 2001-01-31} and {@code
+   * 2001-01-31 23:59:00+01}. The words true, t, yes, y, on and 1 are read as true. There are no
+   * null markers.
    */
   public static Spelling standard() {
     return STANDARD;
   }
 
   /**
-   * What stands for null, such as {@code "\\N"}, {@code "NULL"} or {@code "NA"}; the first is
-   * written. An empty one means a cell in which nothing stands, not even quotes.
+   * Returns a copy that reads the given markers as null, such as {@code "\\N"}, {@code "NULL"} or
+   * {@code "NA"}. The first marker is also written for null. An empty marker stands for a cell that
+   * is empty and has no quotes.
    */
   public Spelling nulls(String... marks) {
     return new Spelling(List.of(marks), truths, numbers, times);
   }
 
-  /** Further words for true and false, such as {@code ja} and {@code nein}. */
+  /**
+   * Returns a copy that writes these words for true and false, such as {@code ja} and {@code nein}.
+   * They are read in addition to the standard words.
+   */
   public Spelling booleans(String yes, String no) {
     return new Spelling(nulls, List.of(yes, no), numbers, times);
   }
 
-  /** A comma stands before decimals, and points may group digits: {@code 1.234,5}. */
+  /**
+   * Returns a copy for numbers with a decimal comma and optional grouping points, such as {@code
+   * 1.234,5}.
+   */
   public Spelling decimalComma() {
     return new Spelling(nulls, truths, NumberText.DECIMAL_COMMA, times);
   }
 
-  /** Commas group digits: {@code 1,234.5}. */
+  /** Returns a copy for numbers with commas as thousands separators, such as {@code 1,234.5}. */
   public Spelling thousandsComma() {
     return new Spelling(nulls, truths, NumberText.THOUSANDS_COMMA, times);
   }
 
   /**
-   * How days are written, and the days of times, before a space and a clock.
+   * Returns a copy with the given pattern for dates. A timestamp is then such a date, followed by a
+   * space and the time of day.
    *
-   * @param pattern as for {@link java.time.format.DateTimeFormatter}: {@code dd.MM.yyyy}
+   * @param pattern a {@link java.time.format.DateTimeFormatter} pattern, such as {@code dd.MM.yyyy}
    */
   public Spelling days(String pattern) {
     return new Spelling(nulls, truths, numbers, times.withDays(pattern));
   }
 
   /**
-   * How times with their day are written.
+   * Returns a copy with the given pattern for timestamps, which have a date and a time of day.
    *
-   * @param pattern as for {@link java.time.format.DateTimeFormatter}: {@code MM/dd/yyyy hh:mm a}
+   * @param pattern a {@link java.time.format.DateTimeFormatter} pattern, such as {@code MM/dd/yyyy
+   *     hh:mm a}
    */
   public Spelling times(String pattern) {
     return new Spelling(nulls, truths, numbers, times.withTimes(pattern));
   }
 
   /**
-   * How times without a day are written.
+   * Returns a copy with the given pattern for times of day without a date.
    *
-   * @param pattern as for {@link java.time.format.DateTimeFormatter}: {@code h:mm a}
+   * @param pattern a {@link java.time.format.DateTimeFormatter} pattern, such as {@code h:mm a}
    */
   public Spelling clock(String pattern) {
     return new Spelling(nulls, truths, numbers, times.withClock(pattern));
   }
 
-  /** Of which zone times are that name none. */
+  /** Returns a copy that assumes the given time zone for timestamps that name no zone or offset. */
   public Spelling zone(ZoneId zone) {
     return new Spelling(nulls, truths, numbers, times.in(zone));
   }
@@ -107,22 +124,22 @@ public final class Spelling {
     return times;
   }
 
-  /** A number as Java reads it. */
+  /** Converts a number in this spelling to the notation that Java parses. */
   String number(String text) {
     return numbers.plain(text);
   }
 
-  /** Whether a text that is not empty stands for null. */
+  /** Returns whether a text is a null marker. The result is false for an empty text. */
   boolean isNull(String text) {
     return !nulls.isEmpty() && !text.isEmpty() && nulls.contains(text);
   }
 
-  /** Whether a cell in which nothing stands is null also where any text may stand. */
+  /** Returns whether an empty cell is null even in a column of strings. */
   boolean isNothingNull() {
     return nulls.contains("");
   }
 
-  /** What is written for null. */
+  /** Returns the text that is written for null. */
   String written() {
     return nulls.isEmpty() ? "" : nulls.get(0);
   }
@@ -138,7 +155,7 @@ public final class Spelling {
     };
   }
 
-  /** A value without parts as text. */
+  /** Formats a scalar value as text. */
   String text(@Nullable Object value) {
     if (value == null) {
       return written();

@@ -1,40 +1,48 @@
 package io.cairn.formats;
 
 /**
- * Which characters of a text end a record: a line end, unless it is within quotes. Quotes begin
- * with a field, perhaps after spaces; two within them are one that is meant.
+ * The state machine that finds the fields and the end of a record in a text file. A line break ends
+ * a record, unless it is inside quotes. An opening quote must be the first character of its field,
+ * apart from spaces. Inside quotes, two quotes stand for one literal quote.
  *
- * @param separator of fields; 0 if there are none
- * @param quote 0 if there is none
- * @param escape whatever follows it means nothing here; 0 if there is none
+ * @param separator the field separator, or 0 if records have no fields
+ * @param quote the quote character, or 0 if there is none
+ * @param escape the character that takes away the special meaning of the next one, or 0 if there is
+ *     none
  */
 record Syntax(char separator, char quote, char escape, char lineEnd) {
 
-  /** Where a reader stands. */
+  /**
+   * The state at the beginning of a field. {@code BARE} is inside an unquoted field, and {@code
+   * QUOTED} is inside a quoted one.
+   */
   static final int BEGIN = 0;
 
   static final int BARE = 1;
   static final int QUOTED = 2;
 
-  /** After a quote within quotes: it closes them, or is the first of two. */
+  /**
+   * The state after a quote inside a quoted field. That quote either closes the field or is the
+   * first of two.
+   */
   static final int CLOSED = 3;
 
-  /** After a space behind closed quotes. */
+  /** The state after a space that follows a closing quote. */
   static final int AFTER = 4;
 
-  /** The record has ended. */
+  /** The state after the end of the record. */
   static final int END = 6;
 
-  /** A character after closed quotes that cannot be there. */
+  /** The state after an illegal character that follows a closing quote. */
   static final int BROKEN = 5;
 
-  /** After a backslash, or what else is the escape. */
+  /** The state after the escape character, outside quotes. */
   static final int ESCAPED = 7;
 
-  /** The same within quotes. */
+  /** The state after the escape character, inside quotes. */
   static final int QUOTED_ESCAPED = 8;
 
-  /** Each line is a record. */
+  /** Returns the syntax in which each line is one record. */
   static Syntax lines(char lineEnd) {
     return new Syntax('\0', '\0', '\0', lineEnd);
   }
@@ -43,7 +51,7 @@ record Syntax(char separator, char quote, char escape, char lineEnd) {
     return quote != 0;
   }
 
-  /** Where it stands after one more character. */
+  /** Returns the state that follows {@code state} when the character {@code c} is read. */
   int after(int state, char c) {
     if (state == QUOTED) {
       return c == quote ? CLOSED : c == escape && escape != 0 ? QUOTED_ESCAPED : QUOTED;

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Finds the type that all texts of a column have: the first one that fits. Of one thread. */
+/**
+ * Guesses the type of a column of texts. It starts with a list of candidate types, and chooses the
+ * first one that fits all texts. This class is not thread-safe.
+ */
 final class TextColumn {
   private final Spelling spelling;
   private final List<ScalarType> fitting;
@@ -21,7 +24,7 @@ final class TextColumn {
     this.fitting = new ArrayList<>(Stream.of(types).map(ScalarTypes::known).toList());
   }
 
-  /** In a table, all values are text. */
+  /** Returns a guesser for a CSV column, in which values of every type appear as text. */
   static TextColumn ofTable(Spelling spelling) {
     return new TextColumn(
         spelling,
@@ -36,7 +39,10 @@ final class TextColumn {
         UUID.class);
   }
 
-  /** Where numbers and booleans are no texts, neither is a text one of them. */
+  /**
+   * Returns a guesser for JSON strings. JSON has its own numbers and booleans, so they are no
+   * candidates.
+   */
   static TextColumn ofTexts() {
     return new TextColumn(
         Spelling.standard(),
@@ -52,7 +58,8 @@ final class TextColumn {
       return;
     }
     seen = true;
-    // A number has no zeros before it: it is a postal code, or an article's.
+    // Digits with a leading zero are a code, such as a postal code or an article number, and not a
+    // number.
     boolean coded = text.length() > 1 && text.startsWith("0") && Character.isDigit(text.charAt(1));
     fitting.removeIf(
         type -> (coded && Number.class.isAssignableFrom(type.type())) || !fits(text, type));

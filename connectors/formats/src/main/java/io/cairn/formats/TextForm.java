@@ -8,24 +8,25 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a file of text is written.
+ * The character encoding and the line ending of a text file.
  *
- * @param unit bytes of a character unit: 2 for UTF-16, else 1
- * @param little whether the first of two bytes is the lower one
- * @param begin where the text begins, after a byte-order mark
+ * @param unit the number of bytes in a code unit: 2 for UTF-16, and otherwise 1
+ * @param little whether UTF-16 is little-endian
+ * @param begin the offset at which the text begins, after any byte-order mark
  * @param lineEnd the last character of each line
  */
 record TextForm(Charset charset, int unit, boolean little, int begin, char lineEnd) {
 
-  /** From so much of a file its form is told. */
+  /** The number of bytes at the start of a file from which its encoding is detected. */
   private static final int HEAD_BYTES = 1 << 16;
 
   /**
-   * Tells it from a byte-order mark, from the zeros that UTF-16 has between letters, and from the
-   * first line end.
+   * Detects the encoding of a file from its byte-order mark or from the zero bytes that are typical
+   * of UTF-16. The line ending is detected from the first lines.
    *
-   * @param given the encoding of files without a mark; null: UTF-8 or UTF-16
-   * @throws IOException if it is no text; the message says what it is, or what to do
+   * @param given the encoding of a file without a byte-order mark, or null to detect UTF-8 or
+   *     UTF-16
+   * @throws IOException if the file is not text; the message says what it is or what to do
    */
   static TextForm of(BlobInput bytes, @Nullable Charset given) throws IOException {
     byte[] head;
@@ -101,7 +102,7 @@ record TextForm(Charset charset, int unit, boolean little, int begin, char lineE
     return returns ? new TextForm(exact, form.unit, little, begin, '\r') : form;
   }
 
-  /** The unit of a character that begins at an index. */
+  /** Returns the code unit that begins at the given index. */
   char at(byte[] bytes, int index) {
     if (unit == 1) {
       return (char) (bytes[index] & 0xFF);
@@ -111,7 +112,7 @@ record TextForm(Charset charset, int unit, boolean little, int begin, char lineE
     return (char) (little ? second << 8 | first : first << 8 | second);
   }
 
-  /** The first byte at or after this one at which a character can begin. */
+  /** Returns the first offset, at or after the given one, at which a code unit begins. */
   long aligned(long octet) {
     return unit == 1 || (octet - begin) % 2 == 0 ? octet : octet + 1;
   }

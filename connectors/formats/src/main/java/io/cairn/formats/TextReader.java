@@ -8,10 +8,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes records of those of a text. */
+/** Reads the records of a text file by passing the text of each one to a parser. */
 record TextReader<T>(TextRecords texts, Parser<T> parser) implements RecordReader<T> {
 
-  /** Makes a record of a text without its line end; null if it is none. */
+  /**
+   * Parses the text of one record, without its line ending. It returns null for a text to be
+   * skipped.
+   */
   @FunctionalInterface
   interface Parser<T> {
     @Nullable T parse(String text) throws BrokenRecordException;
@@ -37,7 +40,7 @@ record TextReader<T>(TextRecords texts, Parser<T> parser) implements RecordReade
     texts.close();
   }
 
-  /** The number of the line that begins at a byte. */
+  /** Returns the number of the line that contains the given byte offset, counting from 1. */
   static long lineOf(BlobInput bytes, TextForm form, long octet) throws IOException {
     long lines = 1;
     byte[] unit = new byte[form.unit()];

@@ -11,13 +11,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 
 /**
- * Reads the records of a text one after the other, and knows at which byte each begins. One whose
- * quotes do not match is broken and ends with its first line, so that it takes no other along. Not
- * thread-safe.
+ * Splits a text file into the texts of its records, and tracks the byte offset of each. A record
+ * with unbalanced quotes is broken. It is taken to end with its first line, so that the following
+ * records are not lost with it. This class is not thread-safe.
  */
 final class TextRecords implements Closeable {
 
-  /** A longer one is surely none; so much waits in memory. */
+  /**
+   * The greatest length of a record. A longer one is broken. This limits the memory that a reader
+   * needs.
+   */
   static final int MAX_BYTES = 16 << 20;
 
   static final String STRAY_QUOTE =
@@ -31,7 +34,10 @@ final class TextRecords implements Closeable {
   private final TextForm form;
   private final Syntax syntax;
 
-  /** Within a field without quotes, the characters that change nothing: most of a file. */
+  /**
+   * Marks the bytes that do not change the state inside an unquoted field. They make up most of a
+   * file, and are skipped in a fast loop.
+   */
   private final boolean[] plain = new boolean[1 << Byte.SIZE];
 
   private final byte[] buffer = new byte[BUFFER_BYTES];
@@ -41,9 +47,7 @@ final class TextRecords implements Closeable {
   private int limit;
   private long position;
 
-  /**
-   * @param begin where a record begins
-   */
+  /** Opens a reader at the offset {@code begin}, which must be the start of a record. */
   TextRecords(BlobInput bytes, TextForm form, Syntax syntax, long begin) throws IOException {
     this.bytes = bytes;
     this.form = form;
@@ -55,20 +59,20 @@ final class TextRecords implements Closeable {
     }
   }
 
-  /** The byte at which the next record begins; the file's length at its end. */
+  /** Returns the offset of the next record, or the length of the file after the last record. */
   long position() {
     return position;
   }
 
-  /** Whether there is none; it may be that the last one turns out to be empty. */
+  /** Returns whether the whole file has been read. If not, the next record may still be empty. */
   boolean isAtEnd() {
     return position >= bytes.length();
   }
 
   /**
-   * The next record without its line end.
+   * Returns the text of the next record, without its line ending.
    *
-   * @throws EOFException if there is none
+   * @throws EOFException if the whole file has been read
    */
   String next() throws IOException, BrokenRecordException {
     long from = position;
@@ -125,7 +129,10 @@ final class TextRecords implements Closeable {
     return broken(from, "it is longer than " + MAX_BYTES + " bytes" + quote);
   }
 
-  /** Goes on after the first line of the record that began here. */
+  /**
+   * Skips the first line of the broken record that begins at {@code from}, and returns its
+   * exception.
+   */
   private BrokenRecordException broken(long from, String why) throws IOException {
     in.close();
     in = bytes.stream(from);
@@ -154,7 +161,9 @@ final class TextRecords implements Closeable {
     if (text.indexOf(REPLACEMENT) < 0) {
       return text;
     }
-    try { // it stands for what is no character, unless it is in the file itself
+    // The replacement character means invalid bytes, unless the file itself contains it. A strict
+    // decoder shows which is the case.
+    try {
       return form.charset()
           .newDecoder()
           .decode(ByteBuffer.wrap(from, start, end - start))

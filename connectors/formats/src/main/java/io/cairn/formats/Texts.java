@@ -7,12 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.UUID;
 
-/** Values of files as texts, bytes, truths and ids. */
+/** Converts raw values from files to strings, characters, byte arrays, booleans and UUIDs. */
 final class Texts {
 
   private Texts() {}
 
-  /** Other values as the file's own type says; bytes are text if they are UTF-8. */
+  /** Converts any scalar value to a string. Bytes are accepted only if they are valid UTF-8. */
   static String text(Object found, Spelling spelling) {
     if (found instanceof String text) {
       return text;

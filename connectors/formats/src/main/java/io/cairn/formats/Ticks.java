@@ -3,7 +3,7 @@ package io.cairn.formats;
 import java.time.Instant;
 import java.time.LocalTime;
 
-/** In which unit a typed column counts times, since 1970 or midnight. */
+/** The unit in which an Avro or Parquet column counts time since 1970 or since midnight. */
 enum Ticks {
   MILLIS(1_000),
   MICROS(1_000_000),
@@ -28,7 +28,7 @@ enum Ticks {
     return LocalTime.ofNanoOfDay(Math.multiplyExact(count, nanos));
   }
 
-  /** What is finer is cut off. */
+  /** Returns the number of units since 1970, rounded down. */
   long of(Instant time) {
     return Math.addExact(
         Math.multiplyExact(time.getEpochSecond(), perSecond), time.getNano() / nanos);

@@ -24,14 +24,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How days and times are written: as in ISO 8601, also with a space instead of the T and a short
- * offset, as databases do; or by patterns.
+ * Parses and formats dates and times, either by the job's patterns or as ISO 8601. For ISO 8601, it
+ * also accepts a space instead of the T and an offset such as {@code +01}, as databases write them.
  *
- * @param day null: as in ISO 8601
- * @param dayTime null: as in ISO 8601; an offset may follow
- * @param clock of times without a day; null: as in ISO 8601
- * @param named whether this pattern says itself which zone it is
- * @param zone of times that have none; null: there is none
+ * @param day the pattern of dates, or null for ISO 8601
+ * @param dayTime the pattern of timestamps, or null for ISO 8601; an offset may follow a timestamp
+ * @param clock the pattern of times without a date, or null for ISO 8601
+ * @param named whether the pattern of timestamps includes a zone or an offset
+ * @param zone the zone of timestamps that name none, or null if the job has not set one
  */
 record TimeText(
     @Nullable DateTimeFormatter day,
@@ -53,10 +53,16 @@ record TimeText(
           .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
           .toFormatter(Locale.ROOT);
 
-  /** Where the T of a day with four digits for its year is. */
+  /**
+   * The length of an ISO date with a four-digit year, which is also the index of the T in a
+   * timestamp.
+   */
   private static final int DAY_LENGTH = 10;
 
-  /** Days by a pattern, and times as such a day and a clock. */
+  /**
+   * Returns a copy with a pattern for dates. A timestamp is then such a date with an optional time
+   * of day.
+   */
   TimeText withDays(String pattern) {
     DateTimeFormatterBuilder both =
         new DateTimeFormatterBuilder()
@@ -88,7 +94,10 @@ record TimeText(
     return new TimeText(day, dayTime, strict(pattern), named, zone);
   }
 
-  /** Without {@code uuuu} Java would not refuse the 31st of February, but take the 28th. */
+  /**
+   * Returns a strict formatter, which refuses 31 February instead of reading it as 28 February.
+   * Strict parsing needs the year as {@code u}, so each {@code y} in the pattern is replaced.
+   */
   private static DateTimeFormatter strict(String pattern) {
     StringBuilder years = new StringBuilder();
     boolean quoted = false;
@@ -149,9 +158,10 @@ record TimeText(
   }
 
   /**
-   * The instant of a local time.
+   * Converts a local time in a zone to an instant.
    *
-   * @throws UnfitValueException if there were two, or none, as the clocks were changed
+   * @throws UnfitValueException if the time is ambiguous or does not exist because the clocks were
+   *     changed
    */
   static Instant at(LocalDateTime time, ZoneId zone) {
     List<ZoneOffset> offsets = zone.getRules().getValidOffsets(time);
@@ -188,7 +198,7 @@ record TimeText(
     return new Moment(local, rest.isEmpty() ? null : offsetOf(rest));
   }
 
-  /** By ISO 8601 a day ends at 24:00, which is 00:00 of the next. */
+  /** Parses an ISO timestamp. ISO 8601 allows 24:00, which means 00:00 of the next day. */
   private static LocalDateTime parsed(String text) {
     Matcher end = END_OF_DAY.matcher(text);
     return end.matches()
@@ -216,7 +226,7 @@ record TimeText(
     };
   }
 
-  /** As it is read. */
+  /** Formats a date or a time so that this instance can parse it again. */
   String written(Object time) {
     if (time instanceof ZonedDateTime zoned && zoned.getZone() instanceof ZoneOffset) {
       return written(zoned.toOffsetDateTime());

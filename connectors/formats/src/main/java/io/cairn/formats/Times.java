@@ -11,15 +11,18 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 
 /**
- * Values of files as days and times. A time without a zone becomes one with a zone as UTC, and the
- * other way round, unless {@link Spelling#zone} says another.
+ * Converts raw values from files to dates, times and durations. Conversions between a local time
+ * and an instant use UTC, unless the job has set another zone with {@code Spelling.zone}.
  */
 final class Times {
 
-  /** Later seconds, of the year 2200 on, may as well be milliseconds of the year 1970. */
+  /**
+   * The start of the year 2200 in epoch seconds. A larger number could also be milliseconds in the
+   * 1970s.
+   */
   private static final long PLAIN_SECONDS = 7_258_118_400L;
 
-  /** The year 10000: there is nothing, so it is another unit. */
+  /** The start of the year 10000 in epoch seconds. A larger number must be in a smaller unit. */
   private static final long MOST_SECONDS = 253_402_300_800L;
 
   private static final long NANOS = 1_000_000_000L;
@@ -86,7 +89,7 @@ final class Times {
     return offset(found, spelling).toZonedDateTime();
   }
 
-  /** A number counts seconds. */
+  /** Converts a value to a duration. A number is read as seconds. */
   static Duration duration(Object found, Spelling spelling) {
     if (found instanceof Duration duration) {
       return duration;
@@ -102,9 +105,9 @@ final class Times {
   }
 
   /**
-   * A number counts seconds since 1970, or milli-, micro- or nanoseconds where the coarser unit
-   * would lead beyond the year 9999. Where both units lead to a time that may be meant, it is
-   * refused.
+   * Converts a number to an instant, and infers the unit from the number's size. The number counts
+   * seconds since 1970, or milliseconds, microseconds or nanoseconds if the larger unit would give
+   * a year after 9999. A number that is plausible in two units is refused.
    */
   private static Instant counted(BigDecimal number) {
     BigDecimal seconds = number;

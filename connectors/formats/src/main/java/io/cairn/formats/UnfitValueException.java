@@ -2,7 +2,10 @@ package io.cairn.formats;
 
 import org.jspecify.annotations.Nullable;
 
-/** A value of a file that a component cannot hold: which one, and why. */
+/**
+ * Signals that a value does not fit its component or its column. The message gives the path of the
+ * component and the reason.
+ */
 final class UnfitValueException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
@@ -12,7 +15,9 @@ final class UnfitValueException extends IllegalArgumentException {
   private final String why;
 
   /**
-   * @param why in words that follow the value's name: {@code is 'x', not a number}
+   * Creates an exception that has no path yet.
+   *
+   * @param why the words that follow the path in the message, such as {@code is 'x', not a number}
    */
   UnfitValueException(String why, @Nullable Throwable cause) {
     this("", why, cause);
@@ -24,13 +29,16 @@ final class UnfitValueException extends IllegalArgumentException {
     this.why = why;
   }
 
-  /** The same as a part of what has a name, such as {@code parts} or {@code [2]}. */
+  /**
+   * Returns a copy with the given component name or index, such as {@code [2]}, in front of its
+   * path.
+   */
   UnfitValueException in(String name) {
     String inner = place.isEmpty() || place.startsWith("[") ? place : "." + place;
     return new UnfitValueException(name + inner, why, getCause());
   }
 
-  /** Whether it is the whole record, not a part of it. */
+  /** Returns whether the path is empty, which means that the error concerns the whole record. */
   boolean isOfWhole() {
     return place.isEmpty();
   }
@@ -40,7 +48,7 @@ final class UnfitValueException extends IllegalArgumentException {
     return place + " " + why;
   }
 
-  /** A value for a message: not longer than a person wants to read. */
+  /** Returns a short description of a value for an error message. */
   static String shown(Object value) {
     if (value instanceof byte[] bytes) {
       return bytes.length + " bytes";

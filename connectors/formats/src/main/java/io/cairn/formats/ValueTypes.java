@@ -19,7 +19,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the type of a record, and of all that it holds, by reflection. Of one thread. */
+/**
+ * Builds the {@link RecordType} of a record class, and the types of all its components, by
+ * reflection. This class is not thread-safe.
+ */
 final class ValueTypes {
   private final Map<Class<?>, RecordType> known = new HashMap<>();
 
@@ -29,7 +32,11 @@ final class ValueTypes {
     this.isRequired = isRequired;
   }
 
-  /** The type of a record class. */
+  /**
+   * Returns the type of a record class.
+   *
+   * @param isRequired selects the components that must not be null when a record is read
+   */
   static RecordType of(Class<? extends Record> type, Predicate<RecordComponent> isRequired) {
     return new ValueTypes(isRequired).record(type);
   }

@@ -6,10 +6,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Says of a text that is no value of its type which setting would make it one. */
+/**
+ * Suggests the {@code Spelling} setting under which a text that could not be converted would be
+ * valid.
+ */
 final class WayOut {
 
-  /** As programs write that there is nothing. */
+  /** The markers that common programs write for a missing value. */
   private static final Set<String> NULLS =
       Set.of("\\N", "NULL", "null", "NA", "N/A", "n/a", "#N/A", "<NA>", "NaN", "NaT", "None", "-");
 
@@ -20,15 +23,16 @@ final class WayOut {
 
   private WayOut() {}
 
-  /** Whether some programs write this where there is nothing. */
+  /** Returns whether common programs write this text for a missing value. */
   static boolean isNullMark(String text) {
     return NULLS.contains(text);
   }
 
   /**
-   * The end of a sentence that begins with the value, such as {@code , not a number}.
+   * Returns the rest of an error message after the quoted value, such as {@code , not a number},
+   * with advice if there is any.
    *
-   * @param wanted what it should be
+   * @param wanted the description of a valid value
    */
   static String after(String text, ScalarType type, String wanted, Spelling spelling) {
     String not = ", not " + wanted;
@@ -66,11 +70,11 @@ final class WayOut {
           .formatted(
               LocalDate.of(in, other, one), LocalDate.of(in, one, other), dayFirst, monthFirst);
     } catch (DateTimeException e) {
-      return not; // it has a month or a day 0
+      return not; // The month or the day is 0.
     }
   }
 
-  /** One letter also reads two digits. */
+  /** Repeats a pattern letter once for each digit. A single letter also accepts two digits. */
   private static String like(String letter, String digits) {
     return letter.repeat(digits.length());
   }

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.ZipException;
 
-/** What {@code zstd} packs. Public for {@link java.util.ServiceLoader}, which makes it. */
+/**
+ * Decompresses files in the zstd format. This class is public only so that {@link
+ * java.util.ServiceLoader} can create it.
+ */
 public final class Zstandard implements Compression {
 
   @Override

@@ -1,18 +1,23 @@
 /**
- * How records lie in files: CSV, JSON Lines, Avro and Parquet, each by the library made for it. The
- * schema is a Java record; begin reading at {@link io.cairn.formats.Csv}.
+ * File and message formats: CSV, JSON, Avro and Parquet. In all of them, the schema is a Java
+ * record class. Begin reading at {@link io.cairn.formats.Csv} for files, or at {@link
+ * io.cairn.formats.Messages} for messages.
  *
- * <p>All formats share one mapping from a record to columns: {@code RecordMapping} holds it, {@code
- * ValueType} says what a component becomes of a file's values, {@code ColumnNames} which column it
- * is, and {@link io.cairn.formats.Spelling} how values are written as text. A format only hands
- * over what its files say ({@code AvroInput}, {@code ParquetInput}, {@code JsonInput}, {@code
- * CsvCells}), and writes values by their type ({@code AvroOutput} and so on).
+ * <p>This package holds the classes that jobs use, and the code for messages and the schema
+ * registry. The packages below it are internal, and none of them depends on this one:
  *
- * <p>What is ours besides is what a distributed reader adds: where a record begins when several
- * tasks share a file ({@code RecordStart}), and tables as people save them, whatever their
- * encoding, separators, and titles ({@code TextForm}, {@code CsvLayout}).
+ * <ul>
+ *   <li>{@code mapping} converts between records and the raw values of files, for all formats.
+ *   <li>{@code csv} is Cairn's own CSV parser and writer.
+ *   <li>{@code json}, {@code avro} and {@code parquet} connect the mapping to Jackson and to the
+ *       Avro and Parquet libraries.
+ *   <li>{@code text} is shared by CSV and JSON Lines, and {@code binary} by Avro and Parquet.
+ *   <li>{@code legacy} writes the Avro and Parquet schemas of release 0.2.0.
+ *   <li>{@code guess} proposes a record class for a file, for {@code cairn file show}.
+ * </ul>
  *
- * <p>The agent brings the package and its libraries, as it does the job API; a job's jar need not.
+ * <p>The agent provides these packages and their libraries, as it does the job API. A job's jar
+ * does not need to contain them.
  */
 @NullMarked
 package io.cairn.formats;
