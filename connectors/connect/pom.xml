@@ -15,7 +15,7 @@
   <description>Reads and writes by connectors of Kafka Connect, without Kafka.</description>
 
   <properties>
-    <!-- Connectors use classes of the client that are no API; 4.4 has moved some that Debezium needs. -->
+    <!-- Connectors use internal classes of the Kafka client; 4.4 has moved some that Debezium needs. -->
     <kafka.version>4.3.2</kafka.version>
     <!-- Older versions lose rows of a COPY when they go on from a checkpoint. -->
     <debezium.version>3.7.1.Final</debezium.version>
@@ -25,7 +25,7 @@
 
   <dependencies>
     <dependency>
-      <!-- Provided, as the agent brings it. -->
+      <!-- The agent provides it, so it stays out of a job's jar. -->
       <groupId>io.cairn</groupId>
       <artifactId>cairn-job-api</artifactId>
       <scope>provided</scope>
@@ -40,7 +40,7 @@
       <artifactId>connect-api</artifactId>
     </dependency>
     <dependency>
-      <!-- Connectors take its classes for granted; its servers are not needed. -->
+      <!-- Connectors expect its classes to be present. Its server dependencies are not needed. -->
       <groupId>org.apache.kafka</groupId>
       <artifactId>connect-runtime</artifactId>
       <version>${kafka.version}</version>
@@ -122,7 +122,7 @@
           <groupId>io.debezium</groupId>
           <artifactId>debezium-util</artifactId>
         </exclusion>
-        <!-- Hibernate, whose version is said below, and the drivers of other databases. -->
+        <!-- Hibernate, whose version is set below, and the drivers of other databases. -->
         <exclusion>
           <groupId>org.hibernate</groupId>
           <artifactId>*</artifactId>

@@ -72,13 +72,13 @@
       <artifactId>dec</artifactId>
     </dependency>
     <dependency>
-      <!-- For files of Avro that it has packed. -->
+      <!-- For Avro files that are compressed with xz. -->
       <groupId>org.tukaani</groupId>
       <artifactId>xz</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <!-- Parquet asks for classes of Hadoop, whatever the files lie on. -->
+      <!-- Parquet needs Hadoop's classes, wherever the files are stored. -->
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-client-api</artifactId>
     </dependency>

@@ -16,9 +16,15 @@
 
   <dependencies>
     <dependency>
-      <!-- Provided, as the agent brings it. -->
+      <!-- The agent provides it, so it stays out of a job's jar. -->
       <groupId>io.cairn</groupId>
       <artifactId>cairn-job-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <!-- Provided too, so that neither the formats nor their libraries get into a job's jar. -->
+      <groupId>io.cairn</groupId>
+      <artifactId>cairn-formats</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>

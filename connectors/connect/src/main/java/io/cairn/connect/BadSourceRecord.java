@@ -8,13 +8,13 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dead letter for a record that a connector has read and the job cannot use; see {@link
- * Connector#deadLetters}. It holds the record as it was before the transforms.
+ * A record that a connector has read and the job cannot use, as it is sent to the side output of
+ * {@link Connector#deadLetters}. It holds the record as it was before the transforms.
  *
  * @param position the record's topic and offset
- * @param key as JSON
- * @param value as JSON
- * @param error what is wrong; it may quote the record
+ * @param key the record's key as JSON, if it has one
+ * @param value the record's value as JSON, if it has one
+ * @param error what is wrong with the record; this text may quote the record
  */
 public record BadSourceRecord(
     String position, Optional<String> key, Optional<String> value, String error) {
@@ -33,7 +33,8 @@ public record BadSourceRecord(
     }
     try {
       return Optional.of(new String(JsonText.of(schema, value), UTF_8));
-    } catch (RuntimeException e) { // this may be the very reason why the record is bad
+      // The record may be bad precisely because it cannot be written as JSON.
+    } catch (RuntimeException e) {
       return Optional.of(value.toString());
     }
   }

@@ -16,11 +16,12 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes {@link Change}s of a connector's records: of Debezium's change events, flattened or not,
- * and of the values and tombstones of any other connector.
+ * Converts a connector's records to {@link Change}s. It understands Debezium's change events,
+ * whether or not a transform has flattened them, and the values and tombstones of any other
+ * connector.
  *
- * <p>A delete is made of the record's key alone. Unless the table logs whole rows, Debezium fills
- * the other columns of a deleted row with values such as 0 that the row never had.
+ * <p>A delete is built from the record's key alone. Unless the table logs whole rows, Debezium
+ * fills the other columns of a deleted row with values such as 0 that the row never had.
  */
 final class ChangeConversion<T extends Record> implements Conversion<Change<T>> {
   private final Connector connector;
@@ -46,7 +47,9 @@ final class ChangeConversion<T extends Record> implements Conversion<Change<T>> 
     return repeatsDelete || DebeziumRecords.isMetadata(read) || DebeziumRecords.isLogMessage(read);
   }
 
-  /** The failure at a TRUNCATE, which names no keys and so cannot be passed on row by row. */
+  /**
+   * Returns the failure for a TRUNCATE, which names no keys and so cannot be passed on row by row.
+   */
   static IOException truncated(SourceRecord read) {
     return new IOException(
         ("the table of '%s' was emptied by TRUNCATE, which cannot be passed on as deletes; empty"
@@ -128,7 +131,7 @@ final class ChangeConversion<T extends Record> implements Conversion<Change<T>> 
       return kind == Change.Kind.DELETE
           ? Change.delete(rows.type(), known)
           : Change.upsert(rows.type(), known);
-    } catch (RuntimeException e) { // whatever the job's constructor throws
+    } catch (RuntimeException e) { // The constructor of the job's record may throw anything.
       throw new BadRecordException(
           "the constructor of " + rows.type().getSimpleName() + " refuses it", e);
     }

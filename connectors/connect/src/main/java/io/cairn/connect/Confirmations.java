@@ -20,63 +20,66 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a connector's task which of its records are safe: those whose checkpoint is complete. It
- * may tell the outside then, as for a queue that deletes what was read; that has a thread of its
- * own.
+ * Confirms records to a connector's task once the checkpoint that contains them is complete. The
+ * task may then acknowledge them in its external system, such as a queue that deletes what has been
+ * read. Those calls may block, so they run on a separate thread.
  */
 final class Confirmations {
   private static final Logger log = LoggerFactory.getLogger(Confirmations.class);
 
   /**
-   * Records of so many bytes may wait for their checkpoint; then the task is not read until one is
-   * complete. That is some 500,000 small records.
+   * The most memory that unconfirmed records may take, which is enough for about 500,000 small
+   * records. Beyond it, the source stops reading from the task until a checkpoint completes.
    */
-  private static final long MOST_BYTES = 128 << 20;
+  private static final long MAX_BYTES = 128 << 20;
 
-  /** What a record takes in memory besides the text and bytes of its value. */
+  /** The estimated memory of a record, not counting the text and bytes of its value. */
   private static final int RECORD_BYTES = 256;
 
   private static final int FIELD_BYTES = 24;
 
-  private final String called;
+  private final String displayName;
   private final SafeOffsets safe;
   private final Failures failures;
 
-  /** Set by the polling thread before the task gives its first record. */
+  /** The connector's task. The polling thread sets it before the task returns its first record. */
   private volatile @Nullable SourceTask task;
 
-  /** Whether the task wants to hear of each record. */
-  private volatile boolean each;
+  /** Whether the task overrides {@code commitRecord}, and so needs a call for each record. */
+  private volatile boolean commitsEachRecord;
 
-  /** Debezium looks only at a record's offset, so the value need not be kept for it. */
+  /** Whether records are kept with their values. Debezium looks only at their offsets. */
   private volatile boolean needsValues;
 
-  /** Of the task's thread. */
+  /**
+   * The unconfirmed records. Only the thread of Cairn's task uses this queue and the counters
+   * below.
+   */
   private final Queue<SourceRecord> waiting = new ArrayDeque<>();
 
   private long passedBytes;
   private long confirmedBytes;
   private long passed;
   private long confirmed;
-  private boolean told;
+  private boolean warned;
 
   private final ExecutorService calls =
       Executors.newSingleThreadExecutor(work -> Polling.thread(work, "confirm"));
 
-  Confirmations(String called, SafeOffsets safe, Failures failures) {
-    this.called = called;
+  Confirmations(String displayName, SafeOffsets safe, Failures failures) {
+    this.displayName = displayName;
     this.safe = safe;
     this.failures = failures;
   }
 
-  /** The task that is to be told has started. */
+  /** Sets the connector's task once it has started. */
   void started(SourceTask started) {
     task = started;
-    each = hearsOfEach(started.getClass());
+    commitsEachRecord = overridesCommitRecord(started.getClass());
     needsValues = !DebeziumSettings.isDebezium(started.getClass().getName());
   }
 
-  private static boolean hearsOfEach(Class<?> type) {
+  private static boolean overridesCommitRecord(Class<?> type) {
     try {
       return type.getMethod("commitRecord", SourceRecord.class, RecordMetadata.class)
               .getDeclaringClass()
@@ -86,10 +89,13 @@ final class Confirmations {
     }
   }
 
-  /** A record is emitted, or left out. The task gets this very object back, as in Connect. */
+  /**
+   * Notes that a record has been emitted or skipped. As in Kafka Connect, the task later gets the
+   * same object back, except that Debezium gets a copy without the value.
+   */
   void passed(SourceRecord record) {
     passed++;
-    if (each) {
+    if (commitsEachRecord) {
       SourceRecord kept = needsValues ? record : withoutValue(record);
       waiting.add(kept);
       passedBytes += RECORD_BYTES + bytesOf(kept.value());
@@ -132,20 +138,20 @@ final class Confirmations {
   }
 
   boolean areTooMany() {
-    if (passedBytes - confirmedBytes < MOST_BYTES) {
+    if (passedBytes - confirmedBytes < MAX_BYTES) {
       return false;
     }
-    if (!told) {
+    if (!warned) {
       log.warn(
           "{} waits for a checkpoint: {} records are not confirmed; a shorter interval helps",
-          called,
+          displayName,
           waiting.size());
     }
-    told = true;
+    warned = true;
     return true;
   }
 
-  /** What is to be done once the checkpoint that is taken now is complete. */
+  /** Returns the action to run when the checkpoint that is being taken now has completed. */
   Runnable atCheckpoint(Offsets offsets) {
     long upTo = passed;
     long upToBytes = passedBytes;
@@ -153,47 +159,48 @@ final class Confirmations {
       long count = upTo - confirmed;
       confirmed = upTo;
       confirmedBytes = upToBytes;
-      told = false;
+      warned = false;
       safe.confirm(upTo, offsets);
       SourceTask started = task;
       if (count == 0 || started == null) {
         return;
       }
-      SourceRecord[] records = new SourceRecord[each ? (int) count : 0];
+      SourceRecord[] records = new SourceRecord[commitsEachRecord ? (int) count : 0];
       for (int i = 0; i < records.length; i++) {
         records[i] = waiting.remove();
       }
       try {
         calls.execute(() -> confirm(started, records));
       } catch (RejectedExecutionException e) {
-        log.debug("{} has stopped, and does not hear of {} records", called, count);
+        log.debug("{} has stopped, so {} records are not confirmed to it", displayName, count);
       }
     };
   }
 
-  @SuppressWarnings("NullAway") // there is no metadata without Kafka, as the contract allows
+  // The contract of commitRecord allows null metadata, and there is none without Kafka.
+  @SuppressWarnings("NullAway")
   private void confirm(SourceTask started, SourceRecord[] records) {
     RuntimeException failure = null;
     try {
       for (SourceRecord record : records) {
         try {
           started.commitRecord(record, null);
-        } catch (RuntimeException e) { // the other records are confirmed all the same
+        } catch (RuntimeException e) { // The other records are still confirmed.
           failure = e;
         }
       }
       started.commit();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (RuntimeException e) { // the next checkpoint says it again
+    } catch (RuntimeException e) { // The next checkpoint commits again.
       failure = e;
     }
     if (failure != null) {
-      log.warn("{} cannot note how far it is: {}", called, failures.describe(failure));
+      log.warn("{} cannot commit its progress: {}", displayName, failures.describe(failure));
     }
   }
 
-  /** Lets the task hear of the checkpoints that are complete, for so long at most, and ends. */
+  /** Waits for pending confirmations for at most the given time, and then stops the thread. */
   void finish(Duration most) {
     calls.shutdown();
     try {

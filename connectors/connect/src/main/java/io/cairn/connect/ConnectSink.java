@@ -10,7 +10,10 @@ import io.cairn.api.outbox.Outbox;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Makes the instances of a sink that writes through a connector, and tells the job its key. */
+/**
+ * Supplies the instances of a sink that writes through a connector, and gives the job the key by
+ * which records are routed to those instances.
+ */
 record ConnectSink<T extends Record>(Connector connector, String topic, StructForm<T> form)
     implements Supplier<Sink<T>>, KeyedOutput<T> {
 
@@ -27,12 +30,14 @@ record ConnectSink<T extends Record>(Connector connector, String topic, StructFo
         : Optional.of(new KeyBy<T, String>(this::keyText, Serializers.string()));
   }
 
-  /** The key as the connector gets it, so that values which are equal there are equal here. */
+  /**
+   * Returns the key as JSON. Keys that are equal for the connector then go to the same instance.
+   */
   private String keyText(T record) {
     try {
       var key = form.keyOf(record);
       return key == null ? "" : new String(JsonText.of(form.key(), key), UTF_8);
-    } catch (RuntimeException e) { // the sink refuses this record, wherever it goes
+    } catch (RuntimeException e) { // The sink will refuse this record, so any instance will do.
       return "";
     }
   }

@@ -10,13 +10,16 @@ import org.apache.kafka.connect.sink.SinkConnectorContext;
 import org.apache.kafka.connect.sink.SinkTaskContext;
 import org.jspecify.annotations.Nullable;
 
-/** What a sink connector and its task are told, and what they ask for. Any thread. */
+/**
+ * The context that a sink connector and its task are given. It records their requests, such as to
+ * pause or to rewind, for the {@link Writer}. This class is thread-safe.
+ */
 final class ConnectSinkContext implements SinkTaskContext, SinkConnectorContext {
-  private final Figures figures = new Figures();
+  private final ConnectorMetrics metrics = new ConnectorMetrics();
   private final Set<TopicPartition> assignment = ConcurrentHashMap.newKeySet();
   private final Set<TopicPartition> paused = ConcurrentHashMap.newKeySet();
 
-  /** The offsets from which the task wants records, until the writer has taken note of them. */
+  /** The offsets from which the task has asked to receive records, until the writer takes them. */
   private final Map<TopicPartition, Long> requested = new ConcurrentHashMap<>();
 
   private volatile Map<String, String> configs = Map.of();
@@ -27,7 +30,7 @@ final class ConnectSinkContext implements SinkTaskContext, SinkConnectorContext 
     configs = ofTask;
   }
 
-  /** Returns whether the partition is new to the task. */
+  /** Assigns a partition to the task, and returns whether it was not assigned before. */
   boolean assign(TopicPartition partition) {
     return assignment.add(partition);
   }
@@ -36,17 +39,22 @@ final class ConnectSinkContext implements SinkTaskContext, SinkConnectorContext 
     return paused.contains(partition);
   }
 
-  /** The offset that the task has asked for since the last call, if it has. */
+  /**
+   * Returns the offset that the task has requested since the last call, or null if there is none.
+   */
   @Nullable Long takeRequestedOffset(TopicPartition partition) {
     return requested.remove(partition);
   }
 
-  /** The error that the connector has raised, if it has. */
+  /** Returns the error that the connector has raised, or null if there is none. */
   @Nullable Exception failure() {
     return failure;
   }
 
-  /** How long the task wants to be left alone this time. */
+  /**
+   * Returns the pause that the task has requested before the next retry, or {@code usual} if it has
+   * requested none. A request applies only once.
+   */
   long takePauseMillis(long usual) {
     long asked = pauseMillis;
     pauseMillis = -1;
@@ -70,7 +78,7 @@ final class ConnectSinkContext implements SinkTaskContext, SinkConnectorContext 
 
   @Override
   public void offset(TopicPartition partition, long offset) {
-    if (offset >= 0) { // -1 stands for none
+    if (offset >= 0) { // Connectors pass -1 when they have no offset.
       requested.put(partition, offset);
     }
   }
@@ -95,16 +103,16 @@ final class ConnectSinkContext implements SinkTaskContext, SinkConnectorContext 
     List.of(partitions).forEach(paused::remove);
   }
 
-  /** Each checkpoint does. */
+  /** Does nothing, because every checkpoint commits anyway. */
   @Override
   public void requestCommit() {}
 
   @Override
   public PluginMetrics pluginMetrics() {
-    return figures;
+    return metrics;
   }
 
-  /** There is one task for each instance, whatever it would like. */
+  /** Does nothing, because each instance of the sink always runs exactly one task. */
   @Override
   public void requestTaskReconfiguration() {}
 

@@ -6,7 +6,7 @@ import io.cairn.api.Output;
 import io.cairn.api.Poll;
 import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
-import io.cairn.connect.RunningConnector.Division;
+import io.cairn.connect.RunningConnector.TaskConfigs;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,20 +21,24 @@ import org.apache.kafka.connect.source.SourceTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a connector that reads. It divides its input among its tasks, and may do that anew at any
- * time, so all of them are here, in the first instance: two that ask it may get answers that do not
- * fit. Of the task's thread.
+ * Runs a source connector and all of its tasks in the first instance of a Cairn source. The other
+ * instances end at once. A connector may redistribute its input among its tasks at any time, so two
+ * instances that asked it separately could get task configurations that do not fit together. Only
+ * the thread of Cairn's task may use this class.
  */
 final class ConnectSource<T> implements Source<T> {
-  private static final Duration NOTHING_NOW = Duration.ofMillis(5);
+  private static final Duration IDLE_PAUSE = Duration.ofMillis(5);
 
-  /** So long a task may take to stop: then a new one may begin. */
-  private static final Duration STOPPING = Duration.ofSeconds(10);
+  /** How long a connector's task may take to stop. After that, its replacement starts anyway. */
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Older proof that the input is read to its end does not keep the source idle. */
+  /** The source counts as idle only if its input was read to the end within this time. */
   private static final long OLDEST_PROOF_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** From this format level on, offsets may have entries of Cairn's own, and proof has an age. */
+  /**
+   * The first format level at which offsets may hold Cairn's own entries, and at which a source may
+   * report how old its evidence of idleness is.
+   */
   private static final int LEVEL_OF_PROOF = 7;
 
   private final Connector connector;
@@ -42,15 +46,18 @@ final class ConnectSource<T> implements Source<T> {
   private final List<Polling> tasks = new ArrayList<>();
   private final List<Polling> leaving = new ArrayList<>();
   private @Nullable Running<T> running;
-  private boolean elsewhere;
+  private boolean isUnusedInstance;
 
-  /** What the tasks work by, and what they are to work by once the old ones have stopped. */
-  private @Nullable Division current;
+  /**
+   * The configurations of the running tasks. {@code coming} holds those that will be used once the
+   * old tasks have stopped.
+   */
+  private @Nullable TaskConfigs current;
 
-  private @Nullable Division coming;
+  private @Nullable TaskConfigs coming;
   private long leavingSince;
 
-  /** Which task was read last; they take turns. */
+  /** The index of the task that was read last. The tasks are read in turn. */
   private int turn;
 
   private record Running<T>(
@@ -72,8 +79,8 @@ final class ConnectSource<T> implements Source<T> {
     OperatorState<SourceOffset> kept =
         context.operatorState(
             "connect-offsets", SourceOffset.SERIALIZER, OperatorState.Redistribution.UNION);
-    elsewhere = context.instance() > 0;
-    if (elsewhere) {
+    isUnusedInstance = context.instance() > 0;
+    if (isUnusedInstance) {
       kept.set(List.of());
       return;
     }
@@ -93,19 +100,23 @@ final class ConnectSource<T> implements Source<T> {
     now.connector().begin();
   }
 
-  /** Follows the connector's division of its input. Old tasks stop first: they may hold things. */
-  private boolean isDividing(Running<T> now) throws Exception {
-    Division wanted = now.connector().takeDivision();
+  /**
+   * Replaces the tasks if the connector has new configurations for them, and returns whether the
+   * source has to wait before it can read. The old tasks stop first, because they may hold
+   * resources that the new ones need.
+   */
+  private boolean isReplacingTasks(Running<T> now) throws Exception {
+    TaskConfigs wanted = now.connector().takeTaskConfigs();
     if (wanted != null && (coming != null || !wanted.equals(current))) {
       coming = wanted;
-      leave();
+      stopTasks();
       leavingSince = System.nanoTime();
     }
-    Division next = coming;
+    TaskConfigs next = coming;
     if (next == null) {
       return current == null;
     }
-    boolean late = System.nanoTime() - leavingSince > STOPPING.toNanos();
+    boolean late = System.nanoTime() - leavingSince > STOP_TIMEOUT.toNanos();
     if (!late && !leaving.stream().allMatch(Polling::isOver)) {
       return true;
     }
@@ -121,7 +132,7 @@ final class ConnectSource<T> implements Source<T> {
   private void begin(Running<T> now, String taskClass, Map<String, String> settings)
       throws IOException {
     SafeOffsets safe = new SafeOffsets(now.offsets().copy());
-    Callable<SourceTask> task = () -> Settings.made(taskClass, SourceTask.class, "the task");
+    Callable<SourceTask> task = () -> Settings.instantiate(taskClass, SourceTask.class, "the task");
     if (now.connector().readsPostgres()) {
       PostgresTask.Setup setup =
           new PostgresTask.Setup(
@@ -149,15 +160,15 @@ final class ConnectSource<T> implements Source<T> {
     polling.begin();
   }
 
-  private void leave() {
-    tasks.forEach(Polling::leave);
+  private void stopTasks() {
+    tasks.forEach(Polling::requestStop);
     leaving.addAll(tasks);
     tasks.clear();
   }
 
   private void end(Duration most) throws InterruptedException {
     for (Polling task : leaving) {
-      task.end(most);
+      task.awaitStop(most);
     }
     leaving.clear();
   }
@@ -172,13 +183,13 @@ final class ConnectSource<T> implements Source<T> {
 
   @Override
   public Poll poll(Output<T> out) throws Exception {
-    if (elsewhere) {
+    if (isUnusedInstance) {
       return Poll.end();
     }
     Running<T> now = running();
-    if (isDividing(now)) {
+    if (isReplacingTasks(now)) {
       now.split().pause(true);
-      return Poll.idle(NOTHING_NOW);
+      return Poll.idle(IDLE_PAUSE);
     }
     for (int i = tasks.size(); i > 0; i--) {
       turn = (turn + 1) % tasks.size();
@@ -186,7 +197,8 @@ final class ConnectSource<T> implements Source<T> {
       List<Polling.Item> batch = task.next();
       if (batch != null) {
         now.split().begin();
-        for (Polling.Item item : batch) { // all at once: no checkpoint may come between
+        // A batch is emitted as a whole, so that no checkpoint falls inside it.
+        for (Polling.Item item : batch) {
           now.emitter().emit(item, out);
           now.offsets().passed(item.read());
           task.confirmations().passed(item.read());
@@ -195,10 +207,10 @@ final class ConnectSource<T> implements Source<T> {
       }
     }
     reportIdleness(now);
-    return Poll.idle(NOTHING_NOW);
+    return Poll.idle(IDLE_PAUSE);
   }
 
-  /** The source is idle only while each of its tasks has lately read its input to the end. */
+  /** Reports the source as idle only if every task has recently read its input to the end. */
   private void reportIdleness(Running<T> now) {
     long age = now.connector().trouble().isPresent() ? Long.MAX_VALUE : 0;
     for (Polling task : tasks) {
@@ -226,7 +238,7 @@ final class ConnectSource<T> implements Source<T> {
 
   @Override
   public byte[] snapshot() {
-    if (!elsewhere) {
+    if (!isUnusedInstance) {
       running().offsets().keep(running().kept());
     }
     return new byte[0];
@@ -234,7 +246,7 @@ final class ConnectSource<T> implements Source<T> {
 
   @Override
   public Optional<Runnable> afterCheckpoint() {
-    if (elsewhere) {
+    if (isUnusedInstance) {
       return Optional.empty();
     }
     Offsets offsets = running().offsets().copy();
@@ -248,11 +260,11 @@ final class ConnectSource<T> implements Source<T> {
     Running<T> now = running;
     if (now != null) {
       running = null;
-      leave();
+      stopTasks();
       try {
-        end(STOPPING);
+        end(STOP_TIMEOUT);
       } finally {
-        now.connector().stop(STOPPING);
+        now.connector().stop(STOP_TIMEOUT);
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.cairn.connect;
 
+import io.cairn.api.BadRecordException;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
@@ -20,55 +21,63 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives records to the task of a connector that writes, each with an offset that it keeps whatever
- * fails. The connector keeps no marks, so after a failure it may be given records again that it
- * has: with the same offsets, in the same order.
+ * Delivers the records of an outbox to the task of a sink connector. Each record has an offset that
+ * stays the same across failures. A connector cannot store the outbox's marks, so after a failure
+ * it may receive records that it already has. They then come with the same offsets and in the same
+ * order.
  *
- * <p>A connector does not say which record it refuses, and may only fail when it is asked to flush.
- * After such a failure the store searches: it has each batch flushed at once, and gives the records
- * of a batch that fails one by one.
+ * <p>A connector does not report which record it refuses, and may not fail until it is flushed.
+ * After such a failure, this store searches for the record. It flushes after every batch, and
+ * writes the records of a failing batch one by one.
  *
- * <p>The task's thread gives records their places; the one that delivers does the rest.
+ * <p>The thread of Cairn's task assigns the offsets. The outbox's delivery thread does everything
+ * else.
  */
 final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Place, T>> {
-  /** Kafka gives a connector 500 at a time, if nothing is said. */
-  private static final int MOST_RECORDS = 500;
+  /** The greatest number of records in one call, which is also Kafka Connect's default. */
+  private static final int MAX_RECORDS = 500;
 
-  /** Then it counts as an outage, and the records are given anew. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  /**
+   * How long a connector may postpone a call. After that it counts as an outage, and the records
+   * are delivered again.
+   */
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final Connector connector;
   private final String topic;
   private final StructForm<T> form;
-  private final Duration patience;
+  private final Duration timeout;
   private final Numbering numbering = new Numbering();
   private volatile @Nullable SinkSession session;
 
-  /** Whether a record has been refused since all that waited was last written. */
+  /**
+   * Whether the store is searching for a refused record. The search ends with the next successful
+   * flush.
+   */
   private boolean searching;
 
-  /** Behind the last record that the search has had written, by partition. */
+  /** For each partition, the offset after the last record that the search has written. */
   private final Map<Integer, Long> searched = new HashMap<>();
 
-  /** A record with its index among those that the outbox has given. */
+  /** A record with its index in the batch that the outbox has passed in. */
   private record Indexed(int index, SinkRecord record) {}
 
   ConnectStore(Connector connector, String topic, StructForm<T> form) {
-    this(connector, topic, form, PATIENCE);
+    this(connector, topic, form, TIMEOUT);
   }
 
-  ConnectStore(Connector connector, String topic, StructForm<T> form, Duration patience) {
+  ConnectStore(Connector connector, String topic, StructForm<T> form, Duration timeout) {
     this.connector = connector;
     this.topic = topic;
     this.form = form;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   Serializer<Map.Entry<Place, T>> serializer() {
     return Serializers.pairOf(Serializers.records(Place.class), Serializers.records(form.type()));
   }
 
-  /** A record with its place. Of the task's thread. */
+  /** Assigns the next offset to a record. Only the thread of Cairn's task may call this method. */
   Map.Entry<Place, T> numbered(T record) {
     return Map.entry(numbering.next(System.currentTimeMillis()), record);
   }
@@ -99,7 +108,7 @@ final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Plac
     settings.put("topics", topic);
     session =
         new SinkSession(
-            connector, settings, context.instance(), context.parallelism(), first, patience);
+            connector, settings, context.instance(), context.parallelism(), first, timeout);
   }
 
   private SinkSession session() {
@@ -112,12 +121,12 @@ final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Plac
 
   @Override
   public OptionalLong takeOver(String outbox) throws Exception {
-    session().restart(); // what it still holds comes again
+    session().restart(); // The outbox delivers again whatever the connector had not flushed.
     return OptionalLong.empty();
   }
 
   @Override
-  public void write(String outbox, long part, Iterable<Map.Entry<Place, T>> records)
+  public void write(String outbox, long batch, Iterable<Map.Entry<Place, T>> records)
       throws Exception {
     List<Indexed> some = new ArrayList<>();
     int index = -1;
@@ -129,11 +138,14 @@ final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Plac
       }
       try {
         some.add(new Indexed(index, record(place, one.getValue())));
-      } catch (RuntimeException e) { // such as a decimal with too many digits
+      } catch (BadRecordException e) {
+        put(some);
+        throw refusal(index, String.valueOf(e.getMessage()), e.toString());
+      } catch (RuntimeException e) { // For example, a decimal has too many digits.
         put(some);
         throw refusal(index, "it does not fit its schema in Connect", e.toString());
       }
-      if (some.size() == MOST_RECORDS) {
+      if (some.size() == MAX_RECORDS) {
         put(some);
         some = new ArrayList<>();
       }
@@ -184,7 +196,10 @@ final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Plac
         one -> searched.put(one.record().kafkaPartition(), one.record().kafkaOffset() + 1));
   }
 
-  /** The outbox answers this by giving all records since the last flush again. */
+  /**
+   * Starts the search, and returns the exception that makes the outbox deliver all records since
+   * the last flush again.
+   */
   private IOException beginSearch(SinkSession.RefusedException why) {
     searching = true;
     return new IOException(

@@ -19,15 +19,16 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connector of Kafka Connect, by its class and its settings. Its artifact is a dependency of the
- * job; no Kafka is needed. Immutable: each method returns one with one thing changed.
+ * Runs a Kafka Connect connector as a source or a sink of a job, for example Debezium for change
+ * data capture (CDC). The job has the connector's artifact as a dependency, and needs no Kafka
+ * cluster. This class is immutable: each method that changes a setting returns a copy.
  *
  * <pre>{@code
  * Connector shop =
  *     Connector.of("io.debezium.connector.postgresql.PostgresConnector")
  *         .set("database.hostname", "db1")
  *         .secret("database.password", arguments.secret("password"));
- * job.source("orders", 1, shop.source(Order.class), Serializers.records(Order.class))
+ * job.source("orders", shop.source(Order.class))
  * }</pre>
  */
 public final class Connector {
@@ -36,7 +37,10 @@ public final class Connector {
   private final Map<String, Secret> secrets;
   private final Handling handling;
 
-  /** What the job has chosen to do with records that cannot be passed on. */
+  /**
+   * What the job has chosen to do with records that cannot be passed on. The policy and the side
+   * output are null if the job has not chosen them.
+   */
   private record Handling(
       @Nullable BadRecordPolicy policy,
       @Nullable SideOutput<BadSourceRecord> deadLetters,
@@ -51,19 +55,22 @@ public final class Connector {
   }
 
   /**
-   * A connector by what is its {@code connector.class}.
+   * Returns a connector without any settings.
    *
-   * @param type the class's full name
+   * @param type the full name of the connector's class, which Kafka Connect calls {@code
+   *     connector.class}
    */
   public static Connector of(String type) {
     return new Connector(type, Map.of(), Map.of(), new Handling(null, null, false));
   }
 
   /**
-   * A setting, as the connector's manual has it. Transforms are settings as well, and need the
-   * artifact that has them, such as {@code connect-transforms}.
+   * Returns a copy with one more setting, named as in the connector's manual. Transforms are
+   * configured as settings too, and the job needs the artifact that contains them, such as {@code
+   * connect-transforms}.
    *
-   * @throws IllegalArgumentException if it is one of Kafka Connect's own that means nothing here
+   * @throws IllegalArgumentException if the setting belongs to Kafka Connect's runtime and would
+   *     have no effect in Cairn
    */
   public Connector set(String name, String value) {
     Settings.check(name);
@@ -72,7 +79,7 @@ public final class Connector {
     return new Connector(type, more, secrets, handling);
   }
 
-  /** Several settings at once. */
+  /** Returns a copy with several more settings. */
   public Connector set(Map<String, String> several) {
     Connector with = this;
     for (Map.Entry<String, String> one : several.entrySet()) {
@@ -81,7 +88,10 @@ public final class Connector {
     return with;
   }
 
-  /** A setting that nobody is to see; it is read where the connector runs. */
+  /**
+   * Returns a copy with a secret setting. Its value is read on the agent that runs the connector,
+   * and is hidden in error messages.
+   */
   public Connector secret(String name, Secret value) {
     Settings.check(name);
     Map<String, Secret> more = new TreeMap<>(secrets);
@@ -90,24 +100,28 @@ public final class Connector {
   }
 
   /**
-   * What happens to a bad record: one that a source cannot transform, convert or emit, or that a
-   * sink's connector refuses because of what is in it. By default the task fails.
+   * Returns a copy with the given policy for bad records. In a source, a record is bad if it cannot
+   * be transformed, converted or emitted. In a sink, a record is bad if the connector refuses its
+   * content. By default, bad records go to the job's dead-letter sink, and fail the task if the job
+   * has none.
    */
   public Connector onBadRecord(BadRecordPolicy policy) {
     return with(new Handling(policy, handling.deadLetters(), handling.ignoresDeletes()));
   }
 
   /**
-   * Where a source sends its bad records under {@link BadRecordPolicy#deadLetter}. The job reads
-   * them with {@link io.cairn.api.Stream#side}. This does not change the policy.
+   * Returns a copy whose source sends its dead letters to the given side output instead of the
+   * job's dead-letter sink. The job reads them with {@link io.cairn.api.Stream#side}. This call
+   * does not change the policy, so also pass {@link BadRecordPolicy#deadLetter} to {@link
+   * #onBadRecord}.
    */
   public Connector deadLetters(SideOutput<BadSourceRecord> output) {
     return with(new Handling(handling.policy(), output, handling.ignoresDeletes()));
   }
 
   /**
-   * Lets {@link #source(Class)} leave out deletes and TRUNCATEs, for a job that wants only new and
-   * updated rows. The metric {@code ignored_deletes} counts the deletes.
+   * Returns a copy whose {@link #source(Class)} skips deletes and TRUNCATEs, for a job that wants
+   * only new and updated rows. The metric {@code ignored_deletes} counts the deletes.
    */
   public Connector ignoreDeletes() {
     return with(new Handling(handling.policy(), handling.deadLetters(), true));
@@ -118,26 +132,30 @@ public final class Connector {
   }
 
   /**
-   * Makes a job's record of one that the connector has read. Of one instance.
+   * Converts the records that a connector reads to the records of a job. Each instance of the
+   * source has its own object, so an implementation need not be thread-safe.
    *
    * @param <T> the record type
    */
   @FunctionalInterface
   public interface Reading<T> {
-    /** Returns null to leave it out. */
+    /** Returns the job's record, or null to skip this record. */
     @Nullable T read(SourceRecord record) throws Exception;
   }
 
   /**
-   * Its values as Java records: fields are known by the names of the components, however they are
-   * written, and others are left out. Debezium's heartbeats and other metadata are left out, too.
+   * Returns a source that reads the connector's values as Java records. Fields are matched to
+   * components by name, ignoring case, spaces, dashes and underscores. Other fields are skipped,
+   * and so are Debezium's heartbeats and other metadata records.
    *
-   * <p>A plain record cannot express a delete. The task fails at one that Debezium reports, unless
-   * the job has said {@link #ignoreDeletes} or its settings drop deletes; see {@link #changes}.
-   * Another connector's record without a value is left out with a warning.
+   * <p>A plain record cannot express a delete. When Debezium reports one, the task fails, unless
+   * the job has called {@link #ignoreDeletes} or the connector's settings drop deletes. Use {@link
+   * #changes} to receive deletes. With other connectors, a record without a value is skipped with a
+   * warning.
    *
-   * <p>The offsets are part of each checkpoint, and what the connector tells the outside of how far
-   * it is waits for that. All its tasks run in one instance; {@code tasks.max} says how many.
+   * <p>Each checkpoint stores the connector's offsets. The connector commits its progress to the
+   * external system only after that checkpoint has completed. All of the connector's tasks run in
+   * one instance of the source, and the setting {@code tasks.max} limits their number.
    */
   public <T extends Record> Supplier<Source<T>> source(Class<T> type) {
     Supplier<MessageForm<T>> form = Messages.json(type);
@@ -147,15 +165,16 @@ public final class Connector {
   }
 
   /**
-   * The changes of a table's rows, for a true copy of it: upserts and deletes. Debezium's change
-   * events need no transform for this. Of another connector, a record with a value is an upsert,
-   * and a tombstone is a delete of its key. Fields are read as by {@link #source(Class)}.
+   * Returns a source of upserts and deletes, from which a job can keep an exact copy of a table.
+   * Debezium's change events need no transform for this. With other connectors, a record with a
+   * value is an upsert, and a tombstone is a delete of its key. Fields are matched as in {@link
+   * #source(Class)}.
    *
    * <pre>{@code
-   * job.source("orders", 1, shop.changes(Order.class), Change.serializer(Order.class))
+   * job.source("orders", shop.changes(Order.class))
    * }</pre>
    *
-   * @throws IllegalArgumentException if the settings would leave deletes out
+   * @throws IllegalArgumentException if the settings would cause deletes to be missed
    */
   public <T extends Record> Supplier<Source<Change<T>>> changes(Class<T> type) {
     if (ignoresDeletes()) {
@@ -171,7 +190,10 @@ public final class Connector {
         () -> Change.serializer(type));
   }
 
-  /** Its records, whatever is to be made of them. The reading also sees deletes and heartbeats. */
+  /**
+   * Returns a source that converts the connector's records with the job's own code. That code also
+   * receives deletes and heartbeats.
+   */
   public <T> Supplier<Source<T>> source(Supplier<? extends Reading<T>> reading) {
     return sourceOf(() -> Conversion.by(reading.get()));
   }
@@ -182,14 +204,18 @@ public final class Connector {
   }
 
   /**
-   * Gives the connector a job's records, with a schema that is made of their type. Each is given
-   * when its checkpoint is complete, and has an offset that never changes: so a connector that
-   * writes over what has the same key, or keeps the offsets with what it writes, has each once.
-   * With others, a record may be there twice after a failure.
+   * Returns a sink that passes the job's records to the connector, with a schema that is derived
+   * from their class. Only {@code Optional} components have optional fields in that schema, so a
+   * record with a null in any other component is a bad record.
    *
-   * @param topic what the connector thinks they come from, such as the name of a table
-   * @param keys components of the record that are its key; none: it has no key. The records of one
-   *     key keep their order at any parallelism.
+   * <p>A record is delivered after its checkpoint has completed, and has an offset that never
+   * changes. The result is exactly-once if the connector upserts by key, or stores the offsets
+   * together with the data. With other connectors, a record may be written twice after a failure.
+   *
+   * @param topic the topic name that the connector sees, which many connectors use as the name of a
+   *     table
+   * @param keys the components that form the record's key, or none if records have no key. Records
+   *     with the same key keep their order at any parallelism.
    */
   public <T extends Record> Supplier<Sink<T>> sink(Class<T> type, String topic, String... keys) {
     if (policy().action() == BadRecordPolicy.Action.DEAD_LETTER) {
@@ -224,12 +250,18 @@ public final class Connector {
     return handling.ignoresDeletes();
   }
 
-  /** Words the failures of this connector when it runs with these settings. */
+  /**
+   * Returns the formatter of this connector's failures, which hides the passwords in these
+   * settings.
+   */
   Failures failures(Map<String, String> all) {
     return new Failures(all, secrets.keySet());
   }
 
-  /** Its class and, if a usual setting names it, its server. No password is shown. */
+  /**
+   * Returns the connector's class name and, if a common setting names it, its server. The result
+   * contains no password.
+   */
   String describe() {
     String host = settings.get("database.hostname");
     String port = settings.get("database.port");
@@ -243,9 +275,9 @@ public final class Connector {
   }
 
   /**
-   * All settings, with what is secret.
+   * Returns all settings, including the values of the secrets.
    *
-   * @param name what the connector is called
+   * @param name the connector's name, unless the job has set one
    */
   Map<String, String> settings(String name) throws IOException {
     Map<String, String> all = new TreeMap<>(settings);
@@ -257,7 +289,7 @@ public final class Connector {
     return all;
   }
 
-  /** Its class alone, as a name for people. */
+  /** Returns the simple name of the connector's class. */
   @Override
   public String toString() {
     return type.substring(type.lastIndexOf('.') + 1);

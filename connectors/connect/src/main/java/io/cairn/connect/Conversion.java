@@ -8,17 +8,20 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a job's records of those that a connector reads. Of the task's thread, but for {@link
- * #ignores}.
+ * Converts the records that a connector reads to the records of a job. Only the thread of Cairn's
+ * task may use an instance, except for {@link #ignores}.
  *
  * @param <T> the record type
  */
 interface Conversion<T> {
 
-  /** Called before the connector starts. It may add the settings that it relies on. */
+  /** Prepares the conversion before the connector starts. It may add settings that it relies on. */
   default void open(TaskContext context, Map<String, String> settings) {}
 
-  /** Whether a record only moves the offsets, so that transforms do not see it. Any thread. */
+  /**
+   * Returns whether a record only advances the offsets, and so must not reach the transforms. Any
+   * thread may call this method.
+   */
   default boolean ignores(SourceRecord read) {
     return false;
   }
@@ -26,23 +29,25 @@ interface Conversion<T> {
   /**
    * Converts one record.
    *
-   * @param read as the connector gave it
-   * @param transformed what the transforms made of it; null if they dropped it
-   * @return null to leave it out
+   * @param read the record as the connector returned it
+   * @param transformed the result of the transforms, or null if they dropped the record
+   * @return the job's record, or null to skip this record
    * @throws BadRecordException if this record cannot be used, but others can
-   * @throws IOException if the job would be wrong without this record
+   * @throws IOException if the job's results would be wrong without this record
    */
   @Nullable T convert(SourceRecord read, @Nullable SourceRecord transformed)
       throws IOException, InterruptedException;
 
-  /** Converts by the job's own code, which sees every record. */
+  /**
+   * Returns a conversion that calls the job's own code for every record that the transforms keep.
+   */
   static <T> Conversion<T> by(Connector.Reading<T> reading) {
     return (read, transformed) -> {
       try {
         return transformed == null ? null : reading.read(transformed);
       } catch (InterruptedException | BadRecordException e) {
         throw e;
-      } catch (Exception e) { // each reading has its own way to refuse
+      } catch (Exception e) { // The job's code may refuse a record with any exception.
         throw new BadRecordException("the job's Reading threw " + e.getClass().getSimpleName(), e);
       }
     };

@@ -7,13 +7,14 @@ import org.apache.kafka.connect.source.SourceRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes the kinds of records that Debezium's connectors give, by the names of their schemas
- * and headers. Debezium's classes are not used, as a job need not have them. Pure.
+ * Recognizes the kinds of records that Debezium's connectors return, by the names of their schemas
+ * and headers. It does not use Debezium's classes, because a job need not have them. This class has
+ * no side effects.
  */
 final class DebeziumRecords {
   private static final String HEARTBEAT = "io.debezium.connector.common.Heartbeat";
 
-  /** How the schema names of records end that tell of something other than a row. */
+  /** The endings of the schema names of records that do not describe a row. */
   private static final List<String> METADATA =
       List.of(".Heartbeat", ".TransactionMetadataValue", ".SchemaChangeValue", ".Notification");
 
@@ -28,7 +29,7 @@ final class DebeziumRecords {
     KEY_CHANGE,
     DELETE,
     TRUNCATE,
-    /** The record is no change event of Debezium. */
+    /** The record is not a Debezium change event. */
     NONE
   }
 
@@ -51,7 +52,8 @@ final class DebeziumRecords {
   }
 
   /**
-   * The value as a change event with {@code op}, {@code before} and {@code after}, if it is one.
+   * Returns the value as a change event with the fields {@code op}, {@code before} and {@code
+   * after}, or null if it is not one.
    */
   static @Nullable Struct envelope(@Nullable Object value) {
     return value instanceof Struct struct
@@ -62,7 +64,7 @@ final class DebeziumRecords {
         : null;
   }
 
-  /** Whether it is the delete with which the change of a primary key begins. */
+  /** Returns whether a record is the delete with which the change of a primary key begins. */
   static boolean beginsKeyChange(SourceRecord record) {
     return record.headers().lastWithName("__debezium.newkey") != null;
   }
@@ -71,13 +73,19 @@ final class DebeziumRecords {
     return nameOf(record.valueSchema()).equals(HEARTBEAT);
   }
 
-  /** Whether it is a heartbeat, a transaction's boundary, a schema change or a notification. */
+  /**
+   * Returns whether a record is a heartbeat, a transaction boundary, a schema change or a
+   * notification.
+   */
   static boolean isMetadata(SourceRecord record) {
     String name = nameOf(record.valueSchema());
     return name.startsWith("io.debezium.") && METADATA.stream().anyMatch(name::endsWith);
   }
 
-  /** Whether it is a message that a session wrote to the log with pg_logical_emit_message. */
+  /**
+   * Returns whether a record is a message that was written to the log with {@code
+   * pg_logical_emit_message}.
+   */
   static boolean isLogMessage(SourceRecord record) {
     return nameOf(record.valueSchema()).equals("io.debezium.connector.postgresql.MessageValue");
   }

@@ -8,8 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The settings that Debezium's source connectors need in order to leave nothing out silently, and
- * the versions that do. What the job has set itself is never replaced. Pure.
+ * Knows the settings and the versions with which Debezium's source connectors would lose changes
+ * without reporting it. A setting that the job has made itself is never replaced. This class has no
+ * state.
  */
 final class DebeziumSettings {
   static final String POSTGRES = "io.debezium.connector.postgresql.PostgresConnector";
@@ -25,13 +26,13 @@ final class DebeziumSettings {
     return connectorClass.startsWith("io.debezium.");
   }
 
-  /** Whether the settings say to leave out an operation, such as {@code d} for deletes. */
+  /** Returns whether the settings skip an operation, such as {@code d} for deletes. */
   static boolean skips(Map<String, String> settings, String operation) {
     String skipped = settings.getOrDefault(SKIPPED_OPERATIONS, "").strip();
     return List.of(skipped.split("\\s*,\\s*")).contains(operation);
   }
 
-  /** Whether the settings say to drop deletes, in the connector or in a transform. */
+  /** Returns whether the settings drop deletes, either in the connector or in a transform. */
   static boolean dropsDeletes(Map<String, String> settings) {
     return skips(settings, "d")
         || settings.entrySet().stream()
@@ -42,8 +43,8 @@ final class DebeziumSettings {
   }
 
   /**
-   * Changes the defaults under which Debezium drops a TRUNCATE, and writes NULL for a value that it
-   * cannot convert.
+   * Overrides two of Debezium's defaults: dropping every TRUNCATE, and returning NULL for a value
+   * that it cannot convert.
    */
   static void leaveNothingOut(Map<String, String> settings, boolean reportsTruncates) {
     if (reportsTruncates) {
@@ -53,9 +54,9 @@ final class DebeziumSettings {
   }
 
   /**
-   * Refuses the settings under which deletes are missed whenever the job restarts.
+   * Refuses settings under which deletes would be missed when the job restarts.
    *
-   * @throws IllegalArgumentException naming the setting
+   * @throws IllegalArgumentException if there is such a setting; the message names it
    */
   static void checkForChanges(Map<String, String> settings) {
     String mode = settings.getOrDefault("snapshot.mode", "").strip();
@@ -71,7 +72,7 @@ final class DebeziumSettings {
     }
   }
 
-  /** The warning for a version of Debezium that is known to lose rows. */
+  /** Returns a warning if this version of Debezium is known to lose rows. */
   static Optional<String> versionWarning(String version) {
     Matcher parts = VERSION.matcher(version);
     if (!parts.matches()) {

@@ -14,12 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts and emits a connector's records, under the policy for bad ones. Of the task's thread.
+ * Converts and emits a connector's records, and applies the bad-record policy to those that fail.
+ * Only the thread of Cairn's task may use this class.
  */
 final class Emitter<T> {
   private static final Logger log = LoggerFactory.getLogger(Emitter.class);
 
-  /** An offset may be long, and a failure's line has to leave room for the way out. */
+  /**
+   * Limits the length of an offset in an error message, so that the advice after it is not cut off.
+   */
   private static final int LONGEST_POSITION = 160;
 
   private final Conversion<T> conversion;
@@ -73,7 +76,8 @@ final class Emitter<T> {
     String position = positionOf(record);
     try {
       policy.bad(position, String.valueOf(why.getMessage()));
-    } catch (IllegalStateException e) { // the causes may quote the record, so only the log has them
+      // The causes may quote the record, so they go only to the log.
+    } catch (IllegalStateException e) {
       log.warn("the record at {} is bad: {}", position, failures.describe(why));
       throw e;
     }
@@ -86,16 +90,18 @@ final class Emitter<T> {
     } else {
       String text = bad.value().or(bad::key).orElse("");
       out.emit(
-          DeadLetter.OUTPUT, DeadLetter.of(DeadLetter.Kind.BROKEN, position, text, bad.error()));
+          DeadLetter.OUTPUT,
+          BadRecords.deadLetter(DeadLetter.Kind.BROKEN, "", position, text, bad.error()));
     }
   }
 
-  @SuppressWarnings("ConstantValue") // a connector need not give offsets
+  @SuppressWarnings("ConstantValue") // A connector need not provide offsets.
   private String positionOf(SourceRecord record) {
     if (record.sourceOffset() == null) {
       return "'" + record.topic() + "'";
     }
-    if (record.sourceOffset().get("lsn") instanceof Long lsn) { // the rest adds nothing for people
+    // The other entries of the offset do not help a reader.
+    if (record.sourceOffset().get("lsn") instanceof Long lsn) {
       return "'%s' {lsn=%s}".formatted(record.topic(), ReplicationSlot.lsn(lsn));
     }
     // Debezium keeps primary keys in the offset during an incremental snapshot.

@@ -19,15 +19,16 @@ import org.apache.kafka.connect.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Classifies what a connector throws, and words it for people. A connector's messages may quote its
- * settings, and every viewer of the cluster sees a failure with all its causes. So its exceptions
- * are never passed on as they are, only without passwords. Immutable.
+ * Classifies the exceptions of a connector, and turns them into messages for people. A connector's
+ * messages may quote its settings, and every viewer of the cluster can see a failure with all its
+ * causes. So the original exceptions are never passed on, only their text with the passwords
+ * removed. This class is immutable.
  */
 final class Failures {
-  private static final int MOST_CAUSES = 12;
-  private static final int MOST_CHARACTERS = 900;
+  private static final int MAX_CAUSES = 12;
+  private static final int MAX_CHARACTERS = 900;
 
-  /** A shorter password is hidden only where it stands as a word of its own. */
+  /** A password shorter than this is hidden only where it appears as a whole word. */
   private static final int SHORT_PASSWORD = 6;
 
   private static final String HIDDEN = "***";
@@ -38,24 +39,33 @@ final class Failures {
   private static final Pattern SECRET_PARAMETER =
       Pattern.compile("(?i)((?:password|pwd|secret|token)=)(\"[^\"]*\"|'[^']*'|[^&;\\s]+)");
 
-  /** As in {@code scheme://user:password@host} and Oracle's {@code thin:user/password@host}. */
+  /**
+   * Matches the password in {@code scheme://user:password@host} and in Oracle's {@code
+   * thin:user/password@host}.
+   */
   private static final Pattern SECRET_IN_ADDRESS =
       Pattern.compile("(://[^/:@\\s]*:|:(?:thin|oci):[^/@\\s]+/)\\S+(?=@)");
 
-  /** PostgreSQL's drivers add the values of the row to a message in this way. */
+  /** Matches the passages in which PostgreSQL's driver quotes the values of a row. */
   private static final Pattern ROW_DETAIL =
       Pattern.compile("(?s)(Batch entry \\d+ .*? was aborted: |\\s+(Detail|Where): .*)");
 
-  /** SQLSTATEs of a lost connection, a conflict, a lack of resources, a shutdown, a switchover. */
-  private static final List<String> PASSING_STATES = List.of("08", "40", "53", "57P0", "25006");
+  /**
+   * The SQLSTATEs of a lost connection, a conflict, a lack of resources, a shutdown and a
+   * switchover.
+   */
+  private static final List<String> TRANSIENT_STATES = List.of("08", "40", "53", "57P0", "25006");
 
-  /** SQLSTATEs of a refused login, a missing database, a missing object or right. */
-  private static final List<String> FINAL_STATES = List.of("08004", "28", "3D", "42");
+  /** The SQLSTATEs of a refused login, a missing database, and a missing object or privilege. */
+  private static final List<String> PERMANENT_STATES = List.of("08004", "28", "3D", "42");
 
-  /** SQLSTATEs of a value that does not fit its column, and of a violated constraint. */
+  /** The SQLSTATEs of a value that does not fit its column, and of a violated constraint. */
   private static final List<String> RECORD_STATES = List.of("22", "23");
 
-  /** Debezium has no placeholder for the unchanged large values of some types, such as float8[]. */
+  /**
+   * The advice for a value that Debezium cannot convert. One cause is that Debezium has no
+   * placeholder for unchanged large values of some types, such as {@code float8[]}.
+   */
   private static final String UNCONVERTIBLE =
       "; if that is an unchanged large value, give the table REPLICA IDENTITY FULL; to go on, leave"
           + " the column out (column.exclude.list) or take NULL for it ("
@@ -65,9 +75,10 @@ final class Failures {
   private final List<Pattern> passwords;
 
   /**
-   * For a connector with these settings.
+   * Creates an instance that hides the passwords among the given settings.
    *
-   * @param secretNames the settings that were given as secrets, whatever they are called
+   * @param secretNames the settings that the job has passed as secrets; they are hidden regardless
+   *     of their names
    */
   Failures(Map<String, String> settings, Set<String> secretNames) {
     passwords =
@@ -87,12 +98,14 @@ final class Failures {
         password.length() < SHORT_PASSWORD ? "(?<!\\w)" + quoted + "(?!\\w)" : quoted);
   }
 
-  /** Whether trying again may help: the connector says so, or its server is away. */
-  static boolean passes(Throwable thrown) {
-    if (isFinal(thrown)) {
+  /**
+   * Returns whether a retry may help, because the connector says so or its server is unreachable.
+   */
+  static boolean isTransient(Throwable thrown) {
+    if (isPermanent(thrown)) {
       return false;
     }
-    return state(thrown, PASSING_STATES).isPresent()
+    return state(thrown, TRANSIENT_STATES).isPresent()
         || chain(thrown).stream()
             .anyMatch(
                 cause ->
@@ -103,9 +116,9 @@ final class Failures {
                         || cause instanceof UnknownHostException);
   }
 
-  /** Whether somebody has to change a setting, a right or the job's jar. */
-  static boolean isFinal(Throwable thrown) {
-    return state(thrown, FINAL_STATES).isPresent()
+  /** Returns whether a person has to change a setting, a privilege or the job's jar. */
+  static boolean isPermanent(Throwable thrown) {
+    return state(thrown, PERMANENT_STATES).isPresent()
         || chain(thrown).stream()
             .anyMatch(
                 cause ->
@@ -114,9 +127,12 @@ final class Failures {
                         || String.valueOf(cause.getMessage()).contains("No suitable driver"));
   }
 
-  /** If it is the fault of a record, the kind of fault, in words that hold none of its values. */
+  /**
+   * Returns the kind of error if a record has caused it, and otherwise nothing. The result contains
+   * no values of the record.
+   */
   static Optional<String> ofRecord(Throwable thrown) {
-    if (passes(thrown) || isFinal(thrown)) {
+    if (isTransient(thrown) || isPermanent(thrown)) {
       return Optional.empty();
     }
     boolean ofData = chain(thrown).stream().anyMatch(DataException.class::isInstance);
@@ -137,19 +153,19 @@ final class Failures {
 
   static List<Throwable> chain(Throwable thrown) {
     List<Throwable> chain = new ArrayList<>();
-    for (Throwable at = thrown; at != null && chain.size() < MOST_CAUSES; at = at.getCause()) {
+    for (Throwable at = thrown; at != null && chain.size() < MAX_CAUSES; at = at.getCause()) {
       chain.add(at);
     }
     return chain;
   }
 
-  /** What an exception and its causes say, in one line. */
+  /** Returns the messages of an exception and its causes in one line, without passwords. */
   String describe(Throwable thrown) {
     List<String> parts = new ArrayList<>();
     for (Throwable cause : chain(thrown)) {
       String message = cause.getMessage();
       if (cause.getCause() != null && cause.getCause().toString().equals(message)) {
-        continue; // it only wraps the next one
+        continue; // This exception only wraps its cause.
       }
       String part =
           message == null || cause instanceof Error || cause instanceof UnknownHostException
@@ -161,10 +177,10 @@ final class Failures {
       }
     }
     String line = String.join(": ", parts);
-    return line.length() > MOST_CHARACTERS ? line.substring(0, MOST_CHARACTERS) + "…" : line;
+    return line.length() > MAX_CHARACTERS ? line.substring(0, MAX_CHARACTERS) + "…" : line;
   }
 
-  /** The text in one line, without passwords. */
+  /** Returns a text as one line, without passwords. */
   String hide(String text) {
     String hidden = text;
     for (Pattern password : passwords) {
@@ -175,23 +191,28 @@ final class Failures {
     return hidden.replaceAll("\\s+", " ").strip();
   }
 
-  /** The failure of a task, with what the connector has said and, if it is known, the way out. */
+  /**
+   * Returns an exception with the connector's message and, if any is known, advice on what to do.
+   */
   IOException failure(String what, Throwable thrown) {
-    String said = describe(thrown);
-    String advice = said.contains("Failed to properly convert data value") ? UNCONVERTIBLE : "";
-    IOException failure = new IOException(what + ": " + said + advice);
-    failure.addSuppressed(traceOf(thrown)); // for the log only
+    String message = describe(thrown);
+    String advice = message.contains("Failed to properly convert data value") ? UNCONVERTIBLE : "";
+    IOException failure = new IOException(what + ": " + message + advice);
+    failure.addSuppressed(traceOf(thrown)); // Only the log shows suppressed exceptions.
     return failure;
   }
 
-  /** The same failure as one that an outbox does not wait for. */
-  static IllegalStateException asFinal(IOException failure) {
+  /** Converts a failure to the exception type that an outbox does not retry. */
+  static IllegalStateException asPermanent(IOException failure) {
     IllegalStateException ended = new IllegalStateException(failure.getMessage());
     Arrays.stream(failure.getSuppressed()).forEach(ended::addSuppressed);
     return ended;
   }
 
-  /** A stand-in for an exception in a log: the same classes and stack traces, but no messages. */
+  /**
+   * Returns a copy of an exception for the log. The copy has the class names and stack traces of
+   * all causes, but not their messages.
+   */
   static Throwable traceOf(Throwable thrown) {
     @Nullable Throwable cause = null;
     List<Throwable> chain = chain(thrown);

@@ -2,6 +2,7 @@ package io.cairn.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.cairn.formats.json.JsonTree;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -11,10 +12,11 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.Date;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Struct;
@@ -23,19 +25,17 @@ import org.apache.kafka.connect.data.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a connector's values as JSON, as the formats read it: times as text, numbers in full. A
- * schema's name says what a number means; the names of Debezium are in its manual under "Temporal
- * types". Pure.
+ * Writes a connector's values as JSON that the formats can read. Times become ISO 8601 text, and
+ * decimals have no exponent. The name of a schema says what a number stands for; Debezium's manual
+ * lists its names under "Temporal types". This class has no side effects.
  */
 final class JsonText {
   private static final long MICROS = 1_000_000;
   private static final long NANOS = 1_000_000_000;
 
-  private final StringBuilder out = new StringBuilder();
-
   private JsonText() {}
 
-  /** The value as JSON. What is text or bytes already is taken for JSON. */
+  /** Returns a value as JSON in UTF-8. A string or a byte array is assumed to be JSON already. */
   static byte[] of(@Nullable Schema schema, Object value) {
     if (value instanceof byte[] bytes) {
       return bytes;
@@ -43,92 +43,45 @@ final class JsonText {
     if (value instanceof String text) {
       return text.getBytes(UTF_8);
     }
-    JsonText json = new JsonText();
-    json.write(schema, value);
-    return json.out.toString().getBytes(UTF_8);
+    return JsonTree.write(plain(schema, value)).getBytes(UTF_8);
   }
 
-  private void write(@Nullable Schema schema, @Nullable Object given) {
-    Object value = given == null || schema == null ? given : meant(schema.name(), given);
-    if (value == null) {
-      out.append("null");
-    } else if (value instanceof Struct struct) {
-      struct(struct);
-    } else if (value instanceof Map<?, ?> map) {
-      map(schema, map);
-    } else if (value instanceof Collection<?> list) {
-      list(schema, list);
-    } else if (value instanceof BigDecimal number) {
-      out.append(number.toPlainString());
-    } else if (value instanceof Number number && Double.isFinite(number.doubleValue())) {
-      out.append(number);
-    } else if (value instanceof Boolean) {
-      out.append(value);
-    } else if (value instanceof byte[] bytes) {
-      text(Base64.getEncoder().encodeToString(bytes));
-    } else if (value instanceof ByteBuffer bytes) {
-      byte[] copy = new byte[bytes.remaining()];
-      bytes.duplicate().get(copy);
-      text(Base64.getEncoder().encodeToString(copy));
-    } else {
-      text(value.toString());
-    }
-  }
-
-  private void struct(Struct struct) {
-    char before = '{';
-    for (Field field : struct.schema().fields()) {
-      out.append(before);
-      text(field.name());
-      out.append(':');
-      // Struct.get would give the column's default in place of a NULL.
-      Object value =
-          field.schema().isOptional() ? struct.getWithoutDefault(field.name()) : struct.get(field);
-      write(field.schema(), value);
-      before = ',';
-    }
-    out.append(before == '{' ? "{}" : "}");
-  }
-
-  private void map(@Nullable Schema schema, Map<?, ?> map) {
-    char before = '{';
-    for (Map.Entry<?, ?> entry : map.entrySet()) {
-      out.append(before);
-      text(String.valueOf(entry.getKey()));
-      out.append(':');
-      write(schema == null ? null : schema.valueSchema(), entry.getValue());
-      before = ',';
-    }
-    out.append(before == '{' ? "{}" : "}");
-  }
-
-  private void list(@Nullable Schema schema, Collection<?> list) {
-    char before = '[';
-    for (Object element : list) {
-      out.append(before);
-      write(schema == null ? null : schema.valueSchema(), element);
-      before = ',';
-    }
-    out.append(before == '[' ? "[]" : "]");
-  }
-
-  private void text(String text) {
-    out.append('"');
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (c == '"' || c == '\\') {
-        out.append('\\').append(c);
-      } else if (c < ' ') {
-        out.append(String.format("\\u%04x", (int) c));
-      } else {
-        out.append(c);
+  /**
+   * Replaces structs by maps, and logical types by the values that they stand for, at any depth.
+   */
+  private static @Nullable Object plain(@Nullable Schema schema, @Nullable Object given) {
+    Object value = given == null || schema == null ? given : logicalValue(schema.name(), given);
+    if (value instanceof Struct struct) {
+      Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+      for (Field field : struct.schema().fields()) {
+        // Struct.get would return the column's default value in place of a NULL.
+        Object one =
+            field.schema().isOptional()
+                ? struct.getWithoutDefault(field.name())
+                : struct.get(field);
+        fields.put(field.name(), plain(field.schema(), one));
       }
+      return fields;
     }
-    out.append('"');
+    if (value instanceof Map<?, ?> map) {
+      Map<@Nullable Object, @Nullable Object> entries = new LinkedHashMap<>();
+      map.forEach((key, one) -> entries.put(key, element(schema, one)));
+      return entries;
+    }
+    if (value instanceof Collection<?> list) {
+      return list.stream().map(one -> element(schema, one)).toList();
+    }
+    return value instanceof ByteBuffer bytes ? Utils.toArray(bytes) : value;
   }
 
-  /** What a value stands for. */
-  private static Object meant(@Nullable String name, Object value) {
+  private static @Nullable Object element(@Nullable Schema container, @Nullable Object value) {
+    return plain(container == null ? null : container.valueSchema(), value);
+  }
+
+  /**
+   * Converts a value of a logical type to the date, time, duration or decimal that it stands for.
+   */
+  private static Object logicalValue(@Nullable String name, Object value) {
     if (value instanceof Date date) {
       Instant instant = date.toInstant();
       LocalDateTime utc = LocalDateTime.ofInstant(instant, ZoneOffset.UTC);

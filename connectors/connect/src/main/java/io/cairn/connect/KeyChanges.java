@@ -8,8 +8,8 @@ import org.apache.kafka.connect.source.SourceRecord;
 /**
  * Keeps the records of a changed primary key in one batch. Debezium reports such a change as a
  * delete, a tombstone and an insert, all with the same offset, and a poll may end between them. If
- * a checkpoint came there, the connector would go on behind that offset and lose the insert. Of one
- * thread.
+ * a checkpoint were taken there, a restored connector would resume after that offset and lose the
+ * insert. This class is not thread-safe.
  */
 final class KeyChanges {
   private final boolean insertsFollow;
@@ -19,7 +19,10 @@ final class KeyChanges {
     insertsFollow = !DebeziumSettings.skips(settings, "c");
   }
 
-  /** What was held back and these records, without a key change whose insert is still to come. */
+  /**
+   * Returns the records that were held back, followed by the given ones. A key change at the end
+   * whose insert has not arrived yet is held back for the next call.
+   */
   List<SourceRecord> whole(List<SourceRecord> read) {
     if (read.isEmpty() || !insertsFollow) {
       return read;
@@ -42,7 +45,9 @@ final class KeyChanges {
     return all.subList(0, last);
   }
 
-  /** Drops what is held back, because the connector begins again and will read it anew. */
+  /**
+   * Drops the records that are held back, because the connector restarts and will read them again.
+   */
   void forget() {
     held = List.of();
   }

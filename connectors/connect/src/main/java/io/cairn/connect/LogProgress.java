@@ -4,23 +4,27 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Derives from probes of a replication slot when the log was last read to its end. It takes three
- * probes with only empty polls between them: the first sees where the log ends, the second that the
- * server has sent it up to there, and the third leaves the connector time to pass on what it got.
- * One thread probes; any thread may ask.
+ * Works out when PostgreSQL's log was last read to its end, from probes of the replication slot.
+ * This takes three probes with only empty polls between them. The first probe sees where the log
+ * ends. The second sees that the server has sent the log up to there. The wait for the third gives
+ * the connector time to pass on what it received.
+ *
+ * <p>Only one thread may report probes. Any thread may call {@link #provenAt}.
  */
 final class LogProgress {
-  /** When the last probe saw where the log ends. */
+  /** The time at which the last probe saw where the log ends. */
   private OptionalLong endSeenAt = OptionalLong.empty();
 
   private long end;
 
-  /** The server has sent all that was written before this time. */
+  /** The server has sent everything that was written before this time. */
   private OptionalLong sentAt = OptionalLong.empty();
 
   private volatile OptionalLong provenAt = OptionalLong.empty();
 
-  /** Notes a probe after an empty poll, with the time at which its query was sent. */
+  /**
+   * Records a probe that was made after an empty poll. {@code askedAt} is when its query was sent.
+   */
   void probed(long askedAt, Optional<ReplicationSlot.State> found) {
     if (found.isEmpty() || !found.get().active()) {
       forget();
@@ -34,7 +38,7 @@ final class LogProgress {
     end = found.get().end();
   }
 
-  /** Drops proof that is not complete yet, because records have come or the connection is gone. */
+  /** Discards the probes so far, because records have arrived or the connection is lost. */
   void forget() {
     endSeenAt = OptionalLong.empty();
     sentAt = OptionalLong.empty();

@@ -6,19 +6,22 @@ import io.cairn.api.Serializers;
 import java.util.List;
 
 /**
- * Gives each record of an instance a place. At the same parallelism an instance goes on with its
- * partition, at another one all get new ones: what is left of an old one may go to any of them, and
- * a connector may take an offset that is behind the last one for one that it has.
+ * Assigns a partition and an offset to each record of one sink instance. If the parallelism is
+ * unchanged after a restore, each instance continues its partition. Otherwise all instances get new
+ * partitions. The reason is that the pending records of an old partition may go to any instance,
+ * and a connector may drop a record whose offset is lower than one that it has seen.
  *
- * <p>In Kafka an offset is never used twice, and connectors drop what they believe they have. A job
- * that starts without state, or from an older savepoint, cannot know which offsets were used. So
- * the offsets of each attempt begin at the clock, in microseconds since 1970: no connector takes a
- * million records a second from one instance. Of the task's thread.
+ * <p>Kafka never reuses an offset, and connectors drop the records that they believe they already
+ * have. A job that starts without state, or from an older savepoint, cannot know which offsets were
+ * used before. So the offsets of each attempt start at the current time in microseconds since 1970.
+ * This is safe because no connector takes a million records per second from one instance.
+ *
+ * <p>Only the thread of Cairn's task may use this class.
  */
 final class Numbering {
   private Next next = new Next(0, 0, 1);
 
-  /** Where the next record stands; a checkpoint has it as it is at its barrier. */
+  /** The partition and offset of the next record. A checkpoint stores the value at its barrier. */
   static final class Next {
     private final int partition;
     private final int parallelism;
@@ -31,7 +34,7 @@ final class Numbering {
     }
   }
 
-  /** Partition (4), next offset (8), and the parallelism (4). */
+  /** Writes the partition (4 bytes), the next offset (8 bytes) and the parallelism (4 bytes). */
   static final Serializer<Next> SERIALIZER =
       Serializers.of(
           "connect-next/1",
@@ -43,7 +46,7 @@ final class Numbering {
           in -> new Next(in.readInt(), in.readLong(), in.readInt()));
 
   /**
-   * Goes on from what the checkpoint has.
+   * Continues the numbering from the restored state.
    *
    * @return the place of this attempt's first record
    */

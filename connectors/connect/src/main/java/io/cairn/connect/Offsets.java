@@ -12,8 +12,8 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The offsets of what was emitted, by partition. The task's thread changes them; connectors read
- * them from any.
+ * The offset of the last emitted record in each source partition. Only the thread of Cairn's task
+ * changes the offsets. Connectors may read them from any thread.
  */
 final class Offsets implements OffsetStorageReader {
   private final ConcurrentMap<Map<String, Object>, Map<String, Object>> byPartition =
@@ -23,28 +23,28 @@ final class Offsets implements OffsetStorageReader {
     restored.forEach(one -> byPartition.put(one.partition(), one.offset()));
   }
 
-  /** A record is emitted, or left out. */
-  @SuppressWarnings("ConstantValue") // connectors may have neither
+  /** Advances the offset for a record that has been emitted or skipped. */
+  @SuppressWarnings("ConstantValue") // A connector need not provide a partition or an offset.
   void passed(SourceRecord record) {
     if (record.sourcePartition() == null) {
       return;
     }
     Map<String, Object> partition = SourceOffset.kept(record.sourcePartition());
     if (record.sourceOffset() == null) {
-      byPartition.remove(partition); // it is to be forgotten
+      byPartition.remove(partition); // A null offset asks to forget the partition.
     } else {
       byPartition.put(partition, SourceOffset.kept(record.sourceOffset()));
     }
   }
 
-  /** As they are now. */
+  /** Returns a snapshot of the current offsets. */
   Offsets copy() {
     Offsets copy = new Offsets(List.of());
     copy.byPartition.putAll(byPartition);
     return copy;
   }
 
-  /** Makes them part of the next checkpoint. */
+  /** Stores the offsets in operator state, so that the next checkpoint contains them. */
   void keep(OperatorState<SourceOffset> list) {
     list.set(
         byPartition.entrySet().stream()
@@ -64,7 +64,7 @@ final class Offsets implements OffsetStorageReader {
     return each(this, partitions);
   }
 
-  /** Asks a reader for the offset of each partition. */
+  /** Asks a reader for the offset of each partition, and omits the partitions that have none. */
   static <T> Map<Map<String, T>, Map<String, Object>> each(
       OffsetStorageReader reader, Collection<Map<String, T>> partitions) {
     Map<Map<String, T>, Map<String, Object>> found = new HashMap<>();

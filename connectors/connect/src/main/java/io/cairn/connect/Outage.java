@@ -8,38 +8,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Paces the attempts of a source connector whose failures may pass, and remembers the last failure
- * for the alarm. One thread makes the attempts; any thread may ask for the {@link #trouble}.
+ * Paces the retries of a source connector after transient failures, and remembers the last failure
+ * for the alarm. Only one thread may report attempts. Any thread may call {@link #trouble}.
  */
 final class Outage {
   private static final Logger log = LoggerFactory.getLogger(Outage.class);
 
-  /** The pause doubles with each failure. */
+  /** The pause after the first failure. It doubles with each further failure. */
   private static final long FIRST_PAUSE_MILLIS = 10;
 
   private static final long LONGEST_PAUSE_MILLIS = 2_000;
 
-  /** A connector that has restarted may give a few empty polls before it fails again. */
+  /**
+   * How long no failure may follow an empty poll before the outage counts as over. A restarted
+   * connector may return a few empty polls before it fails again.
+   */
   private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private final String called;
+  private final String displayName;
   private final Failures failures;
   private final CountDownLatch stopping;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private long nextLogAt;
 
-  /** When the first poll after the last failure returned. */
+  /** The time at which the first poll after the last failure returned. */
   private volatile long answeredAt;
 
   private volatile boolean answered;
   private volatile long since;
   private volatile @Nullable String lastError;
 
-  /** Pauses end early once {@code stopping} is counted down. */
-  Outage(String called, Failures failures, CountDownLatch stopping) {
-    this.called = called;
+  /** Creates an instance whose pauses end early once {@code stopping} is counted down. */
+  Outage(String displayName, Failures failures, CountDownLatch stopping) {
+    this.displayName = displayName;
     this.failures = failures;
     this.stopping = stopping;
   }
@@ -56,13 +59,13 @@ final class Outage {
     lastError = failures.describe(thrown);
     if (now - nextLogAt >= 0) {
       nextLogAt = now + LOG_INTERVAL_NANOS;
-      log.warn("{} cannot read now; trying again: {}", called, lastError);
+      log.warn("{} cannot read now; trying again: {}", displayName, lastError);
     }
     boolean unused = stopping.await(pauseMillis, TimeUnit.MILLISECONDS);
     pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, pauseMillis * 2);
   }
 
-  /** Notes a poll that has given nothing. That ends an outage only if no failure follows soon. */
+  /** Notes an empty poll. The outage ends only if no failure follows soon. */
   void answered() {
     if (!answered) {
       answeredAt = System.nanoTime();
@@ -79,7 +82,9 @@ final class Outage {
     return lastError != null && (!answered || System.nanoTime() - answeredAt < CALM_NANOS);
   }
 
-  /** Says since when and why the connector cannot read; empty if it can. */
+  /**
+   * Returns for how long and why the connector has been unable to read, or nothing if it can read.
+   */
   Optional<String> trouble() {
     String error = lastError;
     if (error == null || !isOn()) {
@@ -87,6 +92,6 @@ final class Outage {
     }
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - since);
     return Optional.of(
-        "%s has not been able to read for %d s: %s".formatted(called, seconds, error));
+        "%s has not been able to read for %d s: %s".formatted(displayName, seconds, error));
   }
 }

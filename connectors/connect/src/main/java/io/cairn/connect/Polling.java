@@ -22,22 +22,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls a connector's task on a thread of its own, for it may wait for as long as it likes. What it
- * gives at once stays together: only behind that, by its contract, can it go on exactly.
+ * Polls one task of a source connector on a separate thread, because a poll may block for any
+ * length of time. The records of one poll stay together as a batch. Kafka Connect's contract
+ * guarantees an exact restart only from the end of a batch.
  */
 final class Polling {
   private static final Logger log = LoggerFactory.getLogger(Polling.class);
 
-  /** While one batch is emitted the next is read. */
+  /** The capacity of the queue, which lets the next batch be read while one is emitted. */
   private static final int BATCHES = 2;
 
-  /** A task that gives nothing may come back at once. */
-  private static final long NOTHING_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  /** The pause after an empty poll that returned at once, which prevents a busy loop. */
+  private static final long EMPTY_POLL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  /** A poll that takes longer than this is one that waits for input. */
+  /** A poll that takes longer than this is assumed to be waiting for input. */
   private static final long WAITING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** So long a task may take to hear of its last checkpoint before it is stopped. */
+  /**
+   * How long a task may take to process the confirmations of its last checkpoint before it is
+   * stopped.
+   */
   private static final Duration LAST_CONFIRMATIONS = Duration.ofSeconds(5);
 
   private final Start start;
@@ -50,22 +54,24 @@ final class Polling {
   private final Thread stopper;
   private final CountDownLatch stopping = new CountDownLatch(1);
 
-  /** The task, from when its {@code start} has returned until somebody stops it. */
+  /** The connector's task, from the time its {@code start} has returned until it is stopped. */
   private final AtomicReference<@Nullable SourceTask> started = new AtomicReference<>();
 
-  /** When the poll began that is under way, and the last one that gave nothing. */
+  /**
+   * The start time of the current poll. {@code emptyAt} is the start time of the last empty poll.
+   */
   private volatile OptionalLong pollingSince = OptionalLong.empty();
 
   private volatile OptionalLong emptyAt = OptionalLong.empty();
   private volatile @Nullable Throwable failure;
 
   /**
-   * One record that the task gave.
+   * One record that the connector's task has returned.
    *
-   * @param read as it was
-   * @param ignored whether it only moves the offsets
-   * @param transformed what the transforms made of it; null if they dropped it or failed
-   * @param failure of a transform
+   * @param read the record before the transforms
+   * @param ignored whether the record only advances the offsets
+   * @param transformed the result of the transforms, or null if they dropped the record or failed
+   * @param failure the exception of a transform, or null if none failed
    */
   record Item(
       SourceRecord read,
@@ -74,13 +80,14 @@ final class Polling {
       @Nullable RuntimeException failure) {}
 
   /**
-   * How a task begins.
+   * Everything that is needed to start a connector's task.
    *
-   * @param tasks makes the task, and another one if its start has failed for a moment
-   * @param ignored the records that are not for the transforms
+   * @param displayName the name of the task in logs and error messages
+   * @param tasks creates the task, and a new one after a start has failed transiently
+   * @param ignored selects the records that must not reach the transforms
    */
   record Start(
-      String called,
+      String displayName,
       Callable<SourceTask> tasks,
       SourceTaskContext context,
       SafeOffsets offsets,
@@ -90,14 +97,14 @@ final class Polling {
   Polling(Start start, Transforms<SourceRecord> transforms) {
     this.start = start;
     this.transforms = transforms;
-    this.confirmations = new Confirmations(start.called(), start.offsets(), start.failures());
+    this.confirmations = new Confirmations(start.displayName(), start.offsets(), start.failures());
     this.keyChanges = new KeyChanges(start.context().configs());
-    this.outage = new Outage(start.called(), start.failures(), stopping);
-    this.thread = thread(this::run, start.called());
-    this.stopper = thread(this::stopTask, start.called() + "-stop");
+    this.outage = new Outage(start.displayName(), start.failures(), stopping);
+    this.thread = thread(this::run, start.displayName());
+    this.stopper = thread(this::stopTask, start.displayName() + "-stop");
   }
 
-  /** A thread on which a connector finds the classes of the job. */
+  /** Creates a daemon thread whose context class loader lets a connector find the job's classes. */
   static Thread thread(Runnable work, String name) {
     Thread thread = new Thread(work, name);
     thread.setDaemon(true);
@@ -117,14 +124,16 @@ final class Polling {
       }
     } catch (InterruptedException e) {
       failure = isStopping() ? null : e;
-    } catch (Throwable e) { // whatever it is, the task's thread hears of it
+    } catch (Throwable e) { // next() reports every kind of failure to the thread of Cairn's task.
       failure = e;
     } finally {
       stopTask();
     }
   }
 
-  /** Returns null if it is to stop before a start has succeeded. */
+  /**
+   * Starts the task, retrying after transient failures. Returns null if it is asked to stop first.
+   */
   private @Nullable SourceTask startTask() throws Exception {
     while (!isStopping()) {
       SourceTask task = start.tasks().call();
@@ -136,7 +145,7 @@ final class Polling {
         return task;
       } catch (RuntimeException e) {
         stopQuietly(task);
-        if (!(e instanceof RetriableException) && !Failures.passes(e)) {
+        if (!(e instanceof RetriableException) && !Failures.isTransient(e)) {
           throw e;
         }
         outage.failed(e);
@@ -154,7 +163,7 @@ final class Polling {
     } catch (RetriableException | org.apache.kafka.common.errors.RetriableException e) {
       pollingSince = OptionalLong.empty();
       keyChanges.forget();
-      start.offsets().failedForAMoment();
+      start.offsets().failedTransiently();
       outage.failed(e);
       return;
     }
@@ -162,8 +171,8 @@ final class Polling {
     if (read == null || read.isEmpty()) {
       outage.answered();
       emptyAt = OptionalLong.of(begun);
-      if (System.nanoTime() - begun < NOTHING_NANOS) {
-        boolean unused = stopping.await(NOTHING_NANOS, TimeUnit.NANOSECONDS);
+      if (System.nanoTime() - begun < EMPTY_POLL_PAUSE_NANOS) {
+        boolean unused = stopping.await(EMPTY_POLL_PAUSE_NANOS, TimeUnit.NANOSECONDS);
       }
       return;
     }
@@ -184,7 +193,7 @@ final class Polling {
       try {
         return new Item(record, false, transforms.apply(record), null);
       } catch (RuntimeException e) {
-        if (!Failures.passes(e)) {
+        if (!Failures.isTransient(e)) {
           return new Item(record, false, null, e);
         }
         if (isStopping()) {
@@ -200,26 +209,27 @@ final class Polling {
   }
 
   /**
-   * The next records, if there are any now.
+   * Returns the next batch, or null if none is available now.
    *
-   * @throws IOException if the task has failed, once all that it gave before is taken
+   * @throws IOException if the task has failed and all its earlier batches have been taken
    */
   @Nullable List<Item> next() throws IOException {
     if (confirmations.areTooMany()) {
       return null;
     }
-    Throwable why = failure; // before the look: what came before it is there then
+    // The failure is read first, so that every batch from before it is already in the queue.
+    Throwable why = failure;
     List<Item> next = batches.poll();
     if (next == null && why != null) {
-      throw start.failures().failure(start.called() + " has failed", why);
+      throw start.failures().failure(start.displayName() + " has failed", why);
     }
     return next;
   }
 
   /**
-   * A time, by {@code System.nanoTime()}, before which all input has been taken by {@link #next}.
-   * Connect gives no better evidence than a poll that returns nothing or waits; only for PostgreSQL
-   * is the server asked.
+   * Returns a {@code System.nanoTime()} value such that {@link #next} has returned all input from
+   * before it, or nothing if that is unknown. The best evidence that Kafka Connect offers is a poll
+   * that returns nothing or blocks. Only for PostgreSQL is the server itself asked.
    */
   OptionalLong readToEndAt() {
     OptionalLong at = emptyAt;
@@ -230,7 +240,7 @@ final class Polling {
     } else if (since.isPresent() && waitedAt - since.getAsLong() > 0) {
       at = OptionalLong.of(waitedAt);
     }
-    // The queue is looked at last: what was given before the proof is in it by then.
+    // The queue is checked last, so that it already holds every batch from before the evidence.
     return outage.isOn() || !batches.isEmpty() ? OptionalLong.empty() : at;
   }
 
@@ -242,11 +252,11 @@ final class Polling {
     return confirmations;
   }
 
-  /** Asks it to stop, and does not wait: that may take as long as the task likes. */
-  void leave() {
+  /** Asks the task to stop and returns at once, because stopping may take any length of time. */
+  void requestStop() {
     stopping.countDown();
     start.offsets().close();
-    stopper.start(); // by its contract this ends a poll that waits
+    stopper.start(); // By Kafka Connect's contract, stopping the task ends a poll that blocks.
     batches.clear();
   }
 
@@ -254,21 +264,26 @@ final class Polling {
     return !thread.isAlive() && !stopper.isAlive();
   }
 
-  /** After {@link #leave}: waits for so long at most. */
-  void end(Duration most) throws InterruptedException {
+  /**
+   * Waits for the task to stop after {@link #requestStop}, and interrupts it after the given time.
+   */
+  void awaitStop(Duration most) throws InterruptedException {
     long until = System.nanoTime() + most.toNanos();
     for (Thread one : List.of(stopper, thread)) {
       one.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime())));
     }
     if (!isOver()) {
-      log.warn("{} does not stop; it is interrupted", start.called());
+      log.warn("{} does not stop; it is interrupted", start.displayName());
       thread.interrupt();
       stopper.interrupt();
     }
     transforms.close();
   }
 
-  /** Stops the task once. One that is still in {@code start} is stopped by the polling thread. */
+  /**
+   * Stops the task at most once. A task that is still in {@code start} is stopped later by the
+   * polling thread.
+   */
   private void stopTask() {
     confirmations.finish(LAST_CONFIRMATIONS);
     SourceTask task = started.getAndSet(null);
@@ -281,7 +296,7 @@ final class Polling {
     try {
       task.stop();
     } catch (RuntimeException e) {
-      log.warn("{} does not stop well", task.getClass().getSimpleName(), Failures.traceOf(e));
+      log.warn("{} did not stop cleanly", task.getClass().getSimpleName(), Failures.traceOf(e));
     }
   }
 }

@@ -3,22 +3,31 @@ package io.cairn.connect;
 import java.util.HashMap;
 import java.util.Map;
 
-/** An offset of Debezium's connector for PostgreSQL, and what it means. Immutable. */
+/**
+ * An offset of Debezium's PostgreSQL connector, with methods that interpret its entries. This class
+ * is immutable.
+ */
 record PostgresOffset(Map<String, ?> values) {
   private static final String LSN = "lsn";
 
   /**
-   * Cairn's own entry, which Debezium ignores: where the slot stood when the connector started. A
-   * transaction that began before that has changes at lower positions, although none was missed.
+   * An entry that Cairn adds and Debezium ignores: the position of the slot when the connector
+   * started. A transaction that began earlier has changes at lower positions. Without this entry,
+   * their offsets would look as if changes had been missed.
    */
   private static final String SLOT_START = "cairn_slot_lsn";
 
-  /** The offset from which the connector streams the log from this position, with no snapshot. */
+  /**
+   * Returns an offset from which the connector streams the log at this position, without a
+   * snapshot.
+   */
   static PostgresOffset streamingFrom(long lsn) {
     return new PostgresOffset(Map.of(LSN, lsn));
   }
 
-  /** The slot may stand at this position, but no further, without a change being missed. */
+  /**
+   * Returns the highest position that the slot may have reached without any change being missed.
+   */
   long highestLsn() {
     return Math.max(
         Math.max(lsn(LSN), lsn("lsn_proc")), Math.max(lsn("lsn_commit"), lsn(SLOT_START)));
@@ -28,7 +37,7 @@ record PostgresOffset(Map<String, ?> values) {
     return values.get(name) instanceof Number number ? number.longValue() : 0;
   }
 
-  /** Whether a connector that starts from here takes its initial snapshot again. */
+  /** Returns whether a connector that starts from this offset repeats its initial snapshot. */
   boolean isWithinSnapshot() {
     String kind = String.valueOf(values.get("snapshot"));
     return (kind.equalsIgnoreCase("initial") || kind.equalsIgnoreCase("true"))

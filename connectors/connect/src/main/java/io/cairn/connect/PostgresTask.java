@@ -18,18 +18,18 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs Debezium's task for PostgreSQL so that it misses no change without a word.
+ * Wraps Debezium's task for PostgreSQL so that no change is missed without an error.
  *
- * <p>Before each start of that task, the {@link SlotCheck} makes sure that the slot has not moved
- * past the job. After a failure that may pass, the task is replaced and not left to restart itself,
- * so that this check comes first then, too.
+ * <p>Before each start of Debezium's task, the {@link SlotCheck} makes sure that the replication
+ * slot has not moved past the job's offset. After a transient failure, the task is replaced instead
+ * of being left to restart itself, so that the check runs again.
  *
- * <p>An interrupted snapshot is taken again, and Debezium would then read the log from the second
- * snapshot on. A row that the first one gave and that was deleted in between would never be
- * reported. So the second snapshot's offsets keep the position of the first, and at its end the
- * task is replaced by one that reads the log from there.
+ * <p>Debezium repeats an interrupted snapshot, and would then read the log from the time of the
+ * second snapshot. If a row of the first snapshot was deleted in between, that delete would never
+ * be reported. So the offsets of the second snapshot keep the log position of the first. When the
+ * second snapshot ends, the task is replaced by one that reads the log from that position.
  *
- * <p>One thread polls. {@link #commit}, {@link #stop} and {@link #readToEndAt} come from others.
+ * <p>One thread polls. Other threads call {@link #commit}, {@link #stop} and {@link #readToEndAt}.
  */
 final class PostgresTask extends SourceTask {
   private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -45,15 +45,18 @@ final class PostgresTask extends SourceTask {
   private final KeyChanges keyChanges;
   private final LogProgress progress = new LogProgress();
 
-  /** Debezium's task, once it has started. Changed under the lock of this. */
+  /** Debezium's task, once it has started. It is changed only while this object's lock is held. */
   private volatile @Nullable SourceTask running;
 
   private volatile boolean stopped;
 
-  /** The offset of the last record that was given. */
+  /** The offset of the last record that was returned. */
   private @Nullable PostgresOffset position;
 
-  /** While a snapshot is taken again: the position of the first one. */
+  /**
+   * The log position of the first snapshot while a snapshot is repeated, and otherwise {@link
+   * #NO_REPLAY}.
+   */
   private long replayFrom = NO_REPLAY;
 
   private long slotStart;
@@ -66,7 +69,7 @@ final class PostgresTask extends SourceTask {
 
   private long probedAt = System.nanoTime() - PROBE_INTERVAL_NANOS;
 
-  /** Something that may fail as a connector's settings do. */
+  /** Validates the connector's settings. */
   interface Validation {
     void run() throws IOException;
   }
@@ -74,9 +77,10 @@ final class PostgresTask extends SourceTask {
   /**
    * What the task needs besides its settings.
    *
-   * @param taskClass of Debezium's task
-   * @param validation of the settings; it needs the database, so it waits until that answers
-   * @param extendsOffsets whether checkpoints may hold entries of Cairn's own in an offset
+   * @param taskClass the class name of Debezium's task
+   * @param validation validates the settings; it needs the database, so it runs only once the
+   *     database answers
+   * @param extendsOffsets whether the format level allows Cairn's own entries in an offset
    */
   record Setup(
       String taskClass, SafeOffsets offsets, Validation validation, boolean extendsOffsets) {}
@@ -106,7 +110,7 @@ final class PostgresTask extends SourceTask {
     try {
       return next();
     } finally {
-      if (stopped) { // stop() may have come while a task or a connection was being opened
+      if (stopped) { // stop() may have been called while a task or a connection was being opened.
         stop();
       }
     }
@@ -139,7 +143,10 @@ final class PostgresTask extends SourceTask {
     return replayFrom == NO_REPLAY ? streamed(keyChanges.whole(read)) : snapshotAgain(read);
   }
 
-  /** Starts Debezium's task behind the last record that was given; null if this is stopped. */
+  /**
+   * Starts Debezium's task after the last record that was returned. Returns null if this task has
+   * been stopped.
+   */
   private @Nullable SourceTask begin() throws SQLException, IOException {
     Optional<ReplicationSlot.State> state = slot.state();
     if (!validated) {
@@ -150,12 +157,14 @@ final class PostgresTask extends SourceTask {
     boolean whole = from != null && slotCheck.check(from, state);
     replayFrom = from != null && whole && from.isWithinSnapshot() ? from.highestLsn() : NO_REPLAY;
     Map<String, String> own = new HashMap<>(settings);
-    if (replayFrom != NO_REPLAY) { // a snapshot of empty tables ends with nothing but a heartbeat
+    // A snapshot of empty tables signals its end only with a heartbeat.
+    if (replayFrom != NO_REPLAY) {
       own.put(HEARTBEAT_INTERVAL, "1000");
     }
-    SourceTask task = Settings.made(setup.taskClass(), SourceTask.class, "the task");
+    SourceTask task = Settings.instantiate(setup.taskClass(), SourceTask.class, "the task");
     task.initialize(new ConnectTaskContext(own, new StartOffsets(), context.pluginMetrics()));
-    setup.offsets().failedForAMoment(); // it may put off its start, and ask for its offset then
+    // Debezium may postpone its start, and ask for its offset only then.
+    setup.offsets().failedTransiently();
     starting = true;
     try {
       task.start(own);
@@ -172,7 +181,10 @@ final class PostgresTask extends SourceTask {
     return stopped ? null : task;
   }
 
-  /** Tells a task that starts where to go on, and later only what a checkpoint has made safe. */
+  /**
+   * Gives a starting task the offset of the last returned record. Afterwards it gives only offsets
+   * from completed checkpoints.
+   */
   private final class StartOffsets implements OffsetStorageReader {
     @Override
     public <T> @Nullable Map<String, Object> offset(Map<String, T> asked) {
@@ -212,20 +224,21 @@ final class PostgresTask extends SourceTask {
         given.add(record);
         continue;
       }
-      boolean last = !offset.isWithinSnapshot(); // its last row, or the heartbeat after that
+      // This is the snapshot's last row, or the heartbeat after it.
+      boolean last = !offset.isWithinSnapshot();
       position = last ? PostgresOffset.streamingFrom(replayFrom) : offset.withLsn(replayFrom);
       if (wantsHeartbeats || !DebeziumRecords.isHeartbeat(record)) {
         given.add(at(position, record));
       }
       if (last) {
-        end(); // what else it has read comes again
+        end(); // The next task reads the remaining records again.
         break;
       }
     }
     return given;
   }
 
-  @SuppressWarnings("ConstantValue") // notifications have no offset
+  @SuppressWarnings("ConstantValue") // Notifications have no offset.
   private static @Nullable PostgresOffset offsetOf(SourceRecord record) {
     return record.sourceOffset() == null ? null : new PostgresOffset(record.sourceOffset());
   }
@@ -244,31 +257,39 @@ final class PostgresTask extends SourceTask {
         record.headers());
   }
 
-  /** Ends Debezium's task after a failure, and applies the connector's settings for retries. */
+  /**
+   * Stops Debezium's task after a failure, applies the connector's retry settings, and returns the
+   * exception to throw.
+   */
   private RuntimeException failed(RuntimeException thrown) {
     boolean wasRunning = running != null;
     end();
     RuntimeException failure = classified(thrown);
-    if (failure instanceof RetriableException passing && wasRunning) {
+    if (failure instanceof RetriableException retriable && wasRunning) {
       long most = Long.parseLong(settings.getOrDefault("errors.max.retries", "-1").strip());
       if (most >= 0 && retries++ >= most) {
         return new ConnectException("it has tried as often as errors.max.retries allows", thrown);
       }
       String millis = settings.getOrDefault("retriable.restart.connector.wait.ms", "1000");
       restartAt = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Long.parseLong(millis.strip()));
-      lastFailure = passing;
+      lastFailure = retriable;
     }
     return failure;
   }
 
-  /** Debezium takes nearly every SQL error for one that passes, and some outages for final. */
+  /**
+   * Decides again whether an error is transient. Debezium treats nearly every SQL error as
+   * transient, and some outages as permanent.
+   */
   private static RuntimeException classified(Exception thrown) {
-    return Failures.passes(thrown) ? new RetriableException(thrown) : new ConnectException(thrown);
+    return Failures.isTransient(thrown)
+        ? new RetriableException(thrown)
+        : new ConnectException(thrown);
   }
 
   /**
-   * Asks the server whether an empty poll means that there is nothing to read. Debezium's polls are
-   * just as empty while the network drops its packets.
+   * Asks the server whether an empty poll really means that there is nothing to read. Debezium's
+   * polls are also empty while the network drops its packets.
    */
   private void probe() {
     if (stopped || !slotCheck.streams() || System.nanoTime() - probedAt < PROBE_INTERVAL_NANOS) {
@@ -283,7 +304,10 @@ final class PostgresTask extends SourceTask {
     probedAt = askedAt;
   }
 
-  /** A time, by {@code System.nanoTime()}, before which every change has been given. */
+  /**
+   * Returns a {@code System.nanoTime()} value such that all changes from before it have been
+   * returned.
+   */
   OptionalLong readToEndAt() {
     return slotCheck.streams() ? progress.provenAt() : OptionalLong.of(System.nanoTime());
   }

@@ -15,15 +15,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the replication slot that Debezium reads in PostgreSQL, through a connection of its own
- * with the connector's settings. It changes nothing. One thread looks; any thread may close.
+ * Queries the state of the PostgreSQL replication slot that Debezium reads. It opens its own
+ * connection with the connector's settings, and changes nothing. Only one thread may query. Any
+ * thread may close it.
  */
 final class ReplicationSlot implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ReplicationSlot.class);
 
   private static final String TIMEOUT_SECONDS = "10";
 
-  /** Reads wal_status by way of JSON, because servers before version 13 lack that column. */
+  /**
+   * The query reads {@code wal_status} through JSON, because servers before version 13 lack that
+   * column.
+   */
   private static final String QUERY =
       """
       select s.active, to_jsonb(s) ->> 'wal_status', s.confirmed_flush_lsn - '0/0',
@@ -39,13 +43,13 @@ final class ReplicationSlot implements AutoCloseable {
   private volatile @Nullable Connection connection;
 
   /**
-   * What the server says about the slot. Positions are log sequence numbers (LSNs).
+   * The state of the slot. Positions are log sequence numbers (LSNs).
    *
-   * @param active whether a client reads it
+   * @param active whether a client is reading the slot
    * @param lost whether the server has deleted log that the slot needs
-   * @param confirmed the server sends no transaction that was committed before this position
-   * @param sent how far the server has sent its log to the client; 0 if it does not say
-   * @param end of the server's log
+   * @param confirmed the position before which the server sends no committed transaction again
+   * @param sent how far the server has sent its log to the client, or 0 if that is unknown
+   * @param end the end of the server's log
    */
   record State(boolean active, boolean lost, long confirmed, long sent, long end) {}
 
@@ -71,7 +75,7 @@ final class ReplicationSlot implements AutoCloseable {
     List.of("hostname", "port", "dbname").forEach(properties::remove);
   }
 
-  /** Whether the settings say how to connect. */
+  /** Returns whether the settings contain everything that this class needs to connect. */
   static boolean canBeReached(Map<String, String> settings) {
     return settings.containsKey("database.hostname")
         && settings.containsKey("database.dbname")
@@ -79,7 +83,7 @@ final class ReplicationSlot implements AutoCloseable {
         && !settings.containsKey("database.connection.factory.class");
   }
 
-  /** The slot as it is now; empty if the server has none of this name. */
+  /** Returns the current state of the slot, or nothing if the server has no slot with this name. */
   Optional<State> state() throws SQLException, IOException {
     try (PreparedStatement query = connection().prepareStatement(QUERY)) {
       query.setString(1, name);
@@ -103,14 +107,14 @@ final class ReplicationSlot implements AutoCloseable {
   private Connection connection() throws SQLException, IOException {
     Connection open = connection;
     if (open == null) {
-      Driver driver = Settings.made("org.postgresql.Driver", Driver.class, "the driver");
+      Driver driver = Settings.instantiate("org.postgresql.Driver", Driver.class, "the driver");
       open = driver.connect("jdbc:postgresql://" + server, properties);
       connection = open;
     }
     return open;
   }
 
-  /** A position as PostgreSQL writes it. */
+  /** Formats a log position as PostgreSQL does. */
   static String lsn(long position) {
     return "%X/%X".formatted(position >>> 32, position & 0xFFFF_FFFFL);
   }
@@ -124,7 +128,7 @@ final class ReplicationSlot implements AutoCloseable {
         open.close();
       }
     } catch (SQLException e) {
-      log.debug("the connection to {} does not close well", server, e);
+      log.debug("the connection to {} did not close cleanly", server, e);
     }
   }
 

@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes plain Java records of a connector's values. Such a record cannot say that a row is deleted
- * or that a value is unknown, so the task fails at either unless the job has said what to do.
+ * Converts a connector's values to plain Java records. Such a record cannot express that a row was
+ * deleted or that a value is unknown. In both cases the task fails, unless the job has chosen
+ * another behavior.
  */
 final class RowConversion<T extends Record> implements Conversion<T> {
   private static final Logger log = LoggerFactory.getLogger(RowConversion.class);
@@ -92,7 +93,11 @@ final class RowConversion<T extends Record> implements Conversion<T> {
     return asksForTruncates && transformed != null && showsDelete(transformed.value());
   }
 
-  /** A delete that is rewritten as a row with the field __deleted would pass for an insert. */
+  /**
+   * Returns whether the job can recognize this value as a delete. If a transform has rewritten the
+   * delete as a row with the field {@code __deleted}, and the job does not read that field, it
+   * would look like an insert.
+   */
   private boolean showsDelete(@Nullable Object value) {
     boolean rewritten = value instanceof Struct row && row.schema().field("__deleted") != null;
     return value != null && (!rewritten || showsOperation);
@@ -102,15 +107,16 @@ final class RowConversion<T extends Record> implements Conversion<T> {
     if (!connector.ignoresDeletes()) {
       throw new IOException(
           ("a row of '%s' was deleted, which source(%2$s.class) cannot express; read"
-                  + " changes(%2$s.class) to get deletes, or say Connector.ignoreDeletes()")
+                  + " changes(%2$s.class) to get deletes, or call Connector.ignoreDeletes()")
               .formatted(read.topic(), rows.type().getSimpleName()));
     }
     ignoredDeletes.add(1);
   }
 
   /**
-   * Debezium's tombstones only repeat a delete. Other connectors also give records without a value
-   * for other reasons, so these do not fail the task.
+   * Counts a skipped tombstone and warns once. Debezium's tombstones only repeat a delete and are
+   * not counted. Other connectors have records without a value for other reasons too, so a
+   * tombstone does not fail the task.
    */
   private void noteTombstone(SourceRecord record) {
     if (connector.isDebezium() || record.key() == null) {
@@ -121,7 +127,7 @@ final class RowConversion<T extends Record> implements Conversion<T> {
       warned = true;
       log.warn(
           "{} gives tombstones for '{}', and these deletes are left out; read changes({}.class) to"
-              + " get them, or say Connector.ignoreDeletes()",
+              + " get them, or call Connector.ignoreDeletes()",
           connector,
           record.topic(),
           rows.type().getSimpleName());

@@ -2,13 +2,13 @@ package io.cairn.connect;
 
 import io.cairn.api.BadRecordException;
 import io.cairn.api.files.BrokenRecordException;
-import io.cairn.formats.JsonComponents;
 import io.cairn.formats.MessageForm;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
+import io.cairn.formats.json.JsonComponents;
+import io.cairn.formats.mapping.OptionalType;
+import io.cairn.formats.mapping.RecordType;
+import io.cairn.formats.mapping.ValueType;
+import io.cairn.formats.mapping.ValueTypes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,54 +19,58 @@ import org.apache.kafka.connect.data.Struct;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a connector's values as Java records, or as some of their components. What does not fit is
- * a {@link BadRecordException} that names the component and not its value. Of one thread.
+ * Reads a connector's values as Java records, or as selected components of them. A value that does
+ * not fit causes a {@link BadRecordException}, which names the component but not the value. This
+ * class is not thread-safe.
  */
 final class RowReader<T extends Record> {
   private final Class<T> type;
   private final MessageForm<T> form;
-  private final List<String> names;
+  private final RecordType record;
 
-  /** Of the record class and of those within it. */
-  private final Map<Class<?>, JsonComponents> components = new HashMap<>();
+  /** The readers for the record type and for the record types nested in it. */
+  private final Map<RecordType, JsonComponents> components = new HashMap<>();
 
   RowReader(Class<T> type, MessageForm<T> form) {
     this.type = type;
     this.form = form;
-    this.names = Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).toList();
+    this.record = ValueTypes.of(type);
   }
 
   Class<T> type() {
     return type;
   }
 
-  /** The names of all components. */
+  /** Returns the names of all components. */
   List<String> names() {
-    return names;
+    return record.names();
   }
 
-  /** The component that a field is read into, if there is one. */
+  /** Returns the component that a field is read into, if there is one. */
   Optional<String> componentOf(String field) {
-    return componentsOf(type).componentOf(field);
+    return componentsOf(record).componentOf(field);
   }
 
-  private JsonComponents componentsOf(Class<?> record) {
-    return components.computeIfAbsent(record, r -> new JsonComponents(r.asSubclass(Record.class)));
+  private JsonComponents componentsOf(RecordType owner) {
+    return components.computeIfAbsent(owner, JsonComponents::new);
   }
 
   T whole(@Nullable Schema schema, Object value) {
     try {
       return form.read(JsonText.of(schema, value));
-    } catch (Exception e) { // a form may throw anything
+    } catch (Exception e) { // A message form may throw any exception.
       throw unfit(e);
     }
   }
 
-  /** The values of these components. None of them is null. */
+  /**
+   * Returns the values of the wanted components by name, and refuses the record if one of them is
+   * null.
+   */
   Map<String, Object> some(@Nullable Schema schema, Object value, List<String> wanted) {
     Map<String, Object> values;
     try {
-      values = componentsOf(type).read(JsonText.of(schema, value), wanted);
+      values = componentsOf(record).read(JsonText.of(schema, value), wanted);
     } catch (BrokenRecordException | RuntimeException e) {
       throw unfit(e);
     }
@@ -80,7 +84,10 @@ final class RowReader<T extends Record> {
     return values;
   }
 
-  /** The formats begin a message with the name of the component, and go on with its value. */
+  /**
+   * Returns an exception whose message has no values. It takes the name of the component from the
+   * first word of the format's message, where the value follows the name.
+   */
   private BadRecordException unfit(Exception why) {
     String first = String.valueOf(why.getMessage()).replaceFirst("(?s)[ .\\[].*", "");
     String reason =
@@ -90,26 +97,26 @@ final class RowReader<T extends Record> {
     return new BadRecordException(reason, why);
   }
 
-  /** The components that would get a placeholder in place of their value, at any depth. */
+  /** Returns the components that contain a placeholder instead of a value, at any depth. */
   List<String> unavailable(Struct struct, UnavailableValues placeholders) {
-    return unavailable(struct, type, placeholders);
+    return unavailable(struct, record, placeholders);
   }
 
-  private List<String> unavailable(Struct struct, Class<?> record, UnavailableValues placeholders) {
+  private List<String> unavailable(
+      Struct struct, RecordType owner, UnavailableValues placeholders) {
     List<String> found = new ArrayList<>(0);
     for (Field field : struct.schema().fields()) {
       Object value = struct.getWithoutDefault(field.name());
       if (!(value instanceof Struct) && !placeholders.isPlaceholder(value)) {
         continue;
       }
-      String name = componentsOf(record).componentOf(field.name()).orElse(null);
+      String name = componentsOf(owner).componentOf(field.name()).orElse(null);
       if (name == null) {
-        continue; // the job does not read this column
+        continue; // The job does not read this column.
       }
       if (!(value instanceof Struct inner)) {
         found.add(name);
-      } else if (typeOf(record, name) instanceof Class<?> nested
-          && nested.isRecord()
+      } else if (typeOf(owner, name) instanceof RecordType nested
           && !unavailable(inner, nested, placeholders).isEmpty()) {
         found.add(name);
       }
@@ -117,16 +124,9 @@ final class RowReader<T extends Record> {
     return found;
   }
 
-  /** The type of a component, or that within it if it is an Optional. */
-  private static Type typeOf(Class<?> record, String name) {
-    Type type =
-        Arrays.stream(record.getRecordComponents())
-            .filter(component -> component.getName().equals(name))
-            .findFirst()
-            .orElseThrow()
-            .getGenericType();
-    return type instanceof ParameterizedType optional && optional.getRawType() == Optional.class
-        ? optional.getActualTypeArguments()[0]
-        : type;
+  /** Returns the type of a component, or the type inside it if it is an {@code Optional}. */
+  private static ValueType typeOf(RecordType owner, String name) {
+    ValueType type = owner.components().get(owner.names().indexOf(name)).type();
+    return type instanceof OptionalType optional ? optional.value() : type;
   }
 }

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a source connector, and has it divide its input among tasks whenever it asks to. Both may
- * wait for a server, so they happen on a thread of its own. Any thread may call.
+ * Starts a source connector, and fetches new task configurations whenever the connector asks for
+ * that. Both may wait for a server, so they run on a separate thread. This class is thread-safe.
  */
 final class RunningConnector implements SourceConnectorContext {
   private static final Logger log = LoggerFactory.getLogger(RunningConnector.class);
@@ -28,38 +28,41 @@ final class RunningConnector implements SourceConnectorContext {
   private final Map<String, String> settings;
   private final Offsets offsets;
   private final Failures failures;
-  private final int mostTasks;
-  private final Figures figures = new Figures();
+  private final int maxTasks;
+  private final ConnectorMetrics metrics = new ConnectorMetrics();
   private final CountDownLatch stopping = new CountDownLatch(1);
   private final Semaphore requests = new Semaphore(1);
-  private final AtomicReference<@Nullable Division> division = new AtomicReference<>();
+  private final AtomicReference<@Nullable TaskConfigs> taskConfigs = new AtomicReference<>();
   private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
   private final Outage outage;
   private final Thread thread;
   private boolean started;
 
-  /** The tasks that the connector wants, each by its settings. */
-  record Division(String taskClass, List<Map<String, String>> tasks) {}
+  /** The tasks that the connector wants to run: their class, and the settings of each. */
+  record TaskConfigs(String taskClass, List<Map<String, String>> tasks) {}
 
   RunningConnector(Connector described, Map<String, String> settings, Offsets offsets)
       throws IOException {
     this.described = described;
-    this.connector = Settings.made(described.type(), SourceConnector.class, "the connector");
+    this.connector = Settings.instantiate(described.type(), SourceConnector.class, "the connector");
     this.settings = settings;
     this.offsets = offsets;
     this.failures = described.failures(settings);
-    this.mostTasks = Integer.parseInt(settings.getOrDefault("tasks.max", "1").strip());
+    this.maxTasks = Integer.parseInt(settings.getOrDefault("tasks.max", "1").strip());
     this.outage = new Outage(described.describe(), failures, stopping);
     this.thread = Polling.thread(this::run, described.toString());
   }
 
-  /** Whether its tasks are run by a {@link PostgresTask}, which also validates the settings. */
+  /**
+   * Returns whether each task is wrapped in a {@link PostgresTask}, which then also validates the
+   * settings.
+   */
   boolean readsPostgres() {
     return described.type().equals(DebeziumSettings.POSTGRES)
         && ReplicationSlot.canBeReached(settings);
   }
 
-  /** Has the connector judge its settings, for which it may ask its server. */
+  /** Lets the connector validate its settings. The connector may contact its server for this. */
   void validate() throws IOException {
     Settings.validate(connector, settings, failures);
   }
@@ -80,9 +83,10 @@ final class RunningConnector implements SourceConnectorContext {
         if (stopping.getCount() == 0) {
           return;
         }
-        divide();
+        configureTasks();
       }
-    } catch (Throwable e) { // whatever it is, the task's thread hears of it
+      // takeTaskConfigs() reports every kind of failure to the thread of Cairn's task.
+    } catch (Throwable e) {
       failure.compareAndSet(null, e);
     } finally {
       if (started) {
@@ -91,16 +95,16 @@ final class RunningConnector implements SourceConnectorContext {
     }
   }
 
-  private void divide() throws IOException, InterruptedException {
+  private void configureTasks() throws IOException, InterruptedException {
     try {
       if (!started) {
         start();
       }
-      List<Map<String, String>> tasks = List.copyOf(connector.taskConfigs(mostTasks));
-      division.set(new Division(connector.taskClass().getName(), tasks));
+      List<Map<String, String>> tasks = List.copyOf(connector.taskConfigs(maxTasks));
+      taskConfigs.set(new TaskConfigs(connector.taskClass().getName(), tasks));
       outage.end();
     } catch (RuntimeException e) {
-      if (!Failures.passes(e)) {
+      if (!Failures.isTransient(e)) {
         throw e;
       }
       outage.failed(e);
@@ -125,28 +129,30 @@ final class RunningConnector implements SourceConnectorContext {
     try {
       connector.stop();
     } catch (RuntimeException e) {
-      log.warn("{} does not stop well: {}", described, failures.describe(e));
+      log.warn("{} did not stop cleanly: {}", described, failures.describe(e));
     }
   }
 
   /**
-   * The division of the input, if there is a new one.
+   * Returns the task configurations if there are new ones since the last call, and otherwise null.
    *
    * @throws IOException if the connector has failed
    */
-  @Nullable Division takeDivision() throws IOException {
+  @Nullable TaskConfigs takeTaskConfigs() throws IOException {
     Throwable why = failure.get();
     if (why != null) {
       throw failures.failure(described + " has failed", why);
     }
-    return division.getAndSet(null);
+    return taskConfigs.getAndSet(null);
   }
 
   Optional<String> trouble() {
     return outage.trouble();
   }
 
-  /** Stops the connector, once its start has returned, and waits for so long at most. */
+  /**
+   * Stops the connector once its start has returned, and waits for that for at most the given time.
+   */
   void stop(Duration most) throws InterruptedException {
     stopping.countDown();
     requests.release();
@@ -166,7 +172,7 @@ final class RunningConnector implements SourceConnectorContext {
 
   @Override
   public PluginMetrics pluginMetrics() {
-    return figures;
+    return metrics;
   }
 
   @Override

@@ -7,47 +7,54 @@ import org.apache.kafka.connect.storage.OffsetStorageReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a connector's task is told of its offsets: those of the newest checkpoint that is complete.
- * It may act on them outside. Debezium lets the database forget its log up to there, so an offset
- * that a failure can still take back would lose records.
+ * The offsets that a connector's task is allowed to see, which are those of the latest completed
+ * checkpoint. A task may act on its offsets in the external system. For example, Debezium lets the
+ * database discard its log up to them. If the task saw an offset that a failure can still roll
+ * back, records would be lost.
  *
- * <p>A task that has failed for a moment may also begin again from them. Then they must hold all
- * that it has given, or that would come twice: the answer waits for the next checkpoint. Any
- * thread.
+ * <p>After a transient failure, a task may also restart from these offsets. They must then cover
+ * every record that the task has returned, or those records would be read twice. In that case, a
+ * request for the offsets blocks until the next checkpoint completes. This class is thread-safe.
  */
 final class SafeOffsets implements OffsetStorageReader {
   private Offsets safe;
 
-  /** Records that the task has given, and how many of them are in a complete checkpoint. */
+  /**
+   * The number of records that the task has returned. {@code confirmed} counts those in a completed
+   * checkpoint.
+   */
   private long given;
 
   private long confirmed;
-  private boolean mayBeginAgain;
+  private boolean mayRestart;
   private boolean closed;
 
-  /** For a task that begins at these offsets. */
+  /** Creates an instance for a task that starts at these offsets. */
   SafeOffsets(Offsets begin) {
     this.safe = begin;
   }
 
   synchronized void gave(int records) {
     given += records;
-    mayBeginAgain = false;
+    mayRestart = false;
     notifyAll();
   }
 
-  synchronized void failedForAMoment() {
-    mayBeginAgain = true;
+  synchronized void failedTransiently() {
+    mayRestart = true;
   }
 
-  /** A checkpoint with so many of the task's records, and these offsets, is complete. */
+  /**
+   * Notes that a checkpoint has completed with this number of the task's records, and with these
+   * offsets.
+   */
   synchronized void confirm(long records, Offsets offsets) {
     confirmed = records;
     safe = offsets;
     notifyAll();
   }
 
-  /** Nothing is taken from the task any more, so it need not wait. */
+  /** Ends all waiting, because no more records are taken from the task. */
   synchronized void close() {
     closed = true;
     notifyAll();
@@ -55,7 +62,7 @@ final class SafeOffsets implements OffsetStorageReader {
 
   private synchronized Offsets safe() {
     try {
-      while (mayBeginAgain && confirmed < given && !closed) {
+      while (mayRestart && confirmed < given && !closed) {
         wait();
       }
     } catch (InterruptedException e) {

@@ -10,10 +10,15 @@ import org.apache.kafka.common.config.ConfigValue;
 import org.apache.kafka.connect.connector.Connector;
 import org.apache.kafka.connect.errors.RetriableException;
 
-/** What a connector is told, and whether it can work with that. */
+/**
+ * Checks the settings of a connector, and creates objects of the classes that the settings name.
+ */
 final class Settings {
-  /** Of Kafka Connect itself, with what takes their place. */
-  private static final Map<String, String> FOREIGN =
+  /**
+   * The settings of Kafka Connect's runtime that have no effect in Cairn, each with the
+   * explanation.
+   */
+  private static final Map<String, String> RUNTIME_SETTINGS =
       Map.of(
           "connector.class", "the class is given to Connector.of",
           "key.converter", "nothing is converted, as nothing is written to Kafka",
@@ -26,7 +31,10 @@ final class Settings {
           "transaction.boundary", "offsets are always part of the checkpoint",
           "offsets.storage.topic", "offsets are always part of the checkpoint");
 
-  /** Validation gives only text, so this is all that tells an outage from a wrong setting. */
+  /**
+   * Matches validation errors that mean an outage and not a wrong setting. Validation returns only
+   * text, so there is no other way to tell them apart.
+   */
   private static final Pattern UNREACHABLE =
       Pattern.compile(
           "(?i)connection.*(refused|reset|attempt failed)|timed out|unreachable|no route to host"
@@ -34,25 +42,25 @@ final class Settings {
 
   private Settings() {}
 
-  /** Refuses what would be ignored. */
+  /** Refuses a setting that Cairn would ignore. */
   static void check(String name) {
-    FOREIGN.forEach(
+    RUNTIME_SETTINGS.forEach(
         (foreign, why) -> {
           if (name.equals(foreign) || name.startsWith(foreign + ".")) {
             throw new IllegalArgumentException(
-                "'%s' is a setting of Kafka Connect that means nothing here: %s. Leave it out"
+                "'%s' is a setting of Kafka Connect that has no effect here: %s. Leave it out"
                     .formatted(name, why));
           }
         });
   }
 
   /**
-   * Makes an object of a class that the job has brought.
+   * Creates an instance of a class from the job's jar.
    *
-   * @param what it is, for people
-   * @throws IOException if the job lacks it, or it is something else
+   * @param what describes the object in error messages, such as "the connector"
+   * @throws IOException if the class is missing, is of another kind or cannot be instantiated
    */
-  static <C> C made(String type, Class<C> kind, String what) throws IOException {
+  static <C> C instantiate(String type, Class<C> kind, String what) throws IOException {
     try {
       return Class.forName(type, true, Settings.class.getClassLoader())
           .asSubclass(kind)
@@ -64,18 +72,19 @@ final class Settings {
               .formatted(what, type),
           e);
     } catch (ClassCastException e) {
-      throw new IOException("%s is no %s".formatted(type, kind.getSimpleName()), e);
+      throw new IOException("%s is not a %s".formatted(type, kind.getSimpleName()), e);
     } catch (ReflectiveOperationException | LinkageError e) {
       Throwable why = e.getCause() == null ? e : e.getCause();
-      throw new IOException("%s %s cannot be made: %s".formatted(what, type, why), e);
+      throw new IOException("%s %s cannot be instantiated: %s".formatted(what, type, why), e);
     }
   }
 
   /**
-   * Has the connector judge its settings.
+   * Lets a connector validate its settings.
    *
-   * @throws IOException naming each one that is wrong
-   * @throws RetriableException if it asks its server in order to judge them, and cannot reach it
+   * @throws IOException if any settings are wrong; the message names each of them
+   * @throws RetriableException if the connector needs its server for the validation and cannot
+   *     reach it
    */
   static void validate(Connector connector, Map<String, String> settings, Failures failures)
       throws IOException {
@@ -89,13 +98,13 @@ final class Settings {
     } catch (ConfigException e) {
       wrong.add(String.valueOf(e.getMessage()));
     }
-    String said = failures.hide(String.join("; ", wrong));
+    String message = failures.hide(String.join("; ", wrong));
     if (!wrong.isEmpty() && wrong.stream().allMatch(one -> UNREACHABLE.matcher(one).find())) {
-      throw new RetriableException(said);
+      throw new RetriableException(message);
     }
     if (!wrong.isEmpty()) {
       throw new IOException(
-          "it cannot work with its settings; change them by Connector.set: " + said);
+          "it cannot work with its settings; change them by Connector.set: " + message);
     }
   }
 }

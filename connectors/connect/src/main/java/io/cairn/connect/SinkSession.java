@@ -13,19 +13,19 @@ import org.apache.kafka.connect.sink.SinkRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a {@link Writer} running for one attempt of a sink, and turns its failures into the classes
- * that an outbox knows: an {@link IOException} is waited for, a {@link RefusedException} is the
- * fault of a record, and an {@link IllegalStateException} ends the task. One thread delivers;
- * {@link #close} may come from another.
+ * Keeps a {@link Writer} running for one attempt of a sink, and classifies the connector's
+ * failures. An {@link IOException} means that the outbox should retry. A {@link RefusedException}
+ * means that a record is at fault. An {@link IllegalStateException} fails the task. Only the
+ * delivery thread may use this class, except for {@link #close}.
  */
 final class SinkSession {
-  private static final long AGAIN_MILLIS = 1_000;
+  private static final long RETRY_MILLIS = 1_000;
 
   private final Connector connector;
   private final Map<String, String> settings;
   private final int instance;
   private final int parallelism;
-  private final Duration patience;
+  private final Duration timeout;
   private final Failures failures;
   private final AtomicReference<@Nullable Writer> writer = new AtomicReference<>();
 
@@ -36,7 +36,10 @@ final class SinkSession {
   private boolean reportsOffsets;
   private volatile boolean closed;
 
-  /** The connector refuses a record among those that it was given. The message has no values. */
+  /**
+   * Signals that the connector refuses one of the records that it received. The message contains no
+   * values.
+   */
   static final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -47,16 +50,16 @@ final class SinkSession {
       this.detail = detail;
     }
 
-    /** The connector's own words, which may quote the record. */
+    /** Returns the connector's own message, which may quote the record. */
     String detail() {
       return detail;
     }
   }
 
   /**
-   * Nothing is started yet.
+   * Creates a session without starting the connector.
    *
-   * @param patience for so long the connector may put a call off
+   * @param timeout how long the connector may postpone a call
    */
   SinkSession(
       Connector connector,
@@ -64,34 +67,37 @@ final class SinkSession {
       int instance,
       int parallelism,
       Place first,
-      Duration patience) {
+      Duration timeout) {
     this.connector = connector;
     this.settings = settings;
     this.instance = instance;
     this.parallelism = parallelism;
     this.first = first;
-    this.patience = patience;
+    this.timeout = timeout;
     this.failures = connector.failures(settings);
   }
 
-  /** Stops the connector if it runs, and starts it. */
+  /** Starts the connector, and stops it first if it is running. */
   void restart() throws Exception {
     end();
     try {
       writer.set(withOwnClasses(() -> Writer.start(connector, settings, instance, parallelism)));
     } catch (IOException e) {
-      throw Failures.asFinal(failures.failure(connector + " cannot start", e));
+      throw Failures.asPermanent(failures.failure(connector + " cannot start", e));
     } catch (RuntimeException | LinkageError e) {
-      // Connectors seldom say that the failure of their start passes, and mostly it does.
+      // Most failures to start are transient, but connectors seldom mark them as such.
       IOException failure = failures.failure(connector + " cannot start", e);
-      throw Failures.isFinal(e) ? Failures.asFinal(failure) : failure;
+      throw Failures.isPermanent(e) ? Failures.asPermanent(failure) : failure;
     }
-    if (closed) { // close() came while it started
+    if (closed) { // close() was called while the connector was starting.
       end();
     }
   }
 
-  /** Connectors look for drivers and the like where the thread says, which is not the job's own. */
+  /**
+   * Runs code with the job's class loader as the thread's context class loader. Connectors use that
+   * loader to find JDBC drivers and other classes.
+   */
   private static <R> R withOwnClasses(Callable<R> work) throws Exception {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
@@ -112,19 +118,22 @@ final class SinkSession {
   }
 
   void put(List<SinkRecord> records) throws Exception {
-    Optional<String> putOff =
-        patiently(
+    Optional<String> postponed =
+        withRetries(
             () -> {
               checkFirstOffset(records);
               writer().put(records);
               return true;
             });
-    if (putOff.isPresent()) {
-      throw notWritten(putOff.get());
+    if (postponed.isPresent()) {
+      throw notWritten(postponed.get());
     }
   }
 
-  /** A connector that claims this attempt's offsets before it was given any would drop them. */
+  /**
+   * Fails if the connector claims to have offsets of this attempt before it has received any. It
+   * would drop those records.
+   */
   private void checkFirstOffset(List<SinkRecord> records) throws IOException {
     if (firstIsUnused || records.isEmpty()) {
       return;
@@ -142,36 +151,38 @@ final class SinkSession {
     }
   }
 
-  /** Waits until all that the connector was given is where others see it. */
+  /** Waits until all records that the connector has received are visible in the external system. */
   void flush() throws Exception {
-    Optional<String> putOff = patiently(() -> writer().flush());
+    Optional<String> postponed = withRetries(() -> writer().flush());
     reportsOffsets |= writer().reportsOffsets();
-    if (putOff.isEmpty()) {
+    if (postponed.isEmpty()) {
       return;
     }
-    if (putOff.get().isEmpty() && !reportsOffsets) {
+    if (postponed.get().isEmpty() && !reportsOffsets) {
       throw new IllegalStateException(
-          ("%s has not said for %d s what it has written (preCommit gives no offsets); have it"
-                  + " write sooner by its settings; one that never says so cannot be a sink")
-              .formatted(connector, patience.toSeconds()));
+          ("%s has not reported for %d s what it has written (preCommit gives no offsets);"
+                  + " change its settings so that it writes sooner; a connector that never reports"
+                  + " its offsets cannot be used as a sink")
+              .formatted(connector, timeout.toSeconds()));
     }
     throw notWritten(
-        putOff.get().isEmpty()
-            ? "it holds records back; tell it by its settings to write them sooner"
-            : putOff.get());
+        postponed.get().isEmpty()
+            ? "it holds records back; change its settings so that it writes them sooner"
+            : postponed.get());
   }
 
   private IOException notWritten(String why) {
     return new IOException(
-        "%s has not written for %d s: %s".formatted(connector, patience.toSeconds(), why));
+        "%s has not written for %d s: %s".formatted(connector, timeout.toSeconds(), why));
   }
 
   /**
-   * Does something that the connector may put off, until it says that it is done.
+   * Repeats a call that the connector may postpone, until it succeeds or the timeout has passed.
    *
-   * @return empty if it is done; else the connector's last reason, which is "" if it gave none
+   * @return nothing if the call succeeded; otherwise the connector's last reason, which is "" if it
+   *     gave none
    */
-  private Optional<String> patiently(Callable<Boolean> step) throws Exception {
+  private Optional<String> withRetries(Callable<Boolean> step) throws Exception {
     long since = System.nanoTime();
     String why = "";
     do {
@@ -184,8 +195,8 @@ final class SinkSession {
       } catch (RuntimeException | LinkageError e) {
         throw classified(e);
       }
-      Thread.sleep(Math.min(writer().pauseMillis(AGAIN_MILLIS), patience.toMillis()));
-    } while (System.nanoTime() - since < patience.toNanos());
+      Thread.sleep(Math.min(writer().pauseMillis(RETRY_MILLIS), timeout.toMillis()));
+    } while (System.nanoTime() - since < timeout.toNanos());
     return Optional.of(why);
   }
 
@@ -195,7 +206,7 @@ final class SinkSession {
       return new RefusedException(ofRecord.get(), failures.describe(thrown));
     }
     IOException failure = failures.failure(connector + " has failed", thrown);
-    return Failures.passes(thrown) ? failure : Failures.asFinal(failure);
+    return Failures.isTransient(thrown) ? failure : Failures.asPermanent(failure);
   }
 
   private void end() {

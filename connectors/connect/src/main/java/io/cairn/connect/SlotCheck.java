@@ -10,20 +10,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides whether a replication slot still has all changes after an offset. PostgreSQL begins
- * wherever the slot stands, without a word, if a client asks for an earlier position. That is so
- * for a job that starts from an older savepoint, and for a slot that was created anew. Immutable.
+ * Checks whether a replication slot still has all changes after an offset. If a client asks for a
+ * position that the slot has already passed, PostgreSQL starts at the slot's position and reports
+ * no error. That happens when a job starts from an older savepoint, or when the slot has been
+ * recreated. This class is immutable.
  */
 final class SlotCheck {
   private static final Logger log = LoggerFactory.getLogger(SlotCheck.class);
 
-  private static final String START_ANEW =
+  private static final String START_AFRESH =
       "empty the copy and start the job without its state, so that it takes a new snapshot";
 
   private final String slot;
   private final String snapshotMode;
 
-  /** Whether the job has chosen to go on from wherever the slot stands. */
+  /** Whether the job has chosen to continue from the slot's position, wherever that is. */
   private final boolean trustsSlot;
 
   SlotCheck(ReplicationSlot slot, Map<String, String> settings) {
@@ -39,16 +40,16 @@ final class SlotCheck {
     return settings.getOrDefault(name, "").strip().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether the connector reads the log at all. */
+  /** Returns whether the connector reads the log at all, and does not only take a snapshot. */
   boolean streams() {
     return !snapshotMode.equals("initial_only");
   }
 
   /**
-   * Checks the slot before the connector goes on from an offset.
+   * Checks the slot before the connector resumes from an offset.
    *
    * @return whether the slot has every change after the offset
-   * @throws RetriableException if another client reads the slot, and so may still move it
+   * @throws RetriableException if another client is reading the slot, and so may still advance it
    * @throws ConnectException if changes are missing and the settings do not allow that
    */
   boolean check(PostgresOffset offset, Optional<ReplicationSlot.State> found) {
@@ -61,13 +62,13 @@ final class SlotCheck {
     }
     if (found.isEmpty()) {
       throw new ConnectException(
-          slot + " is gone, and with it the changes since the checkpoint; " + START_ANEW);
+          slot + " is gone, and with it the changes since the checkpoint; " + START_AFRESH);
     }
     ReplicationSlot.State state = found.get();
     if (state.lost()) {
       throw new ConnectException(
           "the server has deleted log that %s needs (max_slot_wal_keep_size); drop the slot, %s"
-              .formatted(slot, START_ANEW));
+              .formatted(slot, START_AFRESH));
     }
     boolean movedOn = state.confirmed() > offset.highestLsn();
     if (movedOn) {
@@ -80,7 +81,7 @@ final class SlotCheck {
       if (!trustsSlot) {
         throw new ConnectException(
             "%s; start from the newest checkpoint, or %s, or accept the gap with %s"
-                .formatted(gap, START_ANEW, "offset.mismatch.strategy=trust_slot"));
+                .formatted(gap, START_AFRESH, "offset.mismatch.strategy=trust_slot"));
       }
       log.warn("{}, if there were any; the settings say to go on", gap);
     }

@@ -10,14 +10,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How far a connector has read one of its partitions, as a checkpoint has it. The values are as
- * they are after Kafka Connect has kept them as JSON, which is what connectors expect: whole
- * numbers are {@code Long}, others {@code Double}, bytes are text in Base64.
+ * A connector's offset in one source partition, as a checkpoint stores it. Connectors expect the
+ * value types that result from Kafka Connect storing offsets as JSON. So whole numbers are {@code
+ * Long}, other numbers are {@code Double}, and bytes are Base64 text.
  */
 record SourceOffset(Map<String, Object> partition, Map<String, Object> offset) {
   private static final String SCHEMA = "connect-offset/1";
 
-  /** For each map the number of entries (4); for each its name, a letter, and the value. */
+  /**
+   * Writes each of the two maps as its number of entries (4 bytes), followed by the name, a type
+   * letter and the value of each entry.
+   */
   static final Serializer<SourceOffset> SERIALIZER =
       Serializers.of(
           SCHEMA,
@@ -27,7 +30,10 @@ record SourceOffset(Map<String, Object> partition, Map<String, Object> offset) {
           },
           in -> new SourceOffset(read(in), read(in)));
 
-  /** As it is once it was kept; without what is null, which is the same to whoever asks. */
+  /**
+   * Converts the values to their stored types. It omits null values, because a lookup returns null
+   * for them anyway.
+   */
   static Map<String, Object> kept(Map<String, ?> given) {
     Map<String, Object> kept = new TreeMap<>();
     given.forEach(
@@ -56,7 +62,7 @@ record SourceOffset(Map<String, Object> partition, Map<String, Object> offset) {
       return value;
     }
     throw new IllegalArgumentException(
-        "'%s' in an offset is a %s; Kafka Connect allows text, numbers and truth values"
+        "'%s' in an offset is a %s; Kafka Connect allows text, numbers and booleans"
             .formatted(name, value.getClass().getName()));
   }
 

@@ -1,10 +1,14 @@
 package io.cairn.connect;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
+import io.cairn.api.BadRecordException;
+import io.cairn.formats.mapping.MapType;
+import io.cairn.formats.mapping.OptionalType;
+import io.cairn.formats.mapping.RecordType;
+import io.cairn.formats.mapping.RecordType.Component;
+import io.cairn.formats.mapping.ScalarType;
+import io.cairn.formats.mapping.SequenceType;
+import io.cairn.formats.mapping.ValueType;
+import io.cairn.formats.mapping.ValueTypes;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -13,186 +17,168 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.errors.DataException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes structs of records, with the schema of their type. Immutable.
+ * Converts the records of a job to Kafka Connect structs, with a schema that is derived from their
+ * class. This class is immutable.
  *
- * @param key of the components that are the key; null: there is none
+ * @param key the schema of the key components, or null if the sink has no key
  * @param <T> the record type
  */
-record StructForm<T extends Record>(Class<T> type, Schema schema, @Nullable Schema key) {
-  /** As many digits behind the point as a column of Parquet has, if nothing is said. */
+record StructForm<T extends Record>(
+    Class<T> type, RecordType recordType, Schema schema, @Nullable Schema key) {
+  /**
+   * The number of digits after the decimal point, which is also the default for Avro and Parquet
+   * files.
+   */
   private static final int SCALE = 18;
 
-  private static final Map<Class<?>, Schema> SCALARS =
-      Map.ofEntries(
-          Map.entry(boolean.class, Schema.BOOLEAN_SCHEMA),
-          Map.entry(Boolean.class, Schema.BOOLEAN_SCHEMA),
-          Map.entry(byte.class, Schema.INT8_SCHEMA),
-          Map.entry(Byte.class, Schema.INT8_SCHEMA),
-          Map.entry(short.class, Schema.INT16_SCHEMA),
-          Map.entry(Short.class, Schema.INT16_SCHEMA),
-          Map.entry(int.class, Schema.INT32_SCHEMA),
-          Map.entry(Integer.class, Schema.INT32_SCHEMA),
-          Map.entry(long.class, Schema.INT64_SCHEMA),
-          Map.entry(Long.class, Schema.INT64_SCHEMA),
-          Map.entry(float.class, Schema.FLOAT32_SCHEMA),
-          Map.entry(Float.class, Schema.FLOAT32_SCHEMA),
-          Map.entry(double.class, Schema.FLOAT64_SCHEMA),
-          Map.entry(Double.class, Schema.FLOAT64_SCHEMA),
-          Map.entry(byte[].class, Schema.BYTES_SCHEMA),
-          Map.entry(BigDecimal.class, Decimal.schema(SCALE)),
-          Map.entry(BigInteger.class, Decimal.schema(0)),
-          Map.entry(LocalDate.class, org.apache.kafka.connect.data.Date.SCHEMA),
-          Map.entry(LocalTime.class, Time.SCHEMA),
-          Map.entry(LocalDateTime.class, Timestamp.SCHEMA),
-          Map.entry(Instant.class, Timestamp.SCHEMA));
-
   /**
-   * That of a type.
+   * Returns the form for a record class with the given key components.
    *
-   * @throws IllegalArgumentException if a key is none of its components
+   * @throws IllegalArgumentException if a key is not a component of the class
    */
   static <T extends Record> StructForm<T> of(Class<T> type, List<String> keys) {
-    Schema schema = schemaOf(type);
+    RecordType recordType = ValueTypes.of(type);
+    Schema schema = schemaOf(recordType, false);
     if (keys.isEmpty()) {
-      return new StructForm<>(type, schema, null);
+      return new StructForm<>(type, recordType, schema, null);
     }
     SchemaBuilder key = SchemaBuilder.struct().name(type.getName() + "Key");
     for (String name : keys) {
       if (schema.field(name) == null) {
         throw new IllegalArgumentException(
-            "%s has no component '%s', which is to be a key".formatted(type.getSimpleName(), name));
+            "%s has no component '%s', to use as a key".formatted(type.getSimpleName(), name));
       }
       key.field(name, schema.field(name).schema());
     }
-    return new StructForm<>(type, schema, key.build());
+    return new StructForm<>(type, recordType, schema, key.build());
   }
 
-  private static Schema schemaOf(Type type) {
-    if (type instanceof ParameterizedType of) {
-      Type[] parts = of.getActualTypeArguments();
-      if (of.getRawType() == Optional.class) {
-        return optional(schemaOf(parts[0]));
-      }
-      if (of.getRawType() == Map.class) {
-        return SchemaBuilder.map(Schema.STRING_SCHEMA, schemaOf(parts[1])).build();
-      }
-      if (of.getRawType() instanceof Class<?> raw && Collection.class.isAssignableFrom(raw)) {
-        return SchemaBuilder.array(schemaOf(parts[0])).build();
-      }
+  private static Schema schemaOf(ValueType type, boolean optional) {
+    if (type instanceof OptionalType wrapper) {
+      return schemaOf(wrapper.value(), true);
     }
-    if (type instanceof Class<?> record && record.isRecord()) {
-      SchemaBuilder struct = SchemaBuilder.struct().name(record.getName());
-      for (RecordComponent component : record.getRecordComponents()) {
-        struct.field(component.getName(), schemaOf(component.getGenericType()));
-      }
-      return struct.build();
+    SchemaBuilder schema;
+    if (type instanceof RecordType record) {
+      schema = SchemaBuilder.struct().name(record.type().getName());
+      record.components().forEach(one -> schema.field(one.name(), schemaOf(one.type(), false)));
+    } else if (type instanceof MapType map) {
+      schema = SchemaBuilder.map(Schema.STRING_SCHEMA, schemaOf(map.value(), false));
+    } else if (type instanceof SequenceType sequence) {
+      schema = SchemaBuilder.array(schemaOf(sequence.element(), false));
+    } else {
+      schema = type instanceof ScalarType scalar ? scalar(scalar) : SchemaBuilder.string();
     }
-    Schema scalar = type instanceof Class<?> one ? SCALARS.get(one) : null;
-    return scalar == null ? Schema.STRING_SCHEMA : scalar; // what else there is has a text
+    return (optional ? schema.optional() : schema).build();
   }
 
-  private static Schema optional(Schema schema) {
-    SchemaBuilder same =
-        schema.type() == Schema.Type.ARRAY
-            ? SchemaBuilder.array(schema.valueSchema())
-            : schema.type() == Schema.Type.MAP
-                ? SchemaBuilder.map(schema.keySchema(), schema.valueSchema())
-                : new SchemaBuilder(schema.type());
-    if (schema.type() == Schema.Type.STRUCT) {
-      schema.fields().forEach(field -> same.field(field.name(), field.schema()));
-    }
-    if (schema.name() != null) {
-      same.name(schema.name());
-    }
-    if (schema.version() != null) {
-      same.version(schema.version());
-    }
-    if (schema.parameters() != null) {
-      same.parameters(schema.parameters());
-    }
-    return same.optional().build();
+  private static SchemaBuilder scalar(ScalarType type) {
+    return switch (type.kind()) {
+      case BOOLEAN -> SchemaBuilder.bool();
+      case BYTE -> SchemaBuilder.int8();
+      case SHORT -> SchemaBuilder.int16();
+      case INT -> SchemaBuilder.int32();
+      case LONG -> SchemaBuilder.int64();
+      case FLOAT -> SchemaBuilder.float32();
+      case DOUBLE -> SchemaBuilder.float64();
+      case BYTES -> SchemaBuilder.bytes();
+      case DECIMAL -> Decimal.builder(SCALE);
+      case BIG_INTEGER -> Decimal.builder(0);
+      case DAY -> org.apache.kafka.connect.data.Date.builder();
+      case TIME -> Time.builder();
+      case DAY_TIME, INSTANT -> Timestamp.builder();
+      case TEXT, UUID -> SchemaBuilder.string();
+    };
   }
 
+  /**
+   * Returns a record as a struct.
+   *
+   * @throws BadRecordException if the record holds a null that is not in an {@code Optional}
+   */
   Struct value(T record) {
-    return struct(schema, record);
+    return struct(recordType, schema, record);
   }
 
+  /** Returns the key components of a record as a struct, or null if the sink has no key. */
   @Nullable Struct keyOf(T record) {
-    return key == null ? null : struct(key, record);
+    return key == null ? null : struct(recordType, key, record);
   }
 
-  private static Struct struct(Schema schema, Record record) {
+  private static Struct struct(RecordType type, Schema schema, Object record) {
     Struct struct = new Struct(schema);
-    for (RecordComponent component : record.getClass().getRecordComponents()) {
-      if (schema.field(component.getName()) != null) {
-        Schema part = schema.field(component.getName()).schema();
-        struct.put(component.getName(), value(part, read(component.getAccessor(), record)));
+    for (Component component : type.components()) {
+      Field field = schema.field(component.name());
+      if (field != null) {
+        Object value = component.in(record);
+        try {
+          struct.put(field, value(component.type(), field.schema(), value));
+        } catch (DataException e) {
+          throw new BadRecordException(
+              "%s.%s is null or contains null; in Connect, only an Optional may be null"
+                  .formatted(type.type().getSimpleName(), component.name()),
+              e);
+        }
       }
     }
     return struct;
   }
 
-  private static @Nullable Object read(Method accessor, Record record) {
-    try {
-      accessor.setAccessible(true); // the record may be private to the job
-      return accessor.invoke(record);
-    } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new IllegalStateException(accessor.getName() + " cannot be read", e);
+  private static @Nullable Object value(ValueType type, Schema schema, @Nullable Object value) {
+    if (value == null) {
+      return null;
     }
+    if (type instanceof OptionalType optional) {
+      return value(optional.value(), schema, ((Optional<?>) value).orElse(null));
+    }
+    if (type instanceof RecordType record) {
+      return struct(record, schema, value);
+    }
+    if (type instanceof SequenceType sequence) {
+      return SequenceType.elements(value).stream()
+          .map(one -> value(sequence.element(), schema.valueSchema(), one))
+          .toList();
+    }
+    if (type instanceof MapType map) {
+      Map<String, @Nullable Object> all = new LinkedHashMap<>();
+      ((Map<?, ?>) value)
+          .forEach(
+              (name, one) ->
+                  all.put(String.valueOf(name), value(map.value(), schema.valueSchema(), one)));
+      return all;
+    }
+    return type instanceof ScalarType scalar ? scalar(scalar, value) : value.toString();
   }
 
-  private static @Nullable Object value(Schema schema, @Nullable Object value) {
-    if (value instanceof Optional<?> optional) {
-      return value(schema, optional.orElse(null));
-    }
-    if (value instanceof Record record) {
-      return struct(schema, record);
-    }
-    if (value instanceof Collection<?> list) {
-      List<@Nullable Object> all = new ArrayList<>();
-      list.forEach(one -> all.add(value(schema.valueSchema(), one)));
-      return all;
-    }
-    if (value instanceof Map<?, ?> map) {
-      Map<String, @Nullable Object> all = new LinkedHashMap<>();
-      map.forEach((name, one) -> all.put(String.valueOf(name), value(schema.valueSchema(), one)));
-      return all;
-    }
-    if (value instanceof BigDecimal number) {
-      return number.setScale(SCALE, RoundingMode.UNNECESSARY);
-    }
-    if (value instanceof BigInteger number) {
-      return new BigDecimal(number);
-    }
-    if (value instanceof LocalDate day) {
-      return Date.from(day.atStartOfDay().toInstant(ZoneOffset.UTC));
-    }
-    if (value instanceof LocalTime time) {
-      return Date.from(time.atDate(LocalDate.EPOCH).toInstant(ZoneOffset.UTC));
-    }
-    if (value instanceof LocalDateTime time) {
-      return Date.from(time.toInstant(ZoneOffset.UTC));
-    }
-    if (value instanceof Instant time) {
-      return Date.from(time);
-    }
-    boolean text = value != null && schema.type() == Schema.Type.STRING;
-    return text ? String.valueOf(value) : value;
+  private static Object scalar(ScalarType type, Object value) {
+    return switch (type.kind()) {
+      case DECIMAL -> ((BigDecimal) value).setScale(SCALE, RoundingMode.UNNECESSARY);
+      case BIG_INTEGER -> new BigDecimal((BigInteger) value);
+      case DAY -> inUtc(((LocalDate) value).atStartOfDay());
+      case TIME -> inUtc(((LocalTime) value).atDate(LocalDate.EPOCH));
+      case DAY_TIME -> inUtc((LocalDateTime) value);
+      case INSTANT -> Date.from((Instant) value);
+      case TEXT, UUID -> value.toString();
+      default -> value;
+    };
+  }
+
+  private static Date inUtc(LocalDateTime time) {
+    return Date.from(time.toInstant(ZoneOffset.UTC));
   }
 }

@@ -13,9 +13,10 @@ import org.apache.kafka.connect.transforms.predicates.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes records one after the other, as {@code transforms=…} says. Of one thread.
+ * Applies the chain of transforms that the setting {@code transforms} lists. This class is not
+ * thread-safe.
  *
- * @param <R> what a connector reads or writes
+ * @param <R> the type of the records that the connector reads or writes
  */
 final class Transforms<R extends ConnectRecord<R>> implements AutoCloseable {
   private final List<Step<R>> steps = new ArrayList<>();
@@ -23,34 +24,36 @@ final class Transforms<R extends ConnectRecord<R>> implements AutoCloseable {
   /**
    * One transform.
    *
-   * @param only the records that it is for; null: all
-   * @param negated whether it is for the others
+   * @param only selects the records to which the transform applies, or is null if it applies to all
+   * @param negated whether the transform applies to the records that are not selected
    */
   private record Step<R extends ConnectRecord<R>>(
       Transformation<R> transform, @Nullable Predicate<R> only, boolean negated) {}
 
   private Transforms() {}
 
-  /** Makes those that the settings name. */
+  /** Creates the transforms that the settings name. */
   static <R extends ConnectRecord<R>> Transforms<R> of(Map<String, String> settings)
       throws IOException {
     return of(settings, false);
   }
 
   /**
-   * Makes those that the settings name.
+   * Creates the transforms that the settings name.
    *
-   * @param keepsNulls whether a NULL stays NULL unless a transform's settings say otherwise; most
-   *     transforms would put the column's default in its place
+   * @param keepsNulls whether a NULL stays NULL unless a transform's own settings say otherwise. By
+   *     default, most transforms replace it with the column's default value.
    */
-  @SuppressWarnings("unchecked") // a transform takes any record, as Kafka Connect has it
+  // As in Kafka Connect, a transform is assumed to accept any kind of record.
+  @SuppressWarnings("unchecked")
   static <R extends ConnectRecord<R>> Transforms<R> of(
       Map<String, String> settings, boolean keepsNulls) throws IOException {
     Transforms<R> all = new Transforms<>();
     Map<String, Predicate<R>> predicates = new HashMap<>();
     for (String name : names(settings.get("predicates"))) {
       Map<String, String> own = within(settings, "predicates." + name + ".");
-      Predicate<R> predicate = Settings.made(type(name, own), Predicate.class, "the predicate");
+      Predicate<R> predicate =
+          Settings.instantiate(type(name, own), Predicate.class, "the predicate");
       predicate.configure(own);
       predicates.put(name, predicate);
     }
@@ -63,7 +66,7 @@ final class Transforms<R extends ConnectRecord<R>> implements AutoCloseable {
             "transforms.%s.predicate: there is no predicate '%s'".formatted(name, only));
       }
       Transformation<R> transform =
-          Settings.made(type(name, own), Transformation.class, "the transform");
+          Settings.instantiate(type(name, own), Transformation.class, "the transform");
       if (keepsNulls) {
         own.putIfAbsent("replace.null.with.default", "false");
       }
@@ -87,12 +90,12 @@ final class Transforms<R extends ConnectRecord<R>> implements AutoCloseable {
   private static String type(String name, Map<String, String> own) throws IOException {
     String type = own.remove("type");
     if (type == null) {
-      throw new IOException("'%s' has no type: say which class it is".formatted(name));
+      throw new IOException("'%s' has no type: set it to the name of a class".formatted(name));
     }
     return type;
   }
 
-  /** What becomes of a record; null: it is left out. */
+  /** Returns the transformed record, or null if a transform has dropped it. */
   @Nullable R apply(R record) {
     R now = record;
     for (Step<R> step : steps) {

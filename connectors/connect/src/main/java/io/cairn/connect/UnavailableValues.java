@@ -10,9 +10,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes the placeholder that Debezium gives for a value that is not in the log. PostgreSQL
- * stores large values apart (TOAST), and does not log them when an update leaves them unchanged.
- * The placeholder has another form for each type of column. Immutable.
+ * Recognizes the placeholder that Debezium returns for a value that is not in the log. PostgreSQL
+ * stores large values separately (TOAST), and does not log them when an update leaves them
+ * unchanged. The placeholder has a different form for each column type. This class is immutable.
  */
 final class UnavailableValues {
   private static final String HEX = "hex:";
@@ -20,10 +20,10 @@ final class UnavailableValues {
   private final ByteBuffer bytes;
   private final String text;
 
-  /** The form of an hstore that is given as JSON. */
+  /** The placeholder for an {@code hstore} column that is returned as JSON. */
   private final String json;
 
-  /** The only element of an array of UUIDs. */
+  /** The only element of the placeholder for an array of UUIDs. */
   private final String uuid;
 
   UnavailableValues(Map<String, String> settings) {
@@ -59,7 +59,10 @@ final class UnavailableValues {
     return false;
   }
 
-  /** An array of whole numbers has one element for each byte of the placeholder. */
+  /**
+   * Returns whether a list is the placeholder for an integer array, which has one element for each
+   * byte of the placeholder.
+   */
   private boolean spellsPlaceholder(List<?> list) {
     if (list.size() != bytes.limit()) {
       return false;

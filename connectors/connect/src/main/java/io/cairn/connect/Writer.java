@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connector that writes, with the one task of an instance. Of the thread that delivers. What the
- * connector throws passes through as it is; {@link ConnectStore} classifies it.
+ * A running sink connector, with the single task that one instance of the sink uses. The
+ * connector's exceptions pass through unchanged, and {@link SinkSession} classifies them. Only the
+ * delivery thread may use this class.
  */
 final class Writer {
   private static final Logger log = LoggerFactory.getLogger(Writer.class);
@@ -29,13 +30,19 @@ final class Writer {
   private final Transforms<SinkRecord> transforms;
   private final ConnectSinkContext context;
 
-  /** Behind the last record that it was given since it has written all, by partition. */
+  /**
+   * For each partition with unflushed records, the offset after the last record that the task
+   * received.
+   */
   private final Map<TopicPartition, OffsetAndMetadata> given = new HashMap<>();
 
-  /** Behind the last record that it was ever given. Connect tells it these for every partition. */
+  /**
+   * For every partition, the offset after the last record that the task received. Kafka Connect
+   * passes all of these to {@code preCommit}.
+   */
   private final Map<TopicPartition, OffsetAndMetadata> current = new HashMap<>();
 
-  /** Records before these offsets it has already. */
+  /** For each partition, the offset before which the task says that it already has all records. */
   private final Map<TopicPartition, Long> known = new HashMap<>();
 
   private boolean reportsOffsets;
@@ -52,14 +59,16 @@ final class Writer {
   }
 
   /**
-   * Starts it.
+   * Starts the connector and its task.
    *
    * @throws IOException if the job's jar or the settings are wrong
    */
-  static Writer start(Connector called, Map<String, String> settings, int instance, int parallelism)
+  static Writer start(
+      Connector described, Map<String, String> settings, int instance, int parallelism)
       throws IOException {
-    SinkConnector connector = Settings.made(called.type(), SinkConnector.class, "the connector");
-    Settings.validate(connector, settings, called.failures(settings));
+    SinkConnector connector =
+        Settings.instantiate(described.type(), SinkConnector.class, "the connector");
+    Settings.validate(connector, settings, described.failures(settings));
     Transforms<SinkRecord> transforms = Transforms.of(settings);
     ConnectSinkContext context = new ConnectSinkContext();
     @Nullable SinkTask task = null;
@@ -68,12 +77,12 @@ final class Writer {
       connector.start(settings);
       List<Map<String, String>> tasks = connector.taskConfigs(parallelism);
       if (tasks.isEmpty()) {
-        throw new RetriableException(called + " has no task");
+        throw new RetriableException(described + " has no task");
       }
       Map<String, String> own = new HashMap<>(tasks.get(instance % tasks.size()));
       own.putIfAbsent(SinkTask.TOPICS_CONFIG, settings.get(SinkTask.TOPICS_CONFIG));
       context.configure(own);
-      task = Settings.made(connector.taskClass().getName(), SinkTask.class, "the task");
+      task = Settings.instantiate(connector.taskClass().getName(), SinkTask.class, "the task");
       task.initialize(context);
       task.start(own);
       return new Writer(connector, task, transforms, context);
@@ -87,7 +96,9 @@ final class Writer {
     }
   }
 
-  /** Opens a partition if it is new, and returns the offset before which the task has all. */
+  /**
+   * Opens a partition if it is new, and returns the offset before which the task has all records.
+   */
   long open(TopicPartition partition) {
     if (context.assign(partition)) {
       task.open(List.of(partition));
@@ -97,9 +108,9 @@ final class Writer {
   }
 
   /**
-   * Gives it some records, but for those that it says it has.
+   * Passes records to the task, except those that the task says it already has.
    *
-   * @throws IOException if it has dropped records that it was given, and wants them again
+   * @throws IOException if the task has dropped records that it received, and asks for them again
    */
   void put(List<SinkRecord> records) throws IOException {
     List<SinkRecord> fresh = new ArrayList<>();
@@ -108,7 +119,7 @@ final class Writer {
       TopicPartition partition = new TopicPartition(record.topic(), record.kafkaPartition());
       long from = open(partition);
       if (context.isPaused(partition)) {
-        task.put(List.of()); // some resume only within a call
+        task.put(List.of()); // Some tasks resume their input only during a call.
         check();
         throw new RetriableException("it has paused its input");
       }
@@ -128,7 +139,7 @@ final class Writer {
     try {
       return transforms.apply(record);
     } catch (RuntimeException e) {
-      throw Failures.passes(e) ? e : new DataException("a transform has failed", e);
+      throw Failures.isTransient(e) ? e : new DataException("a transform has failed", e);
     }
   }
 
@@ -139,12 +150,14 @@ final class Writer {
     }
     for (TopicPartition partition : context.assignment()) {
       if (noteRequest(partition)) {
-        throw new IOException("it asks for records again that it was given");
+        throw new IOException("the connector asks again for records that it has already received");
       }
     }
   }
 
-  /** An error that the connector has raised from a thread of its own. It ends this writer. */
+  /**
+   * Wraps an error that the connector has raised from one of its own threads. It ends this writer.
+   */
   static final class RaisedException extends ConnectException {
     private static final long serialVersionUID = 1L;
 
@@ -153,7 +166,10 @@ final class Writer {
     }
   }
 
-  /** Returns whether the task wants to go back before the end of what it has not written yet. */
+  /**
+   * Takes note of any offset that the task has requested. Returns whether the task wants to receive
+   * unflushed records again.
+   */
   private boolean noteRequest(TopicPartition partition) {
     Long offset = context.takeRequestedOffset(partition);
     if (offset == null) {
@@ -164,12 +180,15 @@ final class Writer {
     return end != null && offset < end.offset();
   }
 
-  /** Whether all that it was given is where others see it. */
+  /**
+   * Flushes the task, and returns whether all records that it received are visible in the external
+   * system.
+   */
   boolean flush() throws IOException {
     Map<TopicPartition, OffsetAndMetadata> written = task.preCommit(new HashMap<>(current));
     reportsOffsets |= written != null && !written.isEmpty();
-    // Some write only when they are given more. Others tell only then that they have failed, as
-    // Debezium's for JDBC does, and what they have just answered is wrong.
+    // Some tasks write only when put is called again. Others, such as Debezium's JDBC sink, report
+    // a failure only then, in which case the result of preCommit was wrong.
     task.put(List.of());
     check();
     for (Map.Entry<TopicPartition, OffsetAndMetadata> one : given.entrySet()) {
@@ -183,17 +202,20 @@ final class Writer {
     return true;
   }
 
-  /** Whether the task has ever said how far it has written. */
+  /** Returns whether the task has ever reported how far it has written. */
   boolean reportsOffsets() {
     return reportsOffsets;
   }
 
-  /** How long it wants to be left alone. */
+  /** Returns the pause that the task has requested before the next retry, or else {@code usual}. */
   long pauseMillis(long usual) {
     return context.takePauseMillis(usual);
   }
 
-  /** All that it has not written is given anew, so it does not matter if it fails now. */
+  /**
+   * Stops the task and the connector. Failures are only logged, because all unflushed records are
+   * delivered again.
+   */
   void stop() {
     quietly(() -> task.close(List.copyOf(context.assignment())));
     quietly(task::stop);
@@ -205,7 +227,7 @@ final class Writer {
     try {
       stop.run();
     } catch (RuntimeException e) {
-      log.warn("a sink connector does not stop well", Failures.traceOf(e));
+      log.warn("a sink connector did not stop cleanly", Failures.traceOf(e));
     }
   }
 }

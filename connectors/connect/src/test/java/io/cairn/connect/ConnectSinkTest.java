@@ -12,11 +12,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.Sink;
 import io.cairn.api.outbox.Outbox;
+import io.cairn.api.outbox.RefusedRecordsException;
+import io.cairn.api.outbox.RefusedRecordsException.Refusal;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +68,7 @@ class ConnectSinkTest {
   }
 
   /** Never says what it has written. */
-  public static final class Silent extends Table {
+  public static final class NeverReporting extends Table {
     @Override
     public Map<TopicPartition, OffsetAndMetadata> preCommit(
         Map<TopicPartition, OffsetAndMetadata> offsets) {
@@ -124,9 +127,9 @@ class ConnectSinkTest {
     ONCE.set(true);
   }
 
-  private static Sink<Order> open(Connector connector, Duration patience) throws Exception {
+  private static Sink<Order> open(Connector connector, Duration timeout) throws Exception {
     var store =
-        new ConnectStore<>(connector, "orders", StructForm.of(Order.class, List.of()), patience);
+        new ConnectStore<>(connector, "orders", StructForm.of(Order.class, List.of()), timeout);
     Sink<Order> sink = new Outbox<>(store::numbered, store.serializer(), store);
     sink.open(new MemoryContext());
     sink.restore(List.of());
@@ -179,7 +182,7 @@ class ConnectSinkTest {
 
   @Test
   void aConnectorThatNeverSaysWhatItHasWrittenEndsTheTask() throws Exception {
-    Sink<Order> sink = open(writing(Silent.class), Duration.ofMillis(20));
+    Sink<Order> sink = open(writing(NeverReporting.class), Duration.ofMillis(20));
     Exception failure = assertThrows(IllegalStateException.class, () -> deliver(sink, ids(0, 3)));
     assertSays("preCommit gives no offsets", shown(failure));
   }
@@ -233,6 +236,32 @@ class ConnectSinkTest {
         shown(assertThrows(IllegalStateException.class, () -> deliver(sink, List.of(1, -4711, 2))));
     assertSays("record 2: ScriptedConnectors$Writing refuses it with SQLSTATE 23514", failure);
     assertFalse(failure.contains("4711"), failure);
+  }
+
+  @Test
+  void aNullOutsideAnOptionalIsABadRecordThatNamesItsComponent() throws Exception {
+    record Note(int id, String text, List<String> tags) {}
+    var store =
+        new ConnectStore<>(writing(Table.class), "notes", StructForm.of(Note.class, List.of()));
+    store.open(new MemoryContext());
+    store.takeOver("notes");
+    Note good = new Note(1, "a", List.of());
+    Map<String, Note> bad =
+        Map.of(
+            "Note.text",
+            new Note(2, null, List.of()),
+            "Note.tags",
+            new Note(3, "a", Collections.singletonList(null)));
+
+    for (Map.Entry<String, Note> one : bad.entrySet()) {
+      var records = List.of(store.numbered(good), store.numbered(one.getValue()));
+      Refusal refusal =
+          assertThrows(RefusedRecordsException.class, () -> store.write("notes", 1, records))
+              .refusals()
+              .get(0);
+      assertEquals(1, refusal.index());
+      assertSays(one.getKey() + " is null or contains null", refusal.reason());
+    }
   }
 
   @Test

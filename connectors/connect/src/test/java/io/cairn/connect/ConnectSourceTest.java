@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 /** What a source connector may rely on, and what becomes of its failures and bad records. */
 class ConnectSourceTest {
   private static final Queue<SourceRecord> INPUT = new ConcurrentLinkedQueue<>();
-  private static final List<Object> HEARD = new CopyOnWriteArrayList<>();
+  private static final List<Object> CALLS = new CopyOnWriteArrayList<>();
   private static final AtomicBoolean AWAY = new AtomicBoolean();
   private static final Semaphore MAY_START = new Semaphore(0);
 
@@ -58,12 +58,12 @@ class ConnectSourceTest {
 
     @Override
     public void commitRecord(SourceRecord record, RecordMetadata metadata) {
-      HEARD.add(record);
+      CALLS.add(record);
     }
 
     @Override
     public void stop() {
-      HEARD.add("stop");
+      CALLS.add("stop");
     }
   }
 
@@ -71,9 +71,9 @@ class ConnectSourceTest {
   public static final class SlowToStart extends Queued {
     @Override
     public void start(Map<String, String> settings) {
-      HEARD.add("start begins");
+      CALLS.add("start begins");
       MAY_START.acquireUninterruptibly();
-      HEARD.add("start ends");
+      CALLS.add("start ends");
     }
   }
 
@@ -88,7 +88,7 @@ class ConnectSourceTest {
   @BeforeEach
   void reset() {
     INPUT.clear();
-    HEARD.clear();
+    CALLS.clear();
     AWAY.set(false);
   }
 
@@ -111,17 +111,17 @@ class ConnectSourceTest {
     SourceRecord given = put(1, 5);
     try (var run = new SourceRun<>(QUEUE.source(Order.class))) {
       run.untilRead(1);
-      assertEquals(List.of(), HEARD);
+      assertEquals(List.of(), CALLS);
       run.checkpoint();
     }
-    assertEquals(List.of(given, "stop"), HEARD);
-    assertSame(given, HEARD.get(0));
+    assertEquals(List.of(given, "stop"), CALLS);
+    assertSame(given, CALLS.get(0));
   }
 
   @Test
   void aTaskIsStoppedOnlyOnceItsStartHasReturned() throws Exception {
     var run = new SourceRun<>(reading(SlowToStart.class).source(Order.class));
-    run.until(() -> !HEARD.isEmpty());
+    run.until(() -> !CALLS.isEmpty());
     Thread closing = new Thread(run::close);
     closing.start();
     while (closing.isAlive() && closing.getState() != Thread.State.TIMED_WAITING) {
@@ -129,7 +129,7 @@ class ConnectSourceTest {
     }
     MAY_START.release();
     closing.join();
-    assertEquals(List.of("start begins", "start ends", "stop"), HEARD);
+    assertEquals(List.of("start begins", "start ends", "stop"), CALLS);
   }
 
   @Test

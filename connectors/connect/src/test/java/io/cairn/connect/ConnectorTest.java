@@ -165,7 +165,7 @@ class ConnectorTest {
     String missing = refused(Connector.of("org.example.Missing"));
     assertTrue(missing.contains("org.example.Missing is not in the job's jar"), missing);
     String other = refused(TABLE);
-    assertTrue(other.contains("TableConnector is no SourceConnector"), other);
+    assertTrue(other.contains("TableConnector is not a SourceConnector"), other);
     String converter =
         assertThrows(
                 IllegalArgumentException.class, () -> NUMBERS.set("value.converter.schemas", ""))

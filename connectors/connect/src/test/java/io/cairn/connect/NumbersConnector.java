@@ -20,7 +20,7 @@ import org.apache.kafka.connect.source.SourceTask;
 /**
  * Counts, as awkwardly as the contract allows: all records of a batch have the offset of its end, a
  * poll may wait, give nothing or fail for a moment. It begins with one range of numbers; a second
- * one appears when {@link #more} is said.
+ * one appears when {@link #more} is counted down.
  */
 public final class NumbersConnector extends SourceConnector {
   static final String RANGE = "range";

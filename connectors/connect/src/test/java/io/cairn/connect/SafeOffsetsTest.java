@@ -31,7 +31,7 @@ class SafeOffsetsTest {
   @Test
   void aTaskThatBeginsAgainDoesSoBehindAllThatItGave() throws Exception {
     offsets.gave(4);
-    offsets.failedForAMoment();
+    offsets.failedTransiently();
     FutureTask<Map<String, Object>> answer = new FutureTask<>(() -> offsets.offset(LOG));
     Thread task = new Thread(answer);
     task.start();

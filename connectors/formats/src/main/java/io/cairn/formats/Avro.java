@@ -7,6 +7,11 @@ import io.cairn.api.files.FileFormat;
 import io.cairn.api.files.RecordFile;
 import io.cairn.api.files.RecordWriter;
 import io.cairn.api.files.WriteFormat;
+import io.cairn.formats.avro.AvroFile;
+import io.cairn.formats.avro.AvroOutput;
+import io.cairn.formats.legacy.LegacyColumns;
+import io.cairn.formats.mapping.RecordMapping;
+import io.cairn.formats.mapping.UnfitValueException;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -47,13 +52,13 @@ public final class Avro<T extends Record> implements FileFormat<T>, TypedInput<T
   }
 
   /** Returns a copy in which the given component is read from and written to the given field. */
-  public Avro<T> columnName(String component, String title) {
-    return new Avro<>(mapping.columnName(component, title));
+  public Avro<T> columnName(String component, String columnName) {
+    return new Avro<>(mapping.columnName(component, columnName));
   }
 
   /** Returns a copy that uses the given spelling for values that the file holds as text. */
   public Avro<T> spelling(Spelling spelling) {
-    return new Avro<>(mapping.spelling(spelling));
+    return new Avro<>(mapping.spelling(spelling.rules()));
   }
 
   /**
@@ -84,12 +89,12 @@ public final class Avro<T extends Record> implements FileFormat<T>, TypedInput<T
 
   @Override
   public int version() {
-    return EarlierColumns.VERSION + 1;
+    return LegacyColumns.VERSION + 1;
   }
 
   @Override
   public WriteFormat<T> ofVersion(int version) {
-    return EarlierColumns.orNow(version, mapping.type(), this);
+    return LegacyColumns.orCurrent(version, mapping.type(), this);
   }
 
   @Override
@@ -140,7 +145,7 @@ public final class Avro<T extends Record> implements FileFormat<T>, TypedInput<T
    * @deprecated use {@link #columnName}
    */
   @Deprecated(since = "0.4.0")
-  public Avro<T> title(String component, String title) {
-    return columnName(component, title);
+  public Avro<T> title(String component, String columnName) {
+    return columnName(component, columnName);
   }
 }

@@ -1,6 +1,11 @@
 package io.cairn.formats;
 
 import io.cairn.api.files.BrokenRecordException;
+import io.cairn.formats.avro.AvroInput;
+import io.cairn.formats.avro.AvroOutput;
+import io.cairn.formats.avro.MessageDecoder;
+import io.cairn.formats.mapping.RecordMapping;
+import io.cairn.formats.mapping.UnfitValueException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import org.apache.avro.AvroRuntimeException;
@@ -15,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AvroMessage<T extends Record> implements MessageForm<T> {
   private final RecordMapping<T> mapping;
-  private final AvroInput.Value parts;
+  private final AvroInput.Value decoder;
   private final AvroOutput.Column column;
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final MessageDecoder in = new MessageDecoder();
@@ -25,7 +30,7 @@ final class AvroMessage<T extends Record> implements MessageForm<T> {
     this.mapping = mapping;
     this.column = AvroOutput.of(mapping);
     try {
-      this.parts = new AvroInput(mapping.titles()).record(written, mapping.record());
+      this.decoder = new AvroInput(mapping.columnNames()).record(written, mapping.record());
     } catch (UnfitValueException e) {
       throw new IllegalArgumentException(
           "the schema of " + written.getFullName() + e.getMessage(), e);
@@ -42,19 +47,18 @@ final class AvroMessage<T extends Record> implements MessageForm<T> {
     in.begin(from, begin);
     Object found;
     try {
-      found = parts.read(in);
+      found = decoder.read(in);
       if (!in.isEnd()) {
-        throw BrokenMessage.because("something stands after its end: it has another schema");
+        throw BrokenMessage.because("bytes follow the end of the record, so it has another schema");
       }
     } catch (IOException | AvroRuntimeException | IndexOutOfBoundsException e) {
-      String reason = "it is no record of this schema";
+      String reason = "it is not a record of this schema";
       throw BrokenMessage.summarized(
           new BrokenRecordException(reason + ": " + e.getMessage()), reason);
     }
     try {
       return mapping.make(
-          found instanceof @Nullable Object[] record ? record : new Object[0],
-          mapping.calledInFile());
+          found instanceof @Nullable Object[] record ? record : new Object[0], mapping.fileNames());
     } catch (BrokenRecordException e) {
       throw BrokenMessage.unfit(e, mapping);
     }

@@ -2,6 +2,7 @@ package io.cairn.formats;
 
 import io.cairn.api.BadRecordException;
 import io.cairn.api.files.BrokenRecordException;
+import io.cairn.formats.mapping.RecordMapping;
 
 /**
  * Creates the exceptions for messages that cannot be read. Each exception carries a summary that
@@ -29,11 +30,11 @@ final class BrokenMessage {
    */
   static BrokenRecordException unfit(BrokenRecordException broken, RecordMapping<?> mapping) {
     String record = mapping.type().getSimpleName();
-    String said = String.valueOf(broken.getMessage());
-    for (String field : mapping.calledInFile()) {
-      if (said.startsWith(field + " ")
-          || said.startsWith(field + ".")
-          || said.startsWith(field + "[")) {
+    String message = String.valueOf(broken.getMessage());
+    for (String field : mapping.fileNames()) {
+      if (message.startsWith(field + " ")
+          || message.startsWith(field + ".")
+          || message.startsWith(field + "[")) {
         return summarized(broken, "its field " + field + " is missing or does not fit " + record);
       }
     }

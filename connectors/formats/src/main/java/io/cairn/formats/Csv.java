@@ -1,7 +1,6 @@
 package io.cairn.formats;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.TypedInput;
@@ -10,6 +9,13 @@ import io.cairn.api.files.FileFormat;
 import io.cairn.api.files.RecordFile;
 import io.cairn.api.files.RecordWriter;
 import io.cairn.api.files.WriteFormat;
+import io.cairn.formats.csv.CsvFile;
+import io.cairn.formats.csv.CsvOutput;
+import io.cairn.formats.csv.CsvStyle;
+import io.cairn.formats.csv.Excel;
+import io.cairn.formats.json.JacksonMappers;
+import io.cairn.formats.mapping.RecordMapping;
+import io.cairn.formats.mapping.SpellingRules;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -76,12 +82,11 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
    * @throws IllegalArgumentException if a component has a type that a cell cannot hold
    */
   public static <T extends Record> Csv<T> of(Class<T> type) {
-    return of(Mappings.of(type));
+    return new Csv<>(Mappings.of(type).inColumns(true), CsvStyle.PLAIN, JacksonMappers.json());
   }
 
-  static <T extends Record> Csv<T> of(RecordMapping<T> mapping) {
-    JsonMapper nested = Mappers.build(JsonMapper.builder(), new JavaTimeModule());
-    return new Csv<>(mapping.inColumns(true), CsvStyle.PLAIN, nested);
+  private Spelling spelling() {
+    return new Spelling(mapping.spelling());
   }
 
   private Csv<T> with(CsvStyle other) {
@@ -89,8 +94,8 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
   }
 
   /** Returns a copy in which the given component is read from and written to the given column. */
-  public Csv<T> columnName(String component, String title) {
-    return new Csv<>(mapping.columnName(component, title), style, nested);
+  public Csv<T> columnName(String component, String columnName) {
+    return new Csv<>(mapping.columnName(component, columnName), style, nested);
   }
 
   /**
@@ -102,12 +107,12 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
 
   /** Returns a copy that uses the given spelling for null, numbers, booleans, dates and times. */
   public Csv<T> spelling(Spelling spelling) {
-    return new Csv<>(mapping.spelling(spelling), style, nested);
+    return new Csv<>(mapping.spelling(spelling.rules()), style, nested);
   }
 
   /** Returns a copy for numbers with a decimal comma, such as {@code 1.234,5}. */
   public Csv<T> decimalComma() {
-    return spelling(mapping.spelling().decimalComma());
+    return spelling(spelling().decimalComma());
   }
 
   /** Returns a copy that reads files in the given encoding, unless they have a byte-order mark. */
@@ -137,7 +142,7 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
 
   /** Returns a copy for the files of PostgreSQL's {@code COPY … WITH (FORMAT csv, HEADER)}. */
   public Csv<T> postgresql() {
-    return spelling(mapping.spelling().nulls("").booleans("t", "f"));
+    return spelling(spelling().nulls("").booleans("t", "f"));
   }
 
   /**
@@ -148,7 +153,7 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
    */
   public Csv<T> mysql() {
     return with(style.withBackslashes())
-        .spelling(mapping.spelling().nulls("\\N", "NULL").booleans("1", "0"));
+        .spelling(spelling().nulls("\\N", "NULL").booleans("1", "0"));
   }
 
   /**
@@ -156,7 +161,7 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
    * and {@code NA}, which pandas reads as missing values, are read as null.
    */
   public Csv<T> pandas() {
-    return spelling(mapping.spelling().nulls(NULLS_OF_PANDAS).booleans("True", "False"));
+    return spelling(spelling().nulls(NULLS_OF_PANDAS).booleans("True", "False"));
   }
 
   /**
@@ -167,7 +172,7 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
    */
   public Csv<T> excel(Locale locale) {
     Excel excel = new Excel(locale);
-    return with(style.excel(excel)).spelling(excel.spelling(mapping.spelling()));
+    return with(style.excel(excel)).spelling(new Spelling(excel.spelling(mapping.spelling())));
   }
 
   @Override
@@ -177,23 +182,7 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
 
   @Override
   public RecordFile<T> open(BlobInput bytes) throws IOException {
-    return CompressedFile.open(bytes, this::openText);
-  }
-
-  private RecordFile<T> openText(BlobInput bytes) throws IOException {
-    TextForm form = TextForm.of(bytes, style.encoding());
-    CsvStyle reading = style.excel() != null ? style.separator('\0') : style;
-    CsvLayout layout = CsvLayout.of(bytes, form, mapping, reading);
-    if (layout == null) {
-      layout = CsvLayout.empty(bytes.length());
-    }
-    return new CsvFile<>(
-        bytes,
-        form,
-        mapping,
-        layout,
-        style.excel() != null,
-        new JsonInput(nested, mapping.spelling()));
+    return CompressedFile.open(bytes, text -> CsvFile.open(text, mapping, style, nested));
   }
 
   @Override
@@ -208,14 +197,14 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
 
   @Override
   public WriteFormat<T> ofVersion(int version) {
-    return version >= VERSION ? this : new Earlier<>(this);
+    return version >= VERSION ? this : new Version1<>(this);
   }
 
   /**
    * Writes files of version 1. They always have a header, commas between fields and decimal points,
    * because the settings applied only to reading then.
    */
-  private record Earlier<T extends Record>(Csv<T> csv) implements WriteFormat<T> {
+  private record Version1<T extends Record>(Csv<T> csv) implements WriteFormat<T> {
     @Override
     public String extension() {
       return csv.extension();
@@ -223,15 +212,15 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
 
     @Override
     public RecordWriter<T> begin(OutputStream bytes) throws IOException {
-      RecordMapping<T> plain = csv.mapping.spelling(Spelling.standard());
+      RecordMapping<T> plain = csv.mapping.spelling(SpellingRules.STANDARD);
       return new CsvOutput<>(plain, CsvStyle.PLAIN, false, csv.nested, bytes);
     }
   }
 
   @Override
   public RecordWriter<T> begin(OutputStream bytes) throws IOException {
-    boolean tellsNull = style.titled() && style.quotes();
-    return new CsvOutput<>(mapping, style, tellsNull, nested, bytes);
+    boolean marksNull = style.hasHeader() && style.quotes();
+    return new CsvOutput<>(mapping, style, marksNull, nested, bytes);
   }
 
   /**
@@ -240,8 +229,8 @@ public final class Csv<T extends Record> implements FileFormat<T>, TypedInput<T>
    * @deprecated use {@link #columnName}
    */
   @Deprecated(since = "0.4.0")
-  public Csv<T> title(String component, String title) {
-    return columnName(component, title);
+  public Csv<T> title(String component, String columnName) {
+    return columnName(component, columnName);
   }
 
   /**

@@ -1,11 +1,13 @@
 package io.cairn.formats;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.cairn.api.files.BrokenRecordException;
-import io.cairn.api.files.CompressedFile;
 import io.cairn.api.files.RecordFile;
 import io.cairn.api.files.RecordReader;
+import io.cairn.formats.guess.CsvSample;
+import io.cairn.formats.guess.GuessedFile;
+import io.cairn.formats.guess.JavaSource;
+import io.cairn.formats.guess.Row;
+import io.cairn.formats.mapping.RecordType;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +15,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,13 +34,7 @@ public record FileContent(
     String source,
     List<String> notes) {
 
-  /** The number of JSON objects from which the fields are guessed. */
-  private static final int OBJECTS = 1_000;
-
   private static final int MAGIC_BYTES = 4;
-
-  /** Matches the start of a JSON array, but not a CSV header such as {@code [id],[name]}. */
-  private static final Pattern ARRAY = Pattern.compile("\\[\\s*($|[\\[\\]{\"\\d-])");
 
   /** Creates a preview without notes. */
   public FileContent(
@@ -72,143 +67,30 @@ public record FileContent(
     }
     if (magic.equals("PAR1")) {
       try {
-        return of(name, parquet(bytes, String.class), bytes.length(), rows);
+        return of(name, GuessedFile.parquet(bytes, String.class), bytes.length(), rows);
       } catch (IOException e) { // Either a binary column is not valid text, or the file is damaged.
-        return of(name, parquet(bytes, byte[].class), bytes.length(), rows);
+        return of(name, GuessedFile.parquet(bytes, byte[].class), bytes.length(), rows);
       }
     }
     if (magic.equals("Obj\u0001")) {
-      RecordType type = AvroFile.columns(bytes);
-      RecordFile<Row> file = AvroFile.open(bytes, Row.mapping(type));
-      return of(name, new Opened("Avro", "", type, file), bytes.length(), rows);
+      return of(name, GuessedFile.avro(bytes), bytes.length(), rows);
     }
-    return of(name, text(bytes, encoding), bytes.length(), rows);
+    return of(name, GuessedFile.text(bytes, encoding), bytes.length(), rows);
   }
 
-  private static FileContent of(String name, Opened opened, long length, int rows)
+  private static FileContent of(String name, GuessedFile opened, long length, int rows)
       throws IOException {
     List<Column> columns = new ArrayList<>();
-    for (RecordType.Component column : opened.type.components()) {
+    for (RecordType.Component column : opened.type().components()) {
       columns.add(new Column(column.name(), JavaSource.shown(column.name(), column.type())));
     }
-    String source = JavaSource.of(name, opened.type, opened.format, opened.settings);
-    List<String> notes = new ArrayList<>(opened.notes);
+    String source = JavaSource.of(name, opened.type(), opened.format(), opened.settings());
+    List<String> notes = new ArrayList<>(opened.notes());
     // The types of a text file are a guess, so every row that was sampled is read as a check.
-    boolean guessed = opened.format.equals("Csv") || opened.format.equals("JsonLines");
+    boolean guessed = opened.format().equals("Csv") || opened.format().equals("JsonLines");
     int tried = guessed ? Math.max(rows, CsvSample.ROWS) : rows;
-    List<List<@Nullable String>> shown = rows(opened.file, length, rows, tried, notes);
-    return new FileContent(opened.format, columns, shown, source, List.copyOf(notes));
-  }
-
-  private static Opened parquet(BlobInput bytes, Class<?> unmarked) throws IOException {
-    RecordType type = ParquetFile.columns(bytes, unmarked);
-    return new Opened("Parquet", "", type, ParquetFile.open(bytes, Row.mapping(type)));
-  }
-
-  private record Opened(
-      String format, String settings, RecordType type, RecordFile<Row> file, List<String> notes) {
-    Opened(String format, String settings, RecordType type, RecordFile<Row> file) {
-      this(format, settings, type, file, List.of());
-    }
-  }
-
-  private static Opened text(BlobInput bytes, @Nullable Charset encoding) throws IOException {
-    List<Opened> content = new ArrayList<>();
-    RecordFile<Row> file =
-        CompressedFile.open(
-            bytes,
-            unpacked -> {
-              TextForm form = TextForm.of(unpacked, encoding);
-              Opened opened = isJson(unpacked, form) ? json(unpacked, form) : table(unpacked, form);
-              content.add(opened);
-              return opened.file;
-            });
-    Opened opened = content.get(0);
-    return new Opened(opened.format, opened.settings, opened.type, file, opened.notes);
-  }
-
-  private static boolean isJson(BlobInput bytes, TextForm form) throws IOException {
-    try (TextRecords lines =
-        new TextRecords(bytes, form, Syntax.lines(form.lineEnd()), form.begin())) {
-      while (!lines.isAtEnd()) {
-        String line = lines.next().strip();
-        if (ARRAY.matcher(line).lookingAt()) {
-          throw new IOException("it is an array of JSON; write one object a line");
-        }
-        if (!line.isEmpty()) {
-          return line.startsWith("{");
-        }
-      }
-    } catch (BrokenRecordException e) {
-      throw new IOException(e.getMessage(), e);
-    }
-    return false;
-  }
-
-  private static Opened json(BlobInput bytes, TextForm form) throws IOException {
-    JsonColumns columns = new JsonColumns();
-    JsonMapper mapper = new JsonMapper();
-    try (TextRecords lines =
-        new TextRecords(bytes, form, Syntax.lines(form.lineEnd()), form.begin())) {
-      for (int i = 0; i < OBJECTS && !lines.isAtEnd(); i++) {
-        try {
-          columns.add(mapper.readTree(lines.next()));
-        } catch (JsonProcessingException | BrokenRecordException e) {
-          // Once some fields are known, a broken line is left for the reader to report.
-          if (columns.record().components().isEmpty()) {
-            String why =
-                e instanceof JsonProcessingException json ? Mappers.reason(json) : e.getMessage();
-            throw new IOException("it is no JSON with an object a line: " + why, e);
-          }
-        }
-      }
-    }
-    RecordType type = columns.record();
-    return new Opened("JsonLines", "", type, JsonLines.of(Row.mapping(type)).open(bytes));
-  }
-
-  /** Opens a CSV file with exactly the settings that the preview shows, as a job would. */
-  private static Opened table(BlobInput bytes, TextForm form) throws IOException {
-    CsvSample sample = CsvSample.of(bytes, form);
-    CsvColumns columns = CsvColumns.of(sample);
-    Csv<Row> csv = Csv.of(Row.mapping(columns.type()));
-    StringBuilder settings = new StringBuilder();
-    if (!form.equals(TextForm.of(bytes, null))) {
-      csv = csv.encoding(form.charset());
-      settings.append("\n    .encoding(Charset.forName(\"" + form.charset() + "\"))");
-    }
-    if (!sample.isTitled()) {
-      csv = csv.withoutHeader();
-      settings.append("\n    .withoutHeader()");
-    }
-    if (!findsSeparator(csv, bytes, sample)) {
-      csv = csv.separator(sample.separator());
-      String literal = sample.separator() == '\t' ? "\\t" : String.valueOf(sample.separator());
-      settings.append("\n    .separator('" + literal + "')");
-    }
-    String spelling = columns.spelling().source();
-    if (!spelling.isEmpty()) {
-      csv = csv.spelling(columns.spelling().spelling());
-      settings.append("\n    .spelling(Spelling.standard()" + spelling + ")");
-    }
-    List<String> notes = new ArrayList<>();
-    if (sample.header() > 0) {
-      long line = TextReader.lineOf(bytes, form, sample.first().begin());
-      notes.add("The header is in line " + line + ". The lines above it are left out.");
-    }
-    notes.addAll(columns.notes());
-    return new Opened("Csv", settings.toString(), columns.type(), csv.open(bytes), notes);
-  }
-
-  /** Returns whether the reader detects the same separator as the sample without being given it. */
-  private static boolean findsSeparator(Csv<Row> csv, BlobInput bytes, CsvSample sample) {
-    try {
-      return csv.open(bytes) instanceof CsvFile<Row> file
-          && file.layout().syntax().separator() == sample.separator();
-    } catch (IOException e) {
-      // If the file also fails to open with the separator, the caller reports that failure.
-      return false;
-    }
+    List<List<@Nullable String>> shown = rows(opened.file(), length, rows, tried, notes);
+    return new FileContent(opened.format(), columns, shown, source, List.copyOf(notes));
   }
 
   /**
@@ -224,14 +106,14 @@ public record FileContent(
     List<List<@Nullable String>> rows = new ArrayList<>();
     try (RecordReader<Row> reader = file.at(file.begin(), 0)) {
       for (int read = 0; read < tried && reader.position() < length; ) {
-        long octet = reader.position();
+        long offset = reader.position();
         try {
           Row row = reader.next();
           if (row != null && read++ < most) {
             rows.add(row.shown());
           }
         } catch (BrokenRecordException e) {
-          long line = file.lineOf(octet);
+          long line = file.lineOf(offset);
           if (read < most) {
             throw new IOException((line == 0 ? "" : "line " + line + ": ") + e.getMessage(), e);
           }

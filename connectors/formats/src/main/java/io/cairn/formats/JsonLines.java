@@ -2,21 +2,22 @@ package io.cairn.formats;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
 import io.cairn.api.TypedInput;
-import io.cairn.api.files.BrokenRecordException;
 import io.cairn.api.files.CompressedFile;
 import io.cairn.api.files.FileFormat;
 import io.cairn.api.files.RecordFile;
-import io.cairn.api.files.RecordReader;
 import io.cairn.api.files.RecordWriter;
+import io.cairn.formats.json.JacksonMappers;
+import io.cairn.formats.json.JsonLinesFile;
+import io.cairn.formats.json.JsonOutput;
+import io.cairn.formats.mapping.RecordMapping;
+import io.cairn.formats.mapping.UnfitValueException;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes files with one JSON object per line. A file that is read may be compressed with
@@ -43,24 +44,19 @@ public final class JsonLines<T extends Record> implements FileFormat<T>, TypedIn
 
   /** Returns the format for records of the given class. */
   public static <T extends Record> JsonLines<T> of(Class<T> type) {
-    return of(Mappings.of(type));
-  }
-
-  static <T extends Record> JsonLines<T> of(RecordMapping<T> mapping) {
-    JsonMapper mapper = Mappers.build(JsonMapper.builder(), new JavaTimeModule());
-    return new JsonLines<>(mapping, mapper);
+    return new JsonLines<>(Mappings.of(type), JacksonMappers.json());
   }
 
   /** Returns a copy in which the given component is read from and written to the given field. */
-  public JsonLines<T> columnName(String component, String title) {
-    return new JsonLines<>(mapping.columnName(component, title), mapper);
+  public JsonLines<T> columnName(String component, String columnName) {
+    return new JsonLines<>(mapping.columnName(component, columnName), mapper);
   }
 
   /**
    * Returns a copy that uses the given spelling for values that are JSON strings, such as dates.
    */
   public JsonLines<T> spelling(Spelling spelling) {
-    return new JsonLines<>(mapping.spelling(spelling), mapper);
+    return new JsonLines<>(mapping.spelling(spelling.rules()), mapper);
   }
 
   @Override
@@ -70,58 +66,7 @@ public final class JsonLines<T extends Record> implements FileFormat<T>, TypedIn
 
   @Override
   public RecordFile<T> open(BlobInput bytes) throws IOException {
-    return CompressedFile.open(bytes, this::openText);
-  }
-
-  private RecordFile<T> openText(BlobInput bytes) throws IOException {
-    TextForm form = TextForm.of(bytes, null);
-    JsonInput input = new JsonInput(mapper, Spelling.standard());
-    input.names(mapping.record(), mapping.calledInFile());
-    Opened<T> file = new Opened<>(bytes, form, mapping, input);
-    new JsonFields(mapping, mapper)
-        .check(new TextRecords(bytes, form, file.syntax(), form.begin()));
-    return file;
-  }
-
-  private record Opened<T extends Record>(
-      BlobInput bytes, TextForm form, RecordMapping<T> mapping, JsonInput input)
-      implements RecordFile<T> {
-
-    @Override
-    public long begin() {
-      return form.begin();
-    }
-
-    private Syntax syntax() {
-      return Syntax.lines(form.lineEnd());
-    }
-
-    @Override
-    public RecordReader<T> from(long octet) throws IOException {
-      return at(RecordStart.atOrAfter(bytes, form, syntax(), begin(), octet), 0);
-    }
-
-    @Override
-    public RecordReader<T> at(long octet, long index) throws IOException {
-      return new TextReader<>(new TextRecords(bytes, form, syntax(), octet), this::parse);
-    }
-
-    private @Nullable T parse(String text) throws BrokenRecordException {
-      if (text.isBlank()) {
-        return null;
-      }
-      if (input.parse(json -> json.createParser(text), mapping.record())
-              instanceof @Nullable Object[] parts
-          && parts.length == mapping.record().components().size()) {
-        return mapping.make(parts, mapping.calledInFile());
-      }
-      throw new BrokenRecordException("it is no object of JSON");
-    }
-
-    @Override
-    public long lineOf(long octet) throws IOException {
-      return TextReader.lineOf(bytes, form, octet);
-    }
+    return CompressedFile.open(bytes, text -> JsonLinesFile.open(text, mapping, mapper));
   }
 
   @Override
@@ -136,7 +81,7 @@ public final class JsonLines<T extends Record> implements FileFormat<T>, TypedIn
     out.disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM);
     out.setRootValueSeparator(null);
     JsonOutput output = new JsonOutput(mapping.spelling());
-    output.names(mapping.record(), mapping.calledInFile());
+    output.names(mapping.record(), mapping.fileNames());
     return new RecordWriter<>() {
       @Override
       public void write(T record) throws IOException {
@@ -161,7 +106,7 @@ public final class JsonLines<T extends Record> implements FileFormat<T>, TypedIn
    * @deprecated use {@link #columnName}
    */
   @Deprecated(since = "0.4.0")
-  public JsonLines<T> title(String component, String title) {
-    return columnName(component, title);
+  public JsonLines<T> title(String component, String columnName) {
+    return columnName(component, columnName);
   }
 }

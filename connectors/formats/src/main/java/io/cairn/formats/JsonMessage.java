@@ -3,6 +3,10 @@ package io.cairn.formats;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.cairn.api.files.BrokenRecordException;
+import io.cairn.formats.json.JsonInput;
+import io.cairn.formats.json.JsonOutput;
+import io.cairn.formats.mapping.RecordMapping;
+import io.cairn.formats.mapping.SpellingRules;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +22,7 @@ final class JsonMessage<T extends Record> implements MessageForm<T> {
   JsonMessage(RecordMapping<T> mapping, JsonMapper mapper) {
     this.mapping = mapping;
     this.mapper = mapper;
-    this.input = new JsonInput(mapper, Spelling.standard());
+    this.input = new JsonInput(mapper, SpellingRules.STANDARD);
     this.output = new JsonOutput(mapping.spelling());
   }
 
@@ -30,10 +34,10 @@ final class JsonMessage<T extends Record> implements MessageForm<T> {
     } catch (BrokenRecordException e) {
       throw BrokenMessage.summarized(e, "it is not valid JSON");
     }
-    if (found instanceof @Nullable Object[] parts
-        && parts.length == mapping.record().components().size()) {
+    if (found instanceof @Nullable Object[] values
+        && values.length == mapping.record().components().size()) {
       try {
-        return mapping.make(parts, mapping.calledInFile());
+        return mapping.make(values, mapping.fileNames());
       } catch (BrokenRecordException e) {
         throw BrokenMessage.unfit(e, mapping);
       }

@@ -1,5 +1,7 @@
 package io.cairn.formats;
 
+import io.cairn.formats.mapping.RecordMapping;
+import io.cairn.formats.mapping.ValueTypes;
 import java.lang.reflect.RecordComponent;
 
 /** Creates the record mappings of the public formats, which respect {@link Required}. */

@@ -2,9 +2,10 @@ package io.cairn.formats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.cairn.api.files.BrokenRecordException;
+import io.cairn.formats.avro.AvroOutput;
+import io.cairn.formats.json.JacksonMappers;
+import io.cairn.formats.mapping.RecordMapping;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -41,11 +42,8 @@ public final class Messages {
    * Returns the form for JSON objects, with the given spelling for values that are JSON strings.
    */
   public static <T extends Record> Supplier<MessageForm<T>> json(Class<T> type, Spelling spelling) {
-    RecordMapping<T> mapping = Mappings.of(type).spelling(spelling);
-    return new TypedForms<>(
-        type,
-        () ->
-            new JsonMessage<>(mapping, Mappers.build(JsonMapper.builder(), new JavaTimeModule())));
+    RecordMapping<T> mapping = Mappings.of(type).spelling(spelling.rules());
+    return new TypedForms<>(type, () -> new JsonMessage<>(mapping, JacksonMappers.json()));
   }
 
   /**
@@ -79,7 +77,7 @@ public final class Messages {
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException e) {
-      throw BrokenMessage.because("it is no text in UTF-8");
+      throw BrokenMessage.because("it is not valid UTF-8 text");
     }
   }
 

@@ -7,6 +7,10 @@ import io.cairn.api.files.FileFormat;
 import io.cairn.api.files.RecordFile;
 import io.cairn.api.files.RecordWriter;
 import io.cairn.api.files.WriteFormat;
+import io.cairn.formats.legacy.LegacyColumns;
+import io.cairn.formats.mapping.RecordMapping;
+import io.cairn.formats.parquet.ParquetFile;
+import io.cairn.formats.parquet.ParquetRows;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -42,13 +46,13 @@ public final class Parquet<T extends Record> implements FileFormat<T>, TypedInpu
   }
 
   /** Returns a copy in which the given component is read from and written to the given column. */
-  public Parquet<T> columnName(String component, String title) {
-    return new Parquet<>(mapping.columnName(component, title));
+  public Parquet<T> columnName(String component, String columnName) {
+    return new Parquet<>(mapping.columnName(component, columnName));
   }
 
   /** Returns a copy that uses the given spelling for values that the file holds as text. */
   public Parquet<T> spelling(Spelling spelling) {
-    return new Parquet<>(mapping.spelling(spelling));
+    return new Parquet<>(mapping.spelling(spelling.rules()));
   }
 
   /**
@@ -79,12 +83,12 @@ public final class Parquet<T extends Record> implements FileFormat<T>, TypedInpu
 
   @Override
   public int version() {
-    return EarlierColumns.VERSION + 1;
+    return LegacyColumns.VERSION + 1;
   }
 
   @Override
   public WriteFormat<T> ofVersion(int version) {
-    return EarlierColumns.orNow(version, mapping.type(), this);
+    return LegacyColumns.orCurrent(version, mapping.type(), this);
   }
 
   @Override
@@ -103,7 +107,7 @@ public final class Parquet<T extends Record> implements FileFormat<T>, TypedInpu
    * @deprecated use {@link #columnName}
    */
   @Deprecated(since = "0.4.0")
-  public Parquet<T> title(String component, String title) {
-    return columnName(component, title);
+  public Parquet<T> title(String component, String columnName) {
+    return columnName(component, columnName);
   }
 }

@@ -49,18 +49,18 @@ public final class Records {
   public static <T> void forEach(Path file, ReadFormat<T> format, Visitor<? super T> visitor)
       throws IOException {
     try (FileChannel channel = FileChannel.open(file)) {
-      BlobInput octets = new Local(channel, file, channel.size());
-      RecordFile<T> records = format.open(octets);
+      BlobInput input = new Local(channel, file, channel.size());
+      RecordFile<T> records = format.open(input);
       try (RecordReader<T> reader = records.at(records.begin(), 0)) {
-        while (reader.position() < octets.length()) {
-          long octet = reader.position();
+        while (reader.position() < input.length()) {
+          long offset = reader.position();
           try {
             T record = reader.next();
             if (record != null) {
               visitor.record(record);
             }
           } catch (BrokenRecordException e) {
-            visitor.broken(records.lineOf(octet), String.valueOf(e.getMessage()));
+            visitor.broken(records.lineOf(offset), String.valueOf(e.getMessage()));
           }
         }
       }
@@ -76,7 +76,7 @@ public final class Records {
     List<T> records = new ArrayList<>();
     if (Files.isDirectory(directory)) {
       try (Stream<Path> files = Files.list(directory)) {
-        for (Path file : files.filter(Records::isMeant).sorted().toList()) {
+        for (Path file : files.filter(Records::isDataFile).sorted().toList()) {
           forEach(file, format, records::add);
         }
       }
@@ -84,7 +84,7 @@ public final class Records {
     return records;
   }
 
-  private static boolean isMeant(Path file) {
+  private static boolean isDataFile(Path file) {
     String name = file.getFileName().toString();
     return !name.startsWith("_") && !name.startsWith(".") && Files.isRegularFile(file);
   }

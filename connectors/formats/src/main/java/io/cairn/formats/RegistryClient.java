@@ -48,10 +48,10 @@ final class RegistryClient {
   private static final String BY_ID = "schemas/ids/";
   private static final JsonMapper JSON = new JsonMapper();
 
-  private final URI place;
+  private final URI address;
   private final String name;
   private final Optional<Login> login;
-  private final Duration patience;
+  private final Duration retryTimeout;
   private volatile @Nullable HttpClient client;
 
   /**
@@ -59,11 +59,11 @@ final class RegistryClient {
    *
    * @param name the name of the registry in error messages, which must contain no password
    */
-  RegistryClient(URI place, String name, Optional<Login> login, Duration patience) {
-    this.place = place;
+  RegistryClient(URI address, String name, Optional<Login> login, Duration retryTimeout) {
+    this.address = address;
     this.name = name;
     this.login = login;
-    this.patience = patience;
+    this.retryTimeout = retryTimeout;
   }
 
   /** Signals that the registry works, but has no usable Avro schema with the requested id. */
@@ -94,7 +94,7 @@ final class RegistryClient {
       throws IOException {
     String type = answer.path("schemaType").asText("AVRO");
     if (!type.equals("AVRO")) {
-      throw new UnusableSchemaException("it is one of " + type + ", not of Avro");
+      throw new UnusableSchemaException("its type is " + type + ", not Avro");
     }
     for (JsonNode reference : answer.path("references")) {
       String path =
@@ -114,7 +114,7 @@ final class RegistryClient {
     try {
       return parser.parse(answer.path("schema").asText());
     } catch (AvroRuntimeException e) {
-      throw new UnusableSchemaException("it is no valid schema: " + line(e.getMessage()));
+      throw new UnusableSchemaException("it is not a valid schema: " + line(e.getMessage()));
     }
   }
 
@@ -133,7 +133,7 @@ final class RegistryClient {
   private JsonNode ask(String path, @Nullable JsonNode body, Consumer<RegistryException> waiting)
       throws IOException {
     HttpRequest request = request(path, body);
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + retryTimeout.toNanos();
     try {
       for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MILLIS)) {
         long millis = pause;
@@ -158,7 +158,7 @@ final class RegistryClient {
 
   private HttpRequest request(String path, @Nullable JsonNode body) throws RegistryException {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(place.resolve(path))
+        HttpRequest.newBuilder(address.resolve(path))
             .header("Accept", "application/vnd.schemaregistry.v1+json, application/json");
     if (login.isPresent()) {
       request.header("Authorization", "Basic " + credentials(login.get()));
@@ -179,7 +179,7 @@ final class RegistryClient {
     try {
       return known.password().value();
     } catch (IOException e) {
-      throw RegistryException.lasting("the password for " + name + ": " + e.getMessage(), e);
+      throw RegistryException.permanentError("the password for " + name + ": " + e.getMessage(), e);
     }
   }
 
@@ -194,18 +194,19 @@ final class RegistryClient {
     try {
       return answer.get(REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      throw RegistryException.passing(
+      throw RegistryException.transientError(
           name + " does not answer within " + REQUEST_TIMEOUT.toSeconds() + " s", null);
     } catch (ExecutionException e) {
       for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
         if (cause instanceof CertificateException) {
-          throw RegistryException.lasting(
+          throw RegistryException.permanentError(
               "the certificate of %s is refused (%s): check the address and the agents' truststore"
                   .formatted(name, line(cause.getMessage())),
               cause);
         }
       }
-      throw RegistryException.passing(name + " does not answer: " + e.getCause(), e.getCause());
+      throw RegistryException.transientError(
+          name + " does not answer: " + e.getCause(), e.getCause());
     } finally {
       answer.cancel(true);
     }
@@ -235,16 +236,17 @@ final class RegistryClient {
     if (json.path("error_code").asInt() == SCHEMA_NOT_FOUND && path.startsWith(BY_ID)) {
       throw new UnusableSchemaException(name + " has no schema with this id");
     }
-    String said =
+    String message =
         "%s answers %s with status %d: %s"
             .formatted(name, path, status, reason(json.path("message").asText(answer.body())));
     if (status >= FIRST_SERVER_ERROR || status == 408 || status == 429) {
-      throw RegistryException.passing(said, null);
+      throw RegistryException.transientError(message, null);
     }
-    throw RegistryException.lasting(said + "; " + cure(status, json.has("error_code")), null);
+    throw RegistryException.permanentError(
+        message + "; " + advice(status, json.has("error_code")), null);
   }
 
-  private static String cure(int status, boolean isFromRegistry) {
+  private static String advice(int status, boolean isFromRegistry) {
     return switch (status) {
       case 401 -> "check the user and the password that the job gives to login(…)";
       case 403 -> "grant the job's user this right in the registry";

@@ -18,12 +18,12 @@ public final class RegistryException extends IOException {
   }
 
   /** Returns an exception for an error that will probably go away by itself. */
-  static RegistryException passing(String message, @Nullable Throwable cause) {
+  static RegistryException transientError(String message, @Nullable Throwable cause) {
     return new RegistryException(message, cause, true);
   }
 
   /** Returns an exception for an error that a person has to fix. The message says how. */
-  static RegistryException lasting(String message, @Nullable Throwable cause) {
+  static RegistryException permanentError(String message, @Nullable Throwable cause) {
     return new RegistryException(message, cause, false);
   }
 

@@ -2,6 +2,8 @@ package io.cairn.formats;
 
 import io.cairn.api.files.BrokenRecordException;
 import io.cairn.formats.RegistryClient.UnusableSchemaException;
+import io.cairn.formats.avro.AvroOutput;
+import io.cairn.formats.mapping.RecordMapping;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -49,7 +51,7 @@ final class RegistryMessage<T extends Record> implements MessageForm<T> {
   public T read(byte[] bytes) throws IOException, BrokenRecordException {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     if (bytes.length < HEADER_BYTES || in.get() != 0) {
-      throw BrokenMessage.because("it names no schema of a registry");
+      throw BrokenMessage.because("it does not begin with the id of a schema in a registry");
     }
     int id = in.getInt();
     AvroMessage<T> reader = readers.get(id);
@@ -104,7 +106,7 @@ final class RegistryMessage<T extends Record> implements MessageForm<T> {
     if (header == null) {
       if (subject.isEmpty()) {
         throw new IllegalStateException(
-            "messages of %s are only read: to write them, say avro(%1$s.class, \"TOPIC-value\")"
+            "messages of %s can only be read: to write them, call avro(%1$s.class, \"TOPIC-value\")"
                 .formatted(mapping.type().getSimpleName()));
       }
       int id = client.register(subject, AvroOutput.of(mapping).schema());

@@ -24,7 +24,7 @@ final class SchemaLookup {
   /** Starts the first lookup of a schema. */
   static SchemaLookup start(RegistryClient client, int id) {
     String waiting = client + " has not yet answered the request for schema " + id;
-    return start(client, id, RegistryException.passing(waiting, null));
+    return start(client, id, RegistryException.transientError(waiting, null));
   }
 
   /** Starts another lookup after the previous one failed with the given error. */
@@ -59,7 +59,8 @@ final class SchemaLookup {
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException known
           ? known
-          : RegistryException.lasting("schema " + id + " cannot be fetched: " + e.getCause(), e);
+          : RegistryException.permanentError(
+              "schema " + id + " cannot be fetched: " + e.getCause(), e);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.cairn.formats;
 
 import io.cairn.api.Secret;
+import io.cairn.formats.mapping.RecordMapping;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -14,19 +15,19 @@ import java.util.function.Supplier;
  */
 public final class SchemaRegistry {
   /** How long a blocking call retries its request. A source starts a new lookup after this time. */
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(20);
 
-  private final URI place;
+  private final URI address;
   private final Optional<Login> login;
-  private final Duration patience;
+  private final Duration retryTimeout;
 
   /** The credentials for HTTP basic authentication. */
   record Login(String user, Secret password) {}
 
-  private SchemaRegistry(URI place, Optional<Login> login, Duration patience) {
-    this.place = place;
+  private SchemaRegistry(URI address, Optional<Login> login, Duration retryTimeout) {
+    this.address = address;
     this.login = login;
-    this.patience = patience;
+    this.retryTimeout = retryTimeout;
   }
 
   /**
@@ -38,26 +39,26 @@ public final class SchemaRegistry {
     // The address may contain a password, so errors quote neither the address nor the parser's
     // message.
     String advice = "the address of a schema registry has the form https://HOST:PORT";
-    URI place;
+    URI address;
     try {
-      place = new URI(url.endsWith("/") ? url : url + "/");
+      address = new URI(url.endsWith("/") ? url : url + "/");
     } catch (URISyntaxException e) {
       throw new IllegalArgumentException(e.getReason() + ": " + advice);
     }
-    if (place.getHost() == null || !String.valueOf(place.getScheme()).matches("(?i)https?")) {
+    if (address.getHost() == null || !String.valueOf(address.getScheme()).matches("(?i)https?")) {
       throw new IllegalArgumentException("the host or the scheme is wrong: " + advice);
     }
-    return new SchemaRegistry(place, Optional.empty(), PATIENCE);
+    return new SchemaRegistry(address, Optional.empty(), RETRY_TIMEOUT);
   }
 
   /** Returns a copy that logs in with the given user and password. */
   public SchemaRegistry login(String user, Secret password) {
-    return new SchemaRegistry(place, Optional.of(new Login(user, password)), patience);
+    return new SchemaRegistry(address, Optional.of(new Login(user, password)), retryTimeout);
   }
 
   /** Returns a copy that stops retrying a request after the given time. */
-  SchemaRegistry patience(Duration other) {
-    return new SchemaRegistry(place, login, other);
+  SchemaRegistry retryTimeout(Duration other) {
+    return new SchemaRegistry(address, login, other);
   }
 
   /**
@@ -77,14 +78,14 @@ public final class SchemaRegistry {
    */
   public <T extends Record> Supplier<MessageForm<T>> avro(Class<T> type, String subject) {
     RecordMapping<T> mapping = Mappings.of(type).inColumns(true);
-    RegistryClient client = new RegistryClient(place, toString(), login, patience);
+    RegistryClient client = new RegistryClient(address, toString(), login, retryTimeout);
     return new TypedForms<>(type, () -> new RegistryMessage<>(mapping, client, subject, true));
   }
 
   /** Returns the scheme, host and port of the registry, without anything that may be secret. */
   @Override
   public String toString() {
-    String port = place.getPort() < 0 ? "" : ":" + place.getPort();
-    return "schema registry " + place.getScheme() + "://" + place.getHost() + port;
+    String port = address.getPort() < 0 ? "" : ":" + address.getPort();
+    return "schema registry " + address.getScheme() + "://" + address.getHost() + port;
   }
 }

@@ -1,12 +1,8 @@
 package io.cairn.formats;
 
-import java.math.BigDecimal;
+import io.cairn.formats.mapping.SpellingRules;
 import java.time.ZoneId;
-import java.time.temporal.Temporal;
-import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Describes how null, numbers, booleans, dates and times are written as text. A spelling applies to
@@ -20,31 +16,12 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class Spelling {
-  private static final Spelling STANDARD =
-      new Spelling(List.of(), List.of(), NumberText.POINT, TimeText.ISO);
+  private static final Spelling STANDARD = new Spelling(SpellingRules.STANDARD);
 
-  /**
-   * A number with more zeros than this is written with an exponent. Otherwise a value as short as
-   * {@code 1E+1000000000} would expand to a billion digits.
-   */
-  private static final int MOST_ZEROS = 1_000;
+  private final SpellingRules rules;
 
-  private final List<String> nulls;
-
-  /**
-   * The words for true and false, in this order. If the list is empty, "true" and "false" are
-   * written.
-   */
-  private final List<String> truths;
-
-  private final NumberText numbers;
-  private final TimeText times;
-
-  private Spelling(List<String> nulls, List<String> truths, NumberText numbers, TimeText times) {
-    this.nulls = List.copyOf(nulls);
-    this.truths = truths;
-    this.numbers = numbers;
-    this.times = times;
+  Spelling(SpellingRules rules) {
+    this.rules = rules;
   }
 
   /**
@@ -62,7 +39,7 @@ public final class Spelling {
    * is empty and has no quotes.
    */
   public Spelling nulls(String... marks) {
-    return new Spelling(List.of(marks), truths, numbers, times);
+    return new Spelling(rules.withNulls(List.of(marks)));
   }
 
   /**
@@ -70,7 +47,7 @@ public final class Spelling {
    * They are read in addition to the standard words.
    */
   public Spelling booleans(String yes, String no) {
-    return new Spelling(nulls, List.of(yes, no), numbers, times);
+    return new Spelling(rules.withBooleans(yes, no));
   }
 
   /**
@@ -78,12 +55,12 @@ public final class Spelling {
    * 1.234,5}.
    */
   public Spelling decimalComma() {
-    return new Spelling(nulls, truths, NumberText.DECIMAL_COMMA, times);
+    return new Spelling(rules.decimalComma());
   }
 
   /** Returns a copy for numbers with commas as thousands separators, such as {@code 1,234.5}. */
   public Spelling thousandsComma() {
-    return new Spelling(nulls, truths, NumberText.THOUSANDS_COMMA, times);
+    return new Spelling(rules.thousandsComma());
   }
 
   /**
@@ -93,7 +70,7 @@ public final class Spelling {
    * @param pattern a {@link java.time.format.DateTimeFormatter} pattern, such as {@code dd.MM.yyyy}
    */
   public Spelling days(String pattern) {
-    return new Spelling(nulls, truths, numbers, times.withDays(pattern));
+    return new Spelling(rules.withDays(pattern));
   }
 
   /**
@@ -103,7 +80,7 @@ public final class Spelling {
    *     hh:mm a}
    */
   public Spelling times(String pattern) {
-    return new Spelling(nulls, truths, numbers, times.withTimes(pattern));
+    return new Spelling(rules.withTimes(pattern));
   }
 
   /**
@@ -112,70 +89,15 @@ public final class Spelling {
    * @param pattern a {@link java.time.format.DateTimeFormatter} pattern, such as {@code h:mm a}
    */
   public Spelling clock(String pattern) {
-    return new Spelling(nulls, truths, numbers, times.withClock(pattern));
+    return new Spelling(rules.withClock(pattern));
   }
 
   /** Returns a copy that assumes the given time zone for timestamps that name no zone or offset. */
   public Spelling zone(ZoneId zone) {
-    return new Spelling(nulls, truths, numbers, times.in(zone));
+    return new Spelling(rules.withZone(zone));
   }
 
-  TimeText times() {
-    return times;
-  }
-
-  /** Converts a number in this spelling to the notation that Java parses. */
-  String number(String text) {
-    return numbers.plain(text);
-  }
-
-  /** Returns whether a text is a null marker. The result is false for an empty text. */
-  boolean isNull(String text) {
-    return !nulls.isEmpty() && !text.isEmpty() && nulls.contains(text);
-  }
-
-  /** Returns whether an empty cell is null even in a column of strings. */
-  boolean isNothingNull() {
-    return nulls.contains("");
-  }
-
-  /** Returns the text that is written for null. */
-  String written() {
-    return nulls.isEmpty() ? "" : nulls.get(0);
-  }
-
-  boolean truth(String text) {
-    if (!truths.isEmpty() && truths.stream().anyMatch(text::equalsIgnoreCase)) {
-      return truths.get(0).equalsIgnoreCase(text);
-    }
-    return switch (text.toLowerCase(Locale.ROOT)) {
-      case "true", "t", "yes", "y", "on", "1" -> true;
-      case "false", "f", "no", "n", "off", "0" -> false;
-      default -> throw new IllegalArgumentException(text);
-    };
-  }
-
-  /** Formats a scalar value as text. */
-  String text(@Nullable Object value) {
-    if (value == null) {
-      return written();
-    }
-    if (value instanceof BigDecimal number) {
-      boolean plain = Math.abs((long) number.scale()) <= MOST_ZEROS;
-      return numbers.written(plain ? number.toPlainString() : number.toString());
-    }
-    if (value instanceof Double || value instanceof Float) {
-      return numbers.written(value.toString());
-    }
-    if (value instanceof Boolean truth && !truths.isEmpty()) {
-      return truths.get(truth ? 0 : 1);
-    }
-    if (value instanceof Temporal) {
-      return times.written(value);
-    }
-    if (value instanceof byte[] bytes) {
-      return Base64.getEncoder().encodeToString(bytes);
-    }
-    return value instanceof Enum<?> constant ? constant.name() : value.toString();
+  SpellingRules rules() {
+    return rules;
   }
 }

@@ -30,19 +30,19 @@ public final class Zstandard implements Compression {
   }
 
   @Override
-  public InputStream decompress(InputStream packed) throws IOException {
-    return new FilterInputStream(new ZstdInputStream(packed)) {
+  public InputStream decompress(InputStream compressed) throws IOException {
+    return new FilterInputStream(new ZstdInputStream(compressed)) {
       @Override
       public int read(byte[] bytes, int offset, int count) throws IOException {
         try {
           return in.read(bytes, offset, count);
         } catch (ZstdIOException e) {
-          IOException told =
+          IOException translated =
               String.valueOf(e.getMessage()).contains("Truncated")
                   ? new EOFException(e.getMessage())
                   : new ZipException(e.getMessage());
-          told.initCause(e);
-          throw told;
+          translated.initCause(e);
+          throw translated;
         }
       }
     };

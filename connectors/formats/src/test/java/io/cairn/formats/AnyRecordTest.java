@@ -108,7 +108,7 @@ class AnyRecordTest {
     FileFormat<Any> format = kind.of(Any.class);
     for (long seed = 1; seed <= ROUNDS; seed++) {
       List<Any> rows = rows(seed);
-      List<Any> read = Octets.read(format, Octets.of(Octets.written(format, rows)));
+      List<Any> read = MemoryFiles.read(format, MemoryFiles.of(MemoryFiles.written(format, rows)));
       assertEquals(rows.size(), read.size(), kind + ", seed " + seed);
       for (int i = 0; i < rows.size(); i++) {
         assertEquals(rows.get(i), read.get(i), kind + ", seed " + seed);
@@ -120,7 +120,7 @@ class AnyRecordTest {
   void anotherProgramSeesItsTypesAndValues() throws Exception {
     List<Any> rows = rows(7);
     Path file = directory.resolve("any.parquet");
-    Files.write(file, Octets.written(Parquet.of(Any.class), rows));
+    Files.write(file, MemoryFiles.written(Parquet.of(Any.class), rows));
     try (Connection duck = DriverManager.getConnection("jdbc:duckdb:");
         Statement sql = duck.createStatement()) {
       Map<String, String> types = new LinkedHashMap<>();

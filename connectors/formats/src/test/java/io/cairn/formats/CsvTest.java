@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.cairn.api.files.BrokenRecordException;
 import io.cairn.api.files.RecordFile;
 import io.cairn.api.files.RecordReader;
+import io.cairn.formats.text.TextRecords;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -45,13 +46,13 @@ class CsvTest {
         "city, delayMinutes\rKöln, 5.0\r \"Ulm\" , -3E+0\r"
       })
   void tablesAreReadHoweverTheyWereSaved(String text) throws Exception {
-    assertEquals(TRIPS, Octets.read(Csv.of(Trip.class), Octets.of(text)));
+    assertEquals(TRIPS, MemoryFiles.read(Csv.of(Trip.class), MemoryFiles.of(text)));
     for (Charset charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-      BlobInput bytes = Octets.of(text.getBytes(charset));
-      assertEquals(TRIPS, Octets.read(Csv.of(Trip.class), bytes), charset.name());
+      BlobInput bytes = MemoryFiles.of(text.getBytes(charset));
+      assertEquals(TRIPS, MemoryFiles.read(Csv.of(Trip.class), bytes), charset.name());
     }
-    BlobInput bytes = Octets.of(text.replace("\uFEFF", "").getBytes(WINDOWS));
-    assertEquals(TRIPS, Octets.read(Csv.of(Trip.class).encoding(WINDOWS), bytes));
+    BlobInput bytes = MemoryFiles.of(text.replace("\uFEFF", "").getBytes(WINDOWS));
+    assertEquals(TRIPS, MemoryFiles.read(Csv.of(Trip.class).encoding(WINDOWS), bytes));
   }
 
   @Test
@@ -63,11 +64,12 @@ class CsvTest {
         refusal(named.columnName("delayMinutes", "Min"), "Wohin,Minuten\nKöln,5"));
     assertEquals(
         TRIPS,
-        Octets.read(
+        MemoryFiles.read(
             named.columnName("delayMinutes", "Minuten"),
-            Octets.of("wohin,minuten\nKöln,5\nUlm,-3")));
+            MemoryFiles.of("wohin,minuten\nKöln,5\nUlm,-3")));
     assertEquals(
-        TRIPS, Octets.read(Csv.of(Trip.class).withoutHeader(), Octets.of("Köln;5\nUlm;-3")));
+        TRIPS,
+        MemoryFiles.read(Csv.of(Trip.class).withoutHeader(), MemoryFiles.of("Köln;5\nUlm;-3")));
     assertThrows(IllegalArgumentException.class, () -> named.columnName("town", "Stadt"));
   }
 
@@ -82,7 +84,7 @@ class CsvTest {
             Colour.RED);
     Everything empty = new Everything(null, null, null, Optional.empty(), null);
     Csv<Everything> csv = Csv.of(Everything.class);
-    byte[] bytes = Octets.written(csv, List.of(full, empty, full));
+    byte[] bytes = MemoryFiles.written(csv, List.of(full, empty, full));
     assertEquals(
         List.of(
             "price,at,paid,points,colour",
@@ -90,17 +92,17 @@ class CsvTest {
             "\"\",,,,",
             "1234567.50,2001-01-31T23:59,true,7,RED"),
         new String(bytes, StandardCharsets.UTF_8).lines().toList());
-    assertEquals(List.of(full, empty, full), Octets.read(csv, Octets.of(bytes)));
+    assertEquals(List.of(full, empty, full), MemoryFiles.read(csv, MemoryFiles.of(bytes)));
     String german = "Price;At;Paid;Colour\n1.234.567,50;2001-01-31 23:59;TRUE;red\n";
-    Everything read = Octets.read(csv.decimalComma(), Octets.of(german)).get(0);
+    Everything read = MemoryFiles.read(csv.decimalComma(), MemoryFiles.of(german)).get(0);
     assertEquals(new Everything(full.price, full.at, true, Optional.empty(), Colour.RED), read);
   }
 
   @Test
   void whatIsNoTableIsRefusedWithItsCause() throws Exception {
     Csv<Trip> csv = Csv.of(Trip.class);
-    assertEquals(List.of(), Octets.read(csv, Octets.of("")));
-    assertEquals(List.of(), Octets.read(csv, Octets.of("\uFEFF")));
+    assertEquals(List.of(), MemoryFiles.read(csv, MemoryFiles.of("")));
+    assertEquals(List.of(), MemoryFiles.read(csv, MemoryFiles.of("\uFEFF")));
     assertEquals(
         "it has no column 'delayMinutes'; it has city, delay", refusal(csv, "city,delay\nKöln,5"));
     assertEquals(
@@ -109,10 +111,10 @@ class CsvTest {
         refusal(csv, "Köln,5\nUlm,-3"));
     assertEquals("it has several columns called 'city'", refusal(csv, "CITY,delayMinutes,City\n"));
     assertEquals(
-        "its first line has not the 2 columns of Trip: 'Köln'",
+        "its first line does not have the 2 columns of Trip: 'Köln'",
         refusal(csv.withoutHeader(), "Köln\n"));
     byte[] workbook = {'P', 'K', 3, 4, 0, 0};
-    IOException zip = assertThrows(IOException.class, () -> csv.open(Octets.of(workbook)));
+    IOException zip = assertThrows(IOException.class, () -> csv.open(MemoryFiles.of(workbook)));
     assertEquals("it is a workbook or an archive (zip); save it as text first", zip.getMessage());
     assertThrows(IllegalArgumentException.class, () -> Csv.of(OfThreads.class));
   }
@@ -144,32 +146,32 @@ class CsvTest {
             "7: delay minutes is empty, not a whole number",
             "Trip[city=a\nb, delayMinutes=4]",
             "10: it has 3 columns instead of 2"),
-        told(Octets.of(text)));
+        outcomes(MemoryFiles.of(text)));
     assertEquals(
         List.of("2: a quote in it is never closed", "Trip[city=Jena, delayMinutes=2]"),
-        told(Octets.of("city,delayMinutes\n\"Ulm,1\nJena,2\n")));
+        outcomes(MemoryFiles.of("city,delayMinutes\n\"Ulm,1\nJena,2\n")));
     assertEquals(
         List.of("2: it is not written in UTF-8; say in which encoding it is"),
-        told(Octets.of("city,delayMinutes\nKöln,1\n".getBytes(WINDOWS))));
+        outcomes(MemoryFiles.of("city,delayMinutes\nKöln,1\n".getBytes(WINDOWS))));
   }
 
-  private static List<String> told(BlobInput bytes) throws IOException {
+  private static List<String> outcomes(BlobInput bytes) throws IOException {
     RecordFile<Trip> file = Csv.of(Trip.class).open(bytes);
-    List<String> told = new ArrayList<>();
+    List<String> outcomes = new ArrayList<>();
     try (RecordReader<Trip> reader = file.at(file.begin(), 0)) {
       while (reader.position() < bytes.length()) {
         long line = file.lineOf(reader.position());
         try {
-          told.add(String.valueOf(reader.next()));
+          outcomes.add(String.valueOf(reader.next()));
         } catch (BrokenRecordException e) {
-          told.add(line + ": " + e.getMessage());
+          outcomes.add(line + ": " + e.getMessage());
         }
       }
     }
-    return told;
+    return outcomes;
   }
 
   private static String refusal(Csv<?> csv, String text) {
-    return assertThrows(IOException.class, () -> csv.open(Octets.of(text))).getMessage();
+    return assertThrows(IOException.class, () -> csv.open(MemoryFiles.of(text))).getMessage();
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.cairn.api.files.FileFormat;
 import io.cairn.api.files.RecordWriter;
+import io.cairn.formats.parquet.ParquetBytes;
 import io.cairn.storage.blob.BlobInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.apache.avro.file.DataFileReader;
+import org.apache.avro.file.DataFileStream;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.parquet.hadoop.ParquetFileReader;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +55,7 @@ class EarlierFilesTest {
       OffsetDateTime offset,
       UUID id,
       Colour colour,
-      byte[] bytes,
+      byte[] octets, // The golden files have this column name.
       List<Part> parts,
       Map<String, Long> counts,
       Part part) {}
@@ -99,7 +100,7 @@ class EarlierFilesTest {
   @ParameterizedTest
   @EnumSource
   void filesOfAnEarlierReleaseAreRead(Kind kind) throws Exception {
-    assertWritten(Octets.read(kind.format(), golden(kind)));
+    assertWritten(MemoryFiles.read(kind.format(), golden(kind)));
   }
 
   @ParameterizedTest
@@ -109,15 +110,15 @@ class EarlierFilesTest {
     RecordWriter<Typed> writer = kind.format().ofVersion(1).begin(bytes);
     writer.write(FULL);
     writer.finish();
-    BlobInput written = Octets.of(bytes.toByteArray());
-    assertWritten(Octets.read(kind.format(), written));
+    BlobInput written = MemoryFiles.of(bytes.toByteArray());
+    assertWritten(MemoryFiles.read(kind.format(), written));
     assertEquals(schema(kind, golden(kind)), schema(kind, written));
   }
 
   /** Two arrays with the same bytes are not equal within a record. */
   private static void assertWritten(List<Typed> read) {
     Typed first = read.get(0);
-    assertArrayEquals(FULL.bytes, first.bytes);
+    assertArrayEquals(FULL.octets, first.octets);
     assertEquals(
         FULL.toString().replaceAll("\\[B@\\w+", ""), first.toString().replaceAll("\\[B@\\w+", ""));
   }
@@ -138,7 +139,7 @@ class EarlierFilesTest {
         }
       }
       case AVRO -> {
-        try (var file = new DataFileReader<>(new AvroBytes(bytes), new GenericDatumReader<>())) {
+        try (var file = new DataFileStream<>(bytes.stream(0), new GenericDatumReader<>())) {
           yield file.getSchema();
         }
       }
@@ -153,7 +154,7 @@ class EarlierFilesTest {
   private static BlobInput golden(Kind kind) throws IOException {
     String name = "/golden/0.2.0." + kind.format().extension();
     try (InputStream in = EarlierFilesTest.class.getResourceAsStream(name)) {
-      return Octets.of(in.readAllBytes());
+      return MemoryFiles.of(in.readAllBytes());
     }
   }
 }

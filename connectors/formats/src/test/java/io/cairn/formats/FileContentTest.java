@@ -41,7 +41,7 @@ class FileContentTest {
     Sale sale = new Sale(7, "Ann", at, new BigDecimal("12.3"), parts, Map.of("x", 1L));
     Sale empty = new Sale(8, null, null, null, null, null);
     FileContent content =
-        shown(Octets.of(Octets.written(kind.of(Sale.class), List.of(sale, empty, sale))));
+        shown(MemoryFiles.of(MemoryFiles.written(kind.of(Sale.class), List.of(sale, empty, sale))));
     assertEquals(
         List.of(
             List.of("7", "Ann", at.toString(), "12.3", "[{a, 0.5}]", "{x: 1}"),
@@ -67,7 +67,8 @@ class FileContentTest {
 
   @Test
   void typesOfTextAreThoseThatAllValuesHave() throws Exception {
-    FileContent table = shown(Octets.of("day,+/-,class\n2024-12-31,1,0815\n2025-01-01,2.5,7\n"));
+    FileContent table =
+        shown(MemoryFiles.of("day,+/-,class\n2024-12-31,1,0815\n2025-01-01,2.5,7\n"));
     assertEquals(
         """
         record Sales(LocalDate day, BigDecimal column2, String class_) {}
@@ -78,7 +79,7 @@ class FileContentTest {
         table.source());
     FileContent json =
         shown(
-            Octets.of(
+            MemoryFiles.of(
                 """
                 {"first_name": "Ann", "n": 1, "tags": ["a"], "at": {"x": 1.5}}
                 {"first_name": null, "n": 5000000000, "ok": true, "at": {"y": "2024-12-31"}}
@@ -97,16 +98,16 @@ class FileContentTest {
   @ParameterizedTest
   @ValueSource(strings = {"day;x\n03/04/2024;a\n", "price;x\n1,234;a\n"})
   void whatMayMeanTwoThingsStaysText(String table) throws Exception {
-    FileContent content = shown(Octets.of(table));
+    FileContent content = shown(MemoryFiles.of(table));
     assertEquals("String", content.columns().get(0).type());
     assertTrue(content.notes().get(0).contains("so it stays text. Say Spelling."));
   }
 
   @Test
   void aPointIsInDoubtOnlyIfNoOtherNumberSettlesIt() throws Exception {
-    assertTrue(shown(Octets.of("a,b\n1.750,7\n")).notes().get(0).contains("may be 1750"));
-    assertEquals(List.of(), shown(Octets.of("a,b\n1.750,7.5\n")).notes());
-    assertEquals(List.of("1750", "7.5"), shown(Octets.of("a;b\n1.750;7,5\n")).rows().get(0));
+    assertTrue(shown(MemoryFiles.of("a,b\n1.750,7\n")).notes().get(0).contains("may be 1750"));
+    assertEquals(List.of(), shown(MemoryFiles.of("a,b\n1.750,7.5\n")).notes());
+    assertEquals(List.of("1750", "7.5"), shown(MemoryFiles.of("a;b\n1.750;7,5\n")).rows().get(0));
   }
 
   @Test
@@ -117,8 +118,8 @@ class FileContentTest {
             "Column 2 is left out: another is called 'x'. Give it a name of its own in the file.",
             "Column 3 is left out: another is called 'x'. Give it a name of its own in the file.",
             "A job takes line 6 for a bad record: it has 4 columns instead of 3"),
-        shown(Octets.of("Sales\n\nid,x,x\n1,2,3\n4,5,6\n7,8,9,10\n")).notes());
-    List<String> json = shown(Octets.of("{\"a\":1}\n{\"a\":2}\n{\"a\":\n")).notes();
+        shown(MemoryFiles.of("Sales\n\nid,x,x\n1,2,3\n4,5,6\n7,8,9,10\n")).notes());
+    List<String> json = shown(MemoryFiles.of("{\"a\":1}\n{\"a\":2}\n{\"a\":\n")).notes();
     assertTrue(json.get(0).startsWith("A job takes line 3 for a bad record"), json::toString);
   }
 
@@ -128,18 +129,18 @@ class FileContentTest {
   void aTableBelowEmptyOrBrokenLinesIsNotTakenForEmpty() throws Exception {
     Csv<Pair> csv = Csv.of(Pair.class);
     List<Pair> one = List.of(new Pair(1, 2));
-    assertEquals(one, Octets.read(csv, Octets.of("\n".repeat(12) + "a,b\n1,2\n")));
-    assertEquals(one, Octets.read(csv.withoutHeader(), Octets.of("\n1,2\n")));
-    assertThrows(IOException.class, () -> csv.open(Octets.of("\"a\"x,b\n")));
+    assertEquals(one, MemoryFiles.read(csv, MemoryFiles.of("\n".repeat(12) + "a,b\n1,2\n")));
+    assertEquals(one, MemoryFiles.read(csv.withoutHeader(), MemoryFiles.of("\n1,2\n")));
+    assertThrows(IOException.class, () -> csv.open(MemoryFiles.of("\"a\"x,b\n")));
   }
 
   @Test
   void whatIsNoFileOfRecordsIsRefused() {
     assertEquals("it is empty", refusal(""));
-    assertEquals("it is an array of JSON; write one object a line", refusal("\n[{}]"));
+    assertEquals("it is a JSON array; write one object per line", refusal("\n[{}]"));
   }
 
   private static String refusal(String text) {
-    return assertThrows(IOException.class, () -> shown(Octets.of(text))).getMessage();
+    return assertThrows(IOException.class, () -> shown(MemoryFiles.of(text))).getMessage();
   }
 }

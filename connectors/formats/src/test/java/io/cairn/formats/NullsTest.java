@@ -45,7 +45,7 @@ class NullsTest {
   private static final Order NULLS_AS_READ = new Order(1, null, null, null, null, Optional.empty());
 
   private static String text(FileFormat<Order> format) throws IOException {
-    return new String(Octets.written(format, List.of(NULLS)), UTF_8);
+    return new String(MemoryFiles.written(format, List.of(NULLS)), UTF_8);
   }
 
   @ParameterizedTest
@@ -53,9 +53,9 @@ class NullsTest {
   void nullComponentsAreReadBackAsNull(Kind kind) throws Exception {
     FileFormat<Order> format = kind.of(Order.class);
 
-    byte[] file = Octets.written(format, List.of(NULLS));
+    byte[] file = MemoryFiles.written(format, List.of(NULLS));
 
-    assertEquals(List.of(NULLS_AS_READ), Octets.read(format, Octets.of(file)));
+    assertEquals(List.of(NULLS_AS_READ), MemoryFiles.read(format, MemoryFiles.of(file)));
   }
 
   @Test
@@ -73,9 +73,9 @@ class NullsTest {
     Sale sale = new Sale(1, null, null, null, null, null);
     FileFormat<Sale> format = kind.of(Sale.class);
 
-    byte[] file = Octets.written(format.ofVersion(1), List.of(sale));
+    byte[] file = MemoryFiles.written(format.ofVersion(1), List.of(sale));
 
-    assertEquals(List.of(sale), Octets.read(format, Octets.of(file)));
+    assertEquals(List.of(sale), MemoryFiles.read(format, MemoryFiles.of(file)));
   }
 
   @Test
@@ -106,7 +106,7 @@ class NullsTest {
   @ParameterizedTest
   @EnumSource
   void aNullForARequiredComponentIsABrokenRecord(Kind kind) throws Exception {
-    byte[] file = Octets.written(kind.of(Order.class), List.of(NULLS));
+    byte[] file = MemoryFiles.written(kind.of(Order.class), List.of(NULLS));
 
     assertBroken("amount", kind.of(Complete.class), file);
     assertBroken("to", kind.of(Partly.class), file);
@@ -114,7 +114,8 @@ class NullsTest {
 
   private static void assertBroken(String component, FileFormat<?> format, byte[] file) {
     String message =
-        assertThrows(BrokenRecordException.class, () -> Octets.read(format, Octets.of(file)))
+        assertThrows(
+                BrokenRecordException.class, () -> MemoryFiles.read(format, MemoryFiles.of(file)))
             .getMessage();
     assertTrue(message.endsWith(component + " is required, but it is missing or null"), message);
   }

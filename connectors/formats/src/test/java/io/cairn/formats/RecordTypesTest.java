@@ -73,18 +73,20 @@ class RecordTypesTest {
   @EnumSource
   void recordsComeBackAsTheyWere(Kind kind) throws Exception {
     FileFormat<Order> format = kind.of(Order.class);
-    assertEquals(ORDERS, Octets.read(format, Octets.of(Octets.written(format, ORDERS))));
+    assertEquals(
+        ORDERS, MemoryFiles.read(format, MemoryFiles.of(MemoryFiles.written(format, ORDERS))));
   }
 
   @ParameterizedTest
   @EnumSource
   void whoWantsLessReadsLessAndWhoWantsMoreIsTold(Kind kind) throws Exception {
-    byte[] bytes = Octets.written(kind.of(Order.class), ORDERS);
+    byte[] bytes = MemoryFiles.written(kind.of(Order.class), ORDERS);
     assertEquals(
         List.of(new Less(true, 1), new Less(false, 2)),
-        Octets.read(kind.of(Less.class), Octets.of(bytes)));
+        MemoryFiles.read(kind.of(Less.class), MemoryFiles.of(bytes)));
     Exception refused =
-        assertThrows(Exception.class, () -> Octets.read(kind.of(More.class), Octets.of(bytes)));
+        assertThrows(
+            Exception.class, () -> MemoryFiles.read(kind.of(More.class), MemoryFiles.of(bytes)));
     assertTrue(refused instanceof IOException || refused instanceof BrokenRecordException);
     assertTrue(refused.getMessage().contains("missing"), refused.getMessage());
   }
@@ -94,8 +96,9 @@ class RecordTypesTest {
   void anotherFileIsRefused(Kind kind) {
     IOException refused =
         assertThrows(
-            IOException.class, () -> kind.of(Less.class).open(Octets.of("number,paid\n1,2\n")));
-    assertTrue(refused.getMessage().startsWith("it is no file of "), refused.getMessage());
+            IOException.class,
+            () -> kind.of(Less.class).open(MemoryFiles.of("number,paid\n1,2\n")));
+    assertTrue(refused.getMessage().startsWith("it is not a valid "), refused.getMessage());
   }
 
   @Test
@@ -104,13 +107,14 @@ class RecordTypesTest {
         assertThrows(
             BrokenRecordException.class,
             () ->
-                Octets.read(
-                    JsonLines.of(Less.class), Octets.of("{\"number\":\"x\",\"paid\":true}\n")));
+                MemoryFiles.read(
+                    JsonLines.of(Less.class),
+                    MemoryFiles.of("{\"number\":\"x\",\"paid\":true}\n")));
     assertTrue(broken.getMessage().startsWith("number is 'x'"), broken.getMessage());
     assertEquals(-1, broken.getMessage().indexOf('\n'));
     assertEquals(
         List.of(new Less(true, 3)),
-        Octets.read(
-            JsonLines.of(Less.class), Octets.of("\n{\"paid\":true,\"NUMBER\":3,\"z\":{}}")));
+        MemoryFiles.read(
+            JsonLines.of(Less.class), MemoryFiles.of("\n{\"paid\":true,\"NUMBER\":3,\"z\":{}}")));
   }
 }

@@ -131,7 +131,7 @@ class SchemaRegistryTest {
 
   @Test
   void aBrokenMessageIsToldFromARegistryThatDoesNotHelp() throws Exception {
-    MessageForm<Order> form = registry().patience(Duration.ZERO).avro(Order.class).get();
+    MessageForm<Order> form = registry().retryTimeout(Duration.ZERO).avro(Order.class).get();
     assertThrows(BrokenRecordException.class, () -> form.read(new byte[] {1, 2, 3, 4, 5, 6}));
     Exception unknown = assertThrows(BrokenRecordException.class, () -> form.read(OF_SCHEMA_9));
     assertEquals("schema 9: " + registry() + " has no schema with this id", unknown.getMessage());
@@ -180,7 +180,7 @@ class SchemaRegistryTest {
     publish("/schemas/ids/9", "Order", FIELDS);
     lastingError = 429;
     MessageForm<Order> form =
-        registry().patience(Duration.ofMillis(1)).avro(Order.class).get().nonBlocking();
+        registry().retryTimeout(Duration.ofMillis(1)).avro(Order.class).get().nonBlocking();
     RegistryException waiting;
     do {
       waiting = assertThrows(RegistryException.class, () -> form.read(OF_SCHEMA_9));

@@ -44,13 +44,13 @@ class SharedFilesTest {
     for (long seed = 1; seed <= ROUNDS; seed++) {
       Random random = new Random(seed);
       List<Row> rows = rows(random);
-      BlobInput bytes = Octets.of(written(kind, rows));
+      BlobInput bytes = MemoryFiles.of(written(kind, rows));
       RecordFile<Row> file = format(kind).open(bytes);
       List<Row> read = new ArrayList<>();
       long from = file.begin();
       while (from < bytes.length()) {
         long to = Math.min(bytes.length(), from + 1 + random.nextInt((int) bytes.length()));
-        read.addAll(Octets.read(file, from, to));
+        read.addAll(MemoryFiles.read(file, from, to));
         from = to;
       }
       assertEquals(rows, read, kind + ", seed " + seed);
@@ -63,17 +63,17 @@ class SharedFilesTest {
     for (long seed = 1; seed <= ROUNDS; seed++) {
       Random random = new Random(seed);
       List<Row> rows = rows(random);
-      BlobInput bytes = Octets.of(written(kind, rows));
+      BlobInput bytes = MemoryFiles.of(written(kind, rows));
       RecordFile<Row> file = format(kind).open(bytes);
       List<Row> read = new ArrayList<>();
-      long octet = file.begin();
+      long offset = file.begin();
       long index = 0;
-      while (octet < bytes.length()) {
-        try (RecordReader<Row> reader = file.at(octet, index)) {
+      while (offset < bytes.length()) {
+        try (RecordReader<Row> reader = file.at(offset, index)) {
           for (int i = random.nextInt(20); i >= 0 && reader.position() < bytes.length(); i--) {
             read.add(reader.next());
           }
-          octet = reader.position();
+          offset = reader.position();
           index = reader.index();
         }
       }
@@ -108,10 +108,10 @@ class SharedFilesTest {
 
   private static byte[] written(Kind kind, List<Row> rows) throws IOException {
     return switch (kind) {
-      case CSV -> Octets.written(Csv.of(Row.class), rows);
-      case CSV_UTF_16 -> inUtf16(Octets.written(Csv.of(Row.class), rows));
+      case CSV -> MemoryFiles.written(Csv.of(Row.class), rows);
+      case CSV_UTF_16 -> inUtf16(MemoryFiles.written(Csv.of(Row.class), rows));
       case CSV_SEMICOLONS -> withSemicolons(rows);
-      case JSON_LINES -> Octets.written(JsonLines.of(Row.class), rows);
+      case JSON_LINES -> MemoryFiles.written(JsonLines.of(Row.class), rows);
       case AVRO -> inSmallBlocks(rows);
       case PARQUET -> inSmallGroups(rows);
     };

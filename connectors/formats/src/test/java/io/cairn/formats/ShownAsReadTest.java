@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.cairn.api.files.ReadFormat;
+import io.cairn.formats.csv.CsvLayout;
+import io.cairn.formats.mapping.SpellingRules;
 import io.cairn.storage.blob.BlobInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -88,10 +90,10 @@ class ShownAsReadTest {
 
   private static List<List<String>> read(ReadFormat<?> format, BlobInput file) throws Exception {
     List<List<String>> rows = new ArrayList<>();
-    for (Object record : Octets.read(format, file)) {
+    for (Object record : MemoryFiles.read(format, file)) {
       List<String> row = new ArrayList<>();
       for (RecordComponent component : record.getClass().getRecordComponents()) {
-        row.add(Spelling.standard().text(component.getAccessor().invoke(record)));
+        row.add(SpellingRules.STANDARD.text(component.getAccessor().invoke(record)));
       }
       rows.add(row);
     }
@@ -99,7 +101,7 @@ class ShownAsReadTest {
   }
 
   private static Saved saved(Random random) throws IOException {
-    char separator = CsvLayout.SEPARATORS[random.nextInt(CsvLayout.SEPARATORS.length)];
+    char separator = CsvLayout.SEPARATORS.get(random.nextInt(CsvLayout.SEPARATORS.size()));
     boolean german = random.nextBoolean();
     boolean titled = random.nextInt(5) > 0;
     int width = 2 + random.nextInt(4);
@@ -136,7 +138,7 @@ class ShownAsReadTest {
     byte[] bytes = ((marked ? "\uFEFF" : "") + text).getBytes(charset);
     Charset given = charset.equals(WINDOWS) ? WINDOWS : null;
     return new Saved(
-        names, rows, Octets.of(random.nextInt(5) == 0 ? gzip(bytes) : bytes), given, text);
+        names, rows, MemoryFiles.of(random.nextInt(5) == 0 ? gzip(bytes) : bytes), given, text);
   }
 
   /** What people write above a table; spreadsheets fill it up with separators. */

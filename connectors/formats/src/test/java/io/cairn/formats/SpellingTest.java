@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.cairn.api.files.BrokenRecordException;
 import io.cairn.api.files.FileFormat;
 import io.cairn.formats.AnyRecordTest.Any;
+import io.cairn.formats.csv.Excel;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -69,7 +70,7 @@ class SpellingTest {
   private static void assertComeBack(FileFormat<Any> format) throws Exception {
     for (long seed = 1; seed <= ROUNDS; seed++) {
       List<Any> rows = AnyRecordTest.rows(seed);
-      List<Any> read = Octets.read(format, Octets.of(Octets.written(format, rows)));
+      List<Any> read = MemoryFiles.read(format, MemoryFiles.of(MemoryFiles.written(format, rows)));
       assertEquals(rows.size(), read.size(), "seed " + seed);
       for (int i = 0; i < rows.size(); i++) {
         assertEquals(rows.get(i), read.get(i), "seed " + seed);
@@ -102,10 +103,10 @@ class SpellingTest {
         "0/0/2024, not a day like 2001-01-31",
         "NA, not a day like 2001-01-31; if that means nothing, say Spelling.nulls(\"NA\")",
       })
-  void aDayThatIsWrittenOtherwiseIsRefusedWithTheSettingForIt(String told) {
-    int end = told.startsWith("NA") ? 2 : told.replace(", not", ": not").indexOf(": ");
-    String day = told.substring(0, end);
-    assertEquals("value is '" + day + "'" + told.substring(end), refusal(Day.class, day));
+  void aDayThatIsWrittenOtherwiseIsRefusedWithTheSettingForIt(String expected) {
+    int end = expected.startsWith("NA") ? 2 : expected.replace(", not", ": not").indexOf(": ");
+    String day = expected.substring(0, end);
+    assertEquals("value is '" + day + "'" + expected.substring(end), refusal(Day.class, day));
   }
 
   @Test
@@ -125,7 +126,7 @@ class SpellingTest {
   @Test
   void booleansClocksAndTimesAreAsTheirSettingSays() throws Exception {
     assertEquals(
-        "value is 'WAHR', not true or false; other words are said by Spelling.booleans()",
+        "value is 'WAHR', not true or false; other words can be set with Spelling.booleans()",
         refusal(Truth.class, "WAHR"));
     assertEquals(
         true, one(Truth.class, Spelling.standard().booleans("WAHR", "FALSCH"), "Wahr").value);
@@ -140,7 +141,7 @@ class SpellingTest {
         one(Moment.class, american, "12/31/2024 01:05 PM -02").value);
     String twice = "10/27/2024 02:30 AM";
     assertEquals(
-        "value is 2024-10-27T02:30, which was there twice in Europe/Berlin",
+        "value is 2024-10-27T02:30, which occurs twice in Europe/Berlin",
         assertThrows(BrokenRecordException.class, () -> one(Moment.class, american, twice))
             .getMessage());
   }
@@ -196,7 +197,7 @@ class SpellingTest {
     Csv<Note> csv = Csv.of(Note.class).withoutQuotes();
     Note nothing = new Note(null, null);
     assertEquals(
-        "all of it is null, which cannot be written without quotes; say what stands for null by"
+        "all of it is null, which cannot be written without quotes; set a null marker with"
             + " Spelling.nulls()",
         assertThrows(IOException.class, () -> lines(csv, List.of(nothing))).getMessage());
     assertEquals(
@@ -206,14 +207,14 @@ class SpellingTest {
 
   private static <T extends Record> List<String> lines(Csv<T> csv, List<T> rows)
       throws IOException {
-    byte[] bytes = Octets.written(csv, rows);
+    byte[] bytes = MemoryFiles.written(csv, rows);
     return new String(bytes, StandardCharsets.UTF_8).lines().toList();
   }
 
   private static <T extends Record> T one(Class<T> type, Spelling spelling, String text)
       throws Exception {
     Csv<T> csv = Csv.of(type).spelling(spelling).separator('|');
-    return Octets.read(csv, Octets.of("value\n" + text + "\n")).get(0);
+    return MemoryFiles.read(csv, MemoryFiles.of("value\n" + text + "\n")).get(0);
   }
 
   private static String refusal(Class<? extends Record> type, String text) {

@@ -27,7 +27,7 @@ class WholeFilesTest {
   record Row(int number, String text) {}
 
   /** Wraps what packs a stream. */
-  private interface Packing {
+  private interface Compressor {
     OutputStream of(OutputStream out) throws IOException;
   }
 
@@ -68,7 +68,7 @@ class WholeFilesTest {
 
   @Test
   void aFileOfParquetWithoutItsEndIsRefused() throws Exception {
-    byte[] whole = Octets.written(Parquet.of(Row.class), ROWS);
+    byte[] whole = MemoryFiles.written(Parquet.of(Row.class), ROWS);
     for (long seed = 1; seed <= 50; seed++) {
       int length = 4 + new Random(seed).nextInt(whole.length - 4);
       IOException refused =
@@ -79,13 +79,13 @@ class WholeFilesTest {
 
   @Test
   void packedTextIsReadAsWhatItHoldsUnlessItBreaksOff() throws Exception {
-    List<Packing> packings = List.of(GZIPOutputStream::new, ZstdOutputStream::new);
+    List<Compressor> packings = List.of(GZIPOutputStream::new, ZstdOutputStream::new);
     List<FileFormat<Row>> formats = List.of(Csv.of(Row.class), JsonLines.of(Row.class));
-    for (Packing packing : packings) {
+    for (Compressor compressor : packings) {
       for (FileFormat<Row> format : formats) {
-        byte[] whole = packed(packing, Octets.written(format, ROWS));
-        assertEquals(ROWS, Octets.read(format, Octets.of(whole)));
-        assertEquals(ROWS, withPauses(format, Octets.of(whole)));
+        byte[] whole = compressed(compressor, MemoryFiles.written(format, ROWS));
+        assertEquals(ROWS, MemoryFiles.read(format, MemoryFiles.of(whole)));
+        assertEquals(ROWS, withPauses(format, MemoryFiles.of(whole)));
         for (long seed = 1; seed <= 20; seed++) {
           int length = 4 + new Random(seed).nextInt(whole.length - 4);
           assertRefused(format, Arrays.copyOf(whole, length), "seed " + seed);
@@ -98,16 +98,16 @@ class WholeFilesTest {
   void allPartsOfAGzipAreRead() throws Exception {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     bytes.write(
-        packed(GZIPOutputStream::new, "number,text\n1,a\n".getBytes(StandardCharsets.UTF_8)));
-    bytes.write(packed(GZIPOutputStream::new, "2,b\n".getBytes(StandardCharsets.UTF_8)));
+        compressed(GZIPOutputStream::new, "number,text\n1,a\n".getBytes(StandardCharsets.UTF_8)));
+    bytes.write(compressed(GZIPOutputStream::new, "2,b\n".getBytes(StandardCharsets.UTF_8)));
     assertEquals(
         List.of(new Row(1, "a"), new Row(2, "b")),
-        Octets.read(Csv.of(Row.class), Octets.of(bytes.toByteArray())));
+        MemoryFiles.read(Csv.of(Row.class), MemoryFiles.of(bytes.toByteArray())));
   }
 
-  private static byte[] packed(Packing packing, byte[] content) throws IOException {
+  private static byte[] compressed(Compressor compressor, byte[] content) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (OutputStream out = packing.of(bytes)) {
+    try (OutputStream out = compressor.of(bytes)) {
       out.write(content);
     }
     return bytes.toByteArray();
@@ -117,17 +117,17 @@ class WholeFilesTest {
   private static List<Row> withPauses(FileFormat<Row> format, BlobInput bytes) throws Exception {
     RecordFile<Row> file = format.open(bytes);
     List<Row> read = new ArrayList<>();
-    long octet = file.begin();
+    long offset = file.begin();
     long index = 0;
-    while (octet < bytes.length()) {
-      try (RecordReader<Row> reader = file.at(octet, index)) {
+    while (offset < bytes.length()) {
+      try (RecordReader<Row> reader = file.at(offset, index)) {
         for (int i = 0; i < 700 && reader.position() < bytes.length(); i++) {
           Row row = reader.next();
           if (row != null) {
             read.add(row);
           }
         }
-        octet = reader.position();
+        offset = reader.position();
         index = reader.index();
       }
     }
@@ -136,7 +136,7 @@ class WholeFilesTest {
 
   private static IOException assertRefused(FileFormat<Row> format, byte[] bytes, String what)
       throws IOException {
-    BlobInput file = Octets.of(bytes);
-    return assertThrows(IOException.class, () -> Octets.read(format, file), what);
+    BlobInput file = MemoryFiles.of(bytes);
+    return assertThrows(IOException.class, () -> MemoryFiles.read(format, file), what);
   }
 }

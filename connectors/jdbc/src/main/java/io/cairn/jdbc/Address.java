@@ -12,8 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A JDBC URL, and what may be shown of it. Each driver has its own syntax, and each has places for
- * a password. So only what is recognized as a server or a file is shown, and all else is left out.
+ * A JDBC URL, and the portion of it that is safe to show. Each driver has its own URL syntax, with
+ * its own places for a password. So only what is recognized as a server or a file is shown, and
+ * everything else is omitted.
  */
 final class Address {
   private static final String HIDDEN = "***";
@@ -40,35 +41,39 @@ final class Address {
     this.head = setting.find() ? url.substring(0, setting.start()) : url;
   }
 
-  /** The whole URL, which is for the driver only. */
+  /** Returns the whole URL. It may contain a password, so pass it only to the driver. */
   String url() {
     return url;
   }
 
-  /** What selects the driver, such as {@code postgresql}. */
+  /** Returns the name that selects the driver, such as {@code postgresql}. */
   String scheme() {
     Matcher scheme = SCHEME.matcher(url);
     return scheme.lookingAt() ? scheme.group(1).toLowerCase(Locale.ROOT) : "";
   }
 
-  /** Whether the URL gives a value to a setting of the driver. */
+  /** Returns whether the URL contains the given setting of the driver. */
   boolean sets(String name) {
     return Pattern.compile("(?i)[?&;]" + Pattern.quote(name) + "=").matcher(url).find();
   }
 
-  /** Whether a user or a password stands before the host, as in {@code //user:password@host}. */
+  /** Returns whether a user or a password precedes the host, as in {@code //user:password@host}. */
   boolean hasLoginBeforeHost() {
     return url.matches("(?s)[^/?]*//([^/?]*|[\\w.-]+:(?!\\d+[/?,]).*)@.*");
   }
 
-  /** The servers and the name of the database, or its file; empty if they are not recognized. */
+  /**
+   * Returns the servers and the name of the database, or its file. Returns an empty string if they
+   * are not recognized.
+   */
   String place() {
     int slashes = head.indexOf("//");
     int at = head.lastIndexOf('@');
     if (at >= 0 || slashes >= 0) {
       String rest = head.substring(at >= 0 ? at + 1 : slashes).replaceFirst("^//", "");
       String servers = rest.replaceFirst("(?s)[?;].*", "");
-      // A password with a setting's syntax in it ends the head early, at any place.
+      // A password that looks like a setting cuts the head short, so the head may end inside the
+      // password.
       boolean doubtful = url.indexOf('@', head.length()) >= 0 && !servers.contains("/");
       return (!doubtful || scheme().equals("sqlserver")) && SERVERS.matcher(servers).matches()
           ? servers
@@ -83,12 +88,12 @@ final class Address {
   }
 
   /**
-   * Removes the URL and all passwords from the words of a driver. A driver that misreads a URL
-   * quotes pieces of it, so the pieces of each password are removed too.
+   * Removes the URL and all passwords from a driver's message. A driver that misreads a URL quotes
+   * pieces of it, so the pieces of each password are removed too.
    *
-   * @param others passwords that the driver was given beside the URL
+   * @param others the passwords that the driver was given outside the URL
    */
-  String hideIn(String words, Collection<String> others) {
+  String hideIn(String message, Collection<String> others) {
     List<String> secrets = new ArrayList<>(others);
     for (String secret : secrets()) {
       secrets.addAll(List.of(secret, decoded(secret)));
@@ -96,7 +101,7 @@ final class Address {
     }
     secrets.removeIf(String::isEmpty);
     secrets.sort(Comparator.comparing(String::length).reversed());
-    String hidden = words.replace(url, toString());
+    String hidden = message.replace(url, toString());
     for (String secret : secrets) {
       hidden = hidden.replaceAll("(?i)(?<!\\w)" + Pattern.quote(secret) + "(?!\\w)", HIDDEN);
     }
@@ -125,7 +130,7 @@ final class Address {
     }
   }
 
-  /** The URL without its login and its settings. */
+  /** Returns the URL without its login and its settings. */
   @Override
   public String toString() {
     String place = place();

@@ -14,20 +14,20 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The columns of a table.
+ * The columns of a database table.
  *
- * @param table as the job names it
- * @param schema of the table as MariaDB or H2 stores it; empty for others
- * @param stored the table's name as MariaDB or H2 stores it; empty for others
+ * @param table the name of the table as the job spells it
+ * @param schema the schema of the table as MariaDB or H2 stores it; empty for other databases
+ * @param stored the name of the table as MariaDB or H2 stores it; empty for other databases
  */
 record Columns(String table, String schema, String stored, List<Column> all) {
 
-  /** Types among which databases convert values without reading them as text. */
+  /** A group of column types between which databases convert values without parsing text. */
   enum Family {
     NUMBER,
     TIME,
     BYTES,
-    /** Text, and all that is written as text, such as JSON and enums. */
+    /** Text, and every type that is written as text, such as JSON and enums. */
     TEXT;
 
     static Family ofType(int jdbcType) {
@@ -53,8 +53,8 @@ record Columns(String table, String schema, String stored, List<Column> all) {
   /**
    * One column.
    *
-   * @param quoted its name for statements
-   * @param type as the database writes it, such as {@code varchar(3)}
+   * @param quoted the quoted name, for use in statements
+   * @param type the type as the database spells it, such as {@code varchar(3)}
    */
   record Column(String name, String quoted, String type, Family family) {}
 
@@ -94,9 +94,9 @@ record Columns(String table, String schema, String stored, List<Column> all) {
   }
 
   /**
-   * The column of a component.
+   * Returns the column for a record component.
    *
-   * @throws IllegalArgumentException if there is none, or more than one may be meant
+   * @throws IllegalArgumentException if no column matches, or more than one does
    */
   Column of(String component) {
     List<Column> same =
@@ -114,7 +114,7 @@ record Columns(String table, String schema, String stored, List<Column> all) {
     return same.get(0);
   }
 
-  /** The names of the columns of components, for statements. */
+  /** Returns the quoted column names for the given components. */
   List<String> of(List<String> components) {
     return components.stream().map(component -> of(component).quoted()).toList();
   }
@@ -123,7 +123,7 @@ record Columns(String table, String schema, String stored, List<Column> all) {
     return all.stream().anyMatch(column -> column.name().equalsIgnoreCase(name));
   }
 
-  /** The column that an error of PostgreSQL, MariaDB or H2 speaks of. */
+  /** Returns the column that an error of PostgreSQL, MariaDB or H2 mentions, if it mentions one. */
   Optional<Column> namedIn(SQLException error) {
     String message = String.valueOf(error.getMessage());
     String before = "(?i)(column (`[^`]*`\\.){0,2}[\"'`]|: \"\")";

@@ -10,14 +10,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A database that jobs write to, exactly once: rows are written when their checkpoint is complete,
- * in short transactions, each with a mark in the table {@code cairn_outbox}, which is made when it
- * is missing. Immutable: each method returns one with one thing changed.
+ * Creates sinks that write to the tables of a database exactly once. Rows are written in short
+ * transactions after their checkpoint has completed. Each transaction also records the sink's
+ * progress in the table {@code cairn_outbox}, which is created if it is missing. This class is
+ * immutable: each method that changes a setting returns a copy.
  *
  * <pre>{@code
  * Secret password = arguments.secret("password");
  * Database results = Database.at(arguments.text("database")).login("cairn", password);
- * totals.sink("totals", 1, results.upsert(Total.class, "totals", "station"));
+ * totals.sink("totals", results.upsert(Total.class, "totals", "station"));
  * }</pre>
  */
 public final class Database {
@@ -32,12 +33,13 @@ public final class Database {
   }
 
   /**
-   * A database by its address.
+   * Returns the database at the given address.
    *
-   * @param url as its driver wants it, such as {@code jdbc:postgresql://host/name}
+   * @param url a JDBC URL, such as {@code jdbc:postgresql://host/name}
    */
   public static Database at(String url) {
-    if (!url.startsWith("jdbc:")) { // It is not repeated, because it may hold a password.
+    // The message does not quote the URL, because it may contain a password.
+    if (!url.startsWith("jdbc:")) {
       throw new IllegalArgumentException(
           "the address of a database must begin with jdbc:, as in jdbc:postgresql://host/name");
     }
@@ -48,23 +50,24 @@ public final class Database {
     return new Database(login.as(user, password), policy, deadLetterTable);
   }
 
-  /** Sets a property of the driver. */
+  /** Returns a copy that passes the given property to the JDBC driver. */
   public Database property(String name, String value) {
     return new Database(login.with(name, value), policy, deadLetterTable);
   }
 
   /**
-   * Chooses what the sinks that are made from the result do with a row that the database refuses
-   * because of its values. By default the task fails. {@code cairn job bad-records} overrides the
-   * choice for a running job.
+   * Returns a copy whose sinks apply the given policy to a row that the database refuses because of
+   * its values. By default, such a row goes to the job's dead-letter sink, and fails the task if
+   * the job has none. {@code cairn job bad-records} overrides the policy of a running job.
    */
   public Database onBadRecord(BadRecordPolicy policy) {
     return new Database(login, policy, deadLetterTable);
   }
 
   /**
-   * Names the table for dead letters, in place of {@code cairn_dead_letters}. It is made at the
-   * first dead letter if it is missing. Whether there are any, {@link #onBadRecord} says.
+   * Returns a copy that writes dead letters to the given table instead of {@code
+   * cairn_dead_letters}. If the table is missing, it is created for the first dead letter. This
+   * call does not change the policy; use {@link #onBadRecord} for that.
    */
   public Database deadLetterTable(String table) {
     if (table.isBlank()) {
@@ -74,30 +77,34 @@ public final class Database {
   }
 
   /**
-   * Writes each record as a new row. Columns are known by the names of the record's components:
-   * {@code delayMinutes} is {@code delay_minutes} or {@code delayminutes}, whichever the table has.
+   * Returns a sink that inserts each record as a new row. Columns are matched to the record's
+   * components by name, so {@code delayMinutes} is written to {@code delay_minutes} or {@code
+   * delayminutes}. A null or an empty {@code Optional} is written as NULL.
    */
   public <T extends Record> Supplier<Sink<T>> insert(Class<T> type, String table) {
     return sink(type, Writing.insert(table, RowForm.names(type)));
   }
 
   /**
-   * Writes each record over the row that has the same key, or as a new one. PostgreSQL, H2, SQLite,
-   * MySQL and MariaDB can; for others say {@link #execute}. A record with an empty key component is
-   * a bad record, unless the index is {@code NULLS NOT DISTINCT} in PostgreSQL.
+   * Returns a sink that replaces the row with the same key as the record, or inserts a new row.
+   * This works for PostgreSQL, H2, SQLite, MySQL and MariaDB. For other databases, use {@link
+   * #execute}. A record with NULL in its key is a bad record, unless the index is {@code NULLS NOT
+   * DISTINCT} in PostgreSQL.
    *
-   * @param keys components of the record; the table has a unique index on their columns
+   * @param keys the components that form the key; the table must have a unique index on their
+   *     columns
    */
   public <T extends Record> Supplier<Sink<T>> upsert(Class<T> type, String table, String... keys) {
     return sink(type, Writing.upsert(table, RowForm.names(type), checked(type, table, keys)));
   }
 
   /**
-   * Applies changes to a table in their order, so that it becomes a copy of the table that they
-   * come from. A complete upsert is written as by {@link #upsert}, an incomplete one updates the
-   * columns that it knows, and a delete removes the row of its key if there is one.
+   * Returns a sink that applies changes to a table in order, so that the table becomes a copy of
+   * their source. A complete upsert is written as by {@link #upsert}. An incomplete one updates
+   * only the columns whose values it has. A delete removes the row with its key, if there is one.
    *
-   * @param keys components of the record; the table has a unique index on their columns
+   * @param keys the components that form the key; the table must have a unique index on their
+   *     columns
    */
   public <T extends Record> Supplier<Sink<Change<T>>> applyChanges(
       Class<T> type, String table, String... keys) {
@@ -111,7 +118,7 @@ public final class Database {
     for (String key : keys) {
       if (!names.contains(key)) {
         throw new IllegalArgumentException(
-            type.getSimpleName() + " has no component '" + key + "', but " + names);
+            type.getSimpleName() + " has no component '" + key + "'; it has " + names);
       }
     }
     if (keys.length == 0) {
@@ -121,9 +128,10 @@ public final class Database {
   }
 
   /**
-   * Executes a statement for each record.
+   * Returns a sink that executes an SQL statement for each record.
    *
-   * @param sql in which {@code :component} stands for a component of the record
+   * @param sql the statement, in which {@code :name} stands for the record's component with that
+   *     name
    */
   public <T extends Record> Supplier<Sink<T>> execute(Class<T> type, String sql) {
     NamedSql statement = NamedSql.parse(sql);
@@ -131,7 +139,7 @@ public final class Database {
     for (String name : statement.names()) {
       if (!names.contains(name)) {
         throw new IllegalArgumentException(
-            ":%s in \"%s\": %s has no such component, but %s"
+            ":%s in \"%s\": %s has no such component; it has %s"
                 .formatted(name, sql, type.getSimpleName(), names));
       }
     }
@@ -164,7 +172,7 @@ public final class Database {
     return deadLetterTable;
   }
 
-  /** Its address, without what may be secret. */
+  /** Returns the address of the database, without anything that may be secret. */
   @Override
   public String toString() {
     return login.toString();

@@ -11,19 +11,20 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of rows that the database has refused. Nothing in a dead letter can be refused in its
- * turn: all of it is printable ASCII in columns of unlimited text, cut to what the server takes,
- * and the table has no constraints. One thread uses it.
+ * Writes the rows that a database has refused to a table of dead letters. The database must never
+ * refuse a dead letter too. So all text is printable ASCII and is cut to the size that the server
+ * accepts, the columns have no length limit, and the table has no constraints. This class is not
+ * thread-safe.
  */
 final class DeadLetterTable {
   static final String DEFAULT_NAME = "cairn_dead_letters";
   private static final String COLUMNS =
       "outbox_position TEXT, target TEXT, row_json TEXT, error_text TEXT, written_at TIME";
 
-  /** For each column but the row. */
-  private static final int MOST_CHARACTERS = 4_000;
+  /** The greatest length of each text column except {@code row_json}. */
+  private static final int MAX_CHARACTERS = 4_000;
 
-  private static final int MOST_ROW_CHARACTERS = 64 << 20;
+  private static final int MAX_ROW_CHARACTERS = 64 << 20;
 
   private final Session session;
   private final String table;
@@ -34,13 +35,16 @@ final class DeadLetterTable {
     this.table = table;
   }
 
-  /** The way out of a lasting error with this table. */
-  String cure() {
+  /** Returns the advice for a permanent error with this table. */
+  String advice() {
     return "the job's user needs select and insert on %s, which is made by: %s"
         .formatted(table, session.dialect().createTable(table, COLUMNS));
   }
 
-  /** Makes the table if it is missing. Call it between transactions, because this may commit. */
+  /**
+   * Creates the table if it is missing. Call this method between transactions, because it may
+   * commit.
+   */
   void prepare() throws SQLException {
     if (!found) {
       Columns columns = session.findOrCreate(table, session.dialect().createTable(table, COLUMNS));
@@ -51,8 +55,8 @@ final class DeadLetterTable {
 
   /** Adds dead letters to the current transaction. */
   void write(List<RefusedRecord<Row>> letters, RowWriter rows) throws SQLException {
-    // Escapes can double the row, and the other columns need room too.
-    int room = (int) Math.min(MOST_ROW_CHARACTERS, session.statementBytes() / 3);
+    // Escaping can double the size of the row, and the other columns need room too.
+    int room = (int) Math.min(MAX_ROW_CHARACTERS, session.statementBytes() / 3);
     String sql =
         "insert into %s (outbox_position, target, row_json, error_text, written_at)"
                 .formatted(table)
@@ -71,7 +75,9 @@ final class DeadLetterTable {
     }
   }
 
-  /** The known values of a row by the names of their components, and the kind of a change. */
+  /**
+   * Returns the known values of a row as a JSON object. For a change, the object also has its kind.
+   */
   static String json(Writing writing, Row row) {
     RowShape shape = writing.shapeOf(row);
     StringJoiner json = new StringJoiner(",", "{", "}");
@@ -100,9 +106,9 @@ final class DeadLetterTable {
   }
 
   private static String plain(String text) {
-    String start = text.substring(0, Math.min(text.length(), MOST_CHARACTERS));
+    String start = text.substring(0, Math.min(text.length(), MAX_CHARACTERS));
     String line = ascii(start.replaceAll("\\s*\n\\s*", " "));
-    return line.substring(0, Math.min(line.length(), MOST_CHARACTERS));
+    return line.substring(0, Math.min(line.length(), MAX_CHARACTERS));
   }
 
   private static String ascii(String text) {

@@ -10,13 +10,14 @@ import java.util.stream.Collectors;
 enum Dialect {
   POSTGRESQL("postgresql", "bigint", "timestamp with time zone", "text"),
 
-  /** Those that have PostgreSQL's {@code on conflict}, but not its catalog. */
+  /** Databases that support PostgreSQL's {@code on conflict}, but do not have its catalog. */
   ON_CONFLICT("sqlite|duckdb|cockroach", "bigint", "timestamp", "text"),
 
   MARIADB("mysql|mariadb", "bigint", "datetime", "longtext") {
     /**
-     * The update fires for a conflict on any unique index, and would overwrite the row of another
-     * key. SQL has no expression that raises an error, so a subquery with two rows does it then.
+     * Returns an upsert that fails if it conflicts with the row of another key. The update clause
+     * fires for a conflict on any unique index, and would overwrite that row. SQL has no expression
+     * that raises an error, so the statement causes one with a subquery that returns two rows.
      */
     @Override
     String upsert(String table, List<String> columns, List<String> keys) {
@@ -45,13 +46,13 @@ enum Dialect {
     }
   },
 
-  /** Its {@code timestamp} is a row version, not a time. */
+  /** Microsoft SQL Server, in which {@code timestamp} is a row version and not a time. */
   SQL_SERVER("sql ?server", "bigint", "datetime2", "varchar(max)"),
 
   /** Standard SQL, without {@code bigint}, which Oracle lacks. */
   OTHER(".*", "numeric(19)", "timestamp", "clob");
 
-  /** What their names contain, as a regular expression. */
+  /** A regular expression that is found in the product names of these databases. */
   private final String products;
 
   private final String longType;
@@ -66,9 +67,9 @@ enum Dialect {
   }
 
   /**
-   * The dialect of a database.
+   * Returns the dialect of a database.
    *
-   * @param product as the driver calls it, or the scheme of its URL
+   * @param product the product name that the driver reports, or the scheme of the URL
    */
   static Dialect of(String product) {
     String name = product.toLowerCase(Locale.ROOT);
@@ -80,15 +81,16 @@ enum Dialect {
     return OTHER;
   }
 
-  /** Whether drivers take them as they are; else they are text. */
+  /** Returns whether the driver accepts {@code UUID} objects. If not, they are sent as text. */
   boolean hasUuid() {
     return this == POSTGRESQL || this == ON_CONFLICT || this == H2;
   }
 
   /**
-   * The statement that makes one of Cairn's tables.
+   * Returns the statement that creates one of Cairn's tables.
    *
-   * @param columns in which LONG, TIME and TEXT stand for this dialect's types
+   * @param columns the column definitions, in which LONG, TIME and TEXT stand for this dialect's
+   *     types
    */
   String createTable(String table, String columns) {
     String typed =
@@ -100,7 +102,7 @@ enum Dialect {
   String upsert(String table, List<String> columns, List<String> keys) {
     if (this != POSTGRESQL && this != ON_CONFLICT) {
       throw new IllegalArgumentException(
-          "how this database writes over rows of %s is not known; say it by Database.execute"
+          "Cairn cannot upsert into %s in this kind of database; use Database.execute"
               .formatted(table));
     }
     List<String> others = new ArrayList<>(columns);

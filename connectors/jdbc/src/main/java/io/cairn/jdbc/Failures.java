@@ -14,26 +14,36 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Decides whether an error of a database will pass, and words it for alarms. One that may pass
- * becomes an {@link IOException}, and any other an {@link IllegalStateException} with its cure.
- * Neither has the driver's exception as its cause, which may quote the URL or a row.
+ * Decides whether a database error is transient, and writes the message for its alarm. A transient
+ * error becomes an {@link IOException}. Any other becomes an {@link IllegalStateException} with
+ * advice on how to fix it. Neither has the driver's exception as its cause, because that may quote
+ * the URL or a row.
  */
 final class Failures {
   /**
-   * Classes of SQLSTATE that pass: connection, transaction rolled back, no resources, not in the
-   * right state, stopped by an operator, trouble with files.
+   * The transient SQLSTATE classes: connection error, transaction rolled back, lack of resources,
+   * object not in the required state, operator intervention, and system error.
    */
-  private static final Set<String> PASSING_CLASSES = Set.of("08", "40", "53", "55", "57", "58");
+  private static final Set<String> TRANSIENT_CLASSES = Set.of("08", "40", "53", "55", "57", "58");
 
-  /** Read-only, as in a switchover; a session that was idle, or a transaction too long. */
-  private static final Set<String> PASSING_STATES = Set.of("25006", "25P03", "25P04");
+  /**
+   * Further transient SQLSTATEs: read-only during a switchover, idle transaction timed out, and
+   * transaction timed out.
+   */
+  private static final Set<String> TRANSIENT_STATES = Set.of("25006", "25P03", "25P04");
 
-  /** Broken connection, file in use, closed, read-only, shutting down, in conflict, exclusive. */
-  private static final Set<Integer> PASSING_IN_H2 =
+  /**
+   * H2's transient error codes, such as for a broken connection, a file in use, a conflict, and a
+   * database that is closed, read-only, shutting down or in exclusive mode.
+   */
+  private static final Set<Integer> TRANSIENT_IN_H2 =
       Set.of(90067, 90020, 90098, 90007, 90097, 90121, 90131, 90135, 90028, 90031);
 
-  /** MariaDB and MySQL have the general SQLSTATE, or that of syntax errors, for these. */
-  private static final Set<Integer> PASSING_IN_MARIADB =
+  /**
+   * The transient error codes of MariaDB and MySQL. Their SQLSTATE does not help, because it is the
+   * general one or that of a syntax error.
+   */
+  private static final Set<Integer> TRANSIENT_IN_MARIADB =
       Set.of(
           1021, 1030, 1037, 1038, 1041, 1114, 1135, 1637, // out of disk, memory or threads
           1020, 1180, 1205, 1206, 1412, 1615, 3572, // locks, and concurrent changes
@@ -41,56 +51,61 @@ final class Failures {
           1036, 1223, 1290, 1836, // read-only
           1317, 1927, 1969, 3024, 4031); // killed, or timed out
 
-  /** Busy, locked, out of memory, read-only, I/O error, full. */
-  private static final Set<Integer> PASSING_IN_SQLITE = Set.of(5, 6, 7, 8, 10, 13);
+  /**
+   * SQLite's transient error codes: busy, locked, out of memory, read-only, I/O error and disk
+   * full.
+   */
+  private static final Set<Integer> TRANSIENT_IN_SQLITE = Set.of(5, 6, 7, 8, 10, 13);
 
-  /** Classes whose messages name tables, columns and servers, and never values. */
+  /**
+   * The SQLSTATE classes whose messages name tables, columns and servers, but never quote values.
+   */
   private static final Set<String> WITHOUT_VALUES =
       Set.of("08", "0A", "25", "26", "28", "3D", "3F", "40", "42", "53", "55", "57", "58");
 
-  /** PgBouncer reports these as violations of the protocol. */
+  /** Matches PgBouncer's refusals of a login, which it reports as protocol violations. */
   private static final Pattern REFUSED_BY_POOL =
       Pattern.compile("authentication failed|no such (database|user)");
 
-  private static final int MOST_CAUSES = 8;
-  private static final int MOST_CHARACTERS = 500;
+  private static final int MAX_CAUSES = 8;
+  private static final int MAX_CHARACTERS = 500;
 
   private Failures() {}
 
-  /** What to throw for an error on an open connection. */
-  static Exception told(Login login, Dialect dialect, String doing, SQLException thrown) {
-    return told(login, dialect, doing, thrown, cure(unwrapped(thrown)));
+  /** Returns the exception to throw for an error on an open connection. */
+  static Exception translate(Login login, Dialect dialect, String doing, SQLException thrown) {
+    return translate(login, dialect, doing, thrown, advice(unwrapped(thrown)));
   }
 
   /**
-   * What to throw for an error on an open connection.
+   * Returns the exception to throw for an error on an open connection.
    *
-   * @param cure for the case that the error will not pass
+   * @param advice what the user should do if the error is permanent
    */
-  static Exception told(
-      Login login, Dialect dialect, String doing, SQLException thrown, String cure) {
-    String message = login + ": " + doing + ": " + words(login, dialect, unwrapped(thrown));
-    return mayPass(dialect, thrown)
+  static Exception translate(
+      Login login, Dialect dialect, String doing, SQLException thrown, String advice) {
+    String message = login + ": " + doing + ": " + safeMessage(login, dialect, unwrapped(thrown));
+    return isTransient(dialect, thrown)
         ? new IOException(message)
-        : new IllegalStateException(cure.isEmpty() ? message : message + "; " + cure);
+        : new IllegalStateException(advice.isEmpty() ? message : message + "; " + advice);
   }
 
   /**
-   * What to throw if connecting may succeed later.
+   * Returns the exception to throw for a failure to connect that may be transient.
    *
-   * @throws IllegalStateException if it will not
+   * @throws IllegalStateException if the failure is permanent
    */
   static IOException ofConnecting(Login login, SQLException thrown) {
     List<Throwable> chain = new ArrayList<>();
-    for (Throwable one = thrown; one != null && chain.size() < MOST_CAUSES; one = one.getCause()) {
+    for (Throwable one = thrown; one != null && chain.size() < MAX_CAUSES; one = one.getCause()) {
       chain.add(one);
     }
-    String words = firstLine(login.hideIn(String.valueOf(thrown.getMessage())));
+    String reason = firstLine(login.hideIn(String.valueOf(thrown.getMessage())));
     Throwable root = chain.get(chain.size() - 1);
-    if (!words.contains(String.valueOf(root.getMessage())) && !(root instanceof SQLException)) {
-      words += " (" + firstLine(login.hideIn(root.toString())) + ")";
+    if (!reason.contains(String.valueOf(root.getMessage())) && !(root instanceof SQLException)) {
+      reason += " (" + firstLine(login.hideIn(root.toString())) + ")";
     }
-    String message = login + ": connecting: " + words;
+    String message = login + ": connecting: " + reason;
     if (chain.stream().anyMatch(CertificateException.class::isInstance)) {
       throw new IllegalStateException(
           message + "; give the driver the certificate of the server's authority");
@@ -98,47 +113,52 @@ final class Failures {
     Dialect dialect = login.dialect();
     boolean refused =
         dialect == Dialect.POSTGRESQL
-            && (state(thrown).equals("08004") || REFUSED_BY_POOL.matcher(words).find());
-    // PostgreSQL has 55000 here for a database that accepts no connections at the moment.
-    if (!refused && (mayPass(dialect, thrown) || state(thrown).equals("55000"))) {
+            && (state(thrown).equals("08004") || REFUSED_BY_POOL.matcher(reason).find());
+    // PostgreSQL reports 55000 for a database that currently accepts no connections.
+    if (!refused && (isTransient(dialect, thrown) || state(thrown).equals("55000"))) {
       return new IOException(message);
     }
     throw new IllegalStateException(
         message + "; check the address, the driver's settings, the user and the password");
   }
 
-  static boolean mayPass(Dialect dialect, SQLException thrown) {
+  static boolean isTransient(Dialect dialect, SQLException thrown) {
     SQLException error = unwrapped(thrown);
     String state = state(error);
     int code = error.getErrorCode();
     if (state.equals("55000") || (dialect == Dialect.MARIADB && code == 1153)) {
-      return false; // The table's definition does not allow the statement, or it is too large.
+      // Either the table's definition does not allow the statement, or the statement is too large.
+      return false;
     }
-    if (PASSING_CLASSES.contains(stateClass(error)) || PASSING_STATES.contains(state)) {
+    if (TRANSIENT_CLASSES.contains(stateClass(error)) || TRANSIENT_STATES.contains(state)) {
       return true;
     }
     if (dialect == Dialect.MARIADB && code > 0) {
-      return PASSING_IN_MARIADB.contains(code); // Its driver calls all unknown errors transient.
+      // MariaDB's driver marks all unknown errors as transient, so only the code counts.
+      return TRANSIENT_IN_MARIADB.contains(code);
     }
     if (dialect == Dialect.H2) {
-      return PASSING_IN_H2.contains(code) || error instanceof SQLTransientException;
+      return TRANSIENT_IN_H2.contains(code) || error instanceof SQLTransientException;
     }
     return error instanceof SQLTransientException
         || error instanceof SQLRecoverableException
         || error instanceof SQLNonTransientConnectionException
-        || (dialect == Dialect.ON_CONFLICT && PASSING_IN_SQLITE.contains(code & 0xff));
+        || (dialect == Dialect.ON_CONFLICT && TRANSIENT_IN_SQLITE.contains(code & 0xff));
   }
 
   static boolean saysTableExists(SQLException thrown) {
     return Set.of("42P07", "42S01").contains(state(thrown));
   }
 
-  /** Whether a prepared statement is missing or there twice, as it happens behind a pool. */
+  /**
+   * Returns whether a prepared statement is missing or already exists, as happens behind a
+   * connection pool.
+   */
   static boolean isOfPool(SQLException error) {
     return Set.of("42P05", "26000").contains(state(error));
   }
 
-  private static String cure(SQLException error) {
+  private static String advice(SQLException error) {
     if (isOfPool(error)) {
       return "behind a pool such as PgBouncer, set the driver's prepareThreshold=0";
     }
@@ -160,8 +180,8 @@ final class Failures {
     };
   }
 
-  /** As much of the database's own message as cannot hold a row's values. */
-  private static String words(Login login, Dialect dialect, SQLException error) {
+  /** Returns the database's message, without any portion that could contain the values of a row. */
+  private static String safeMessage(Login login, Dialect dialect, SQLException error) {
     String code =
         state(error).isEmpty() ? "" : " (SQLSTATE %s%s)".formatted(state(error), vendorCode(error));
     if (RowErrors.isRaised(error) || RowErrors.concernsRow(dialect, error)) {
@@ -169,7 +189,8 @@ final class Failures {
     }
     String line = firstLine(login.hideIn(String.valueOf(error.getMessage())));
     if (WITHOUT_VALUES.contains(stateClass(error)) || error.getErrorCode() == 1364) {
-      return line.replaceFirst(" near '.*", "") + code; // MariaDB quotes the statement there.
+      // MariaDB quotes the statement after "near".
+      return line.replaceFirst(" near '.*", "") + code;
     }
     return line.replaceFirst("['\"`].*", "...").replaceAll("\\b\\d+\\b", "...") + code;
   }
@@ -179,7 +200,7 @@ final class Failures {
     return code <= 0 || state(error).equals("" + code) ? "" : ", error " + code;
   }
 
-  /** Later lines hold details such as the failing row. */
+  /** Returns the first line of a message. Later lines hold details such as the failing row. */
   static String firstLine(String message) {
     String line =
         message
@@ -188,10 +209,13 @@ final class Failures {
             .orElse("")
             .replaceFirst("^\\(conn=-?\\d+\\) ", "")
             .replaceFirst("; SQL statement:$", "");
-    return line.length() > MOST_CHARACTERS ? line.substring(0, MOST_CHARACTERS) + "..." : line;
+    return line.length() > MAX_CHARACTERS ? line.substring(0, MAX_CHARACTERS) + "..." : line;
   }
 
-  /** The error itself, without the batch around it, whose message quotes the statement. */
+  /**
+   * Returns the error inside a {@link BatchUpdateException}, whose own message quotes the
+   * statement. Any other exception is returned unchanged.
+   */
   static SQLException unwrapped(SQLException thrown) {
     if (!(thrown instanceof BatchUpdateException)) {
       return thrown;

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hashes the values of a key, by which records are sent to the instances of a sink. The hash is the
- * same in every process, and for values that a database may take for one key although Java does
- * not, such as 1.0 and 1.00, or text in another case.
+ * Hashes the values of a key, in order to route records to the instances of a sink. The hash is the
+ * same in every process. It is also the same for values that a database may treat as one key
+ * although Java does not, such as 1.0 and 1.00, or strings that differ only in case.
  */
 final class KeyHash {
   private KeyHash() {}
@@ -19,7 +19,8 @@ final class KeyHash {
     } else if (value instanceof Enum<?> constant) {
       return ofText(constant.name());
     } else if (value instanceof BigDecimal || value instanceof Double || value instanceof Float) {
-      return Double.hashCode(((Number) value).doubleValue() + 0.0); // The sum is never -0.0.
+      // Adding 0.0 turns -0.0 into 0.0.
+      return Double.hashCode(((Number) value).doubleValue() + 0.0);
     } else if (value instanceof Number number) {
       return Long.hashCode(number.longValue());
     } else if (value instanceof byte[] bytes) {
@@ -34,7 +35,7 @@ final class KeyHash {
     int hash = 0;
     for (int i = 0; i < text.length(); i++) {
       char one = text.charAt(i);
-      if (one != ' ') { // Many collations ignore spaces at the end.
+      if (one != ' ') { // Many collations ignore trailing spaces.
         hash = 31 * hash + Character.toLowerCase(one);
       }
     }

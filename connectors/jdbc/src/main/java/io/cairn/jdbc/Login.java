@@ -12,12 +12,21 @@ import java.util.Properties;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What it takes to connect to a database. Immutable. */
+/**
+ * The address, driver properties and password with which a sink connects to a database. This class
+ * is immutable.
+ */
 final class Login {
-  /** A call that is not answered by then has failed, where the driver can say so. */
+  /**
+   * A call fails if the server has not answered within this time, provided that the driver supports
+   * timeouts.
+   */
   static final int TIMEOUT_SECONDS = 60;
 
-  /** Shorter, so that the alarm about a server that does not answer has its cause early. */
+  /**
+   * The timeout for connecting. It is shorter, so that the alarm about an unresponsive server can
+   * name its cause early.
+   */
   private static final int CONNECT_SECONDS = 20;
 
   private final Address address;
@@ -44,20 +53,20 @@ final class Login {
     return new Login(address, more, password);
   }
 
-  /** Whether the job has given a value to a setting of the driver. */
+  /** Returns whether the job has set the given driver setting, in the URL or as a property. */
   boolean sets(String name) {
     return address.sets(name) || properties.keySet().stream().anyMatch(name::equalsIgnoreCase);
   }
 
-  /** As far as the address tells; a connection tells for certain. */
+  /** Returns the dialect that the URL suggests. Only an open connection can tell for certain. */
   Dialect dialect() {
     return Dialect.of(address.scheme());
   }
 
   /**
-   * Connects, within a time limit.
+   * Opens a connection, within a time limit.
    *
-   * @throws IOException if the password is not there, or the database may answer later
+   * @throws IOException if the password cannot be read, or the database may answer later
    * @throws IllegalStateException if trying again would not help
    */
   Connection connect() throws IOException {
@@ -68,7 +77,8 @@ final class Login {
     }
     try {
       if (address.scheme().equals("postgresql")) {
-        // This driver logs a URL that it cannot read, so it gets one without settings first.
+        // This driver logs any URL that it cannot parse, so it first gets the URL without its
+        // settings.
         var unused = DriverManager.getDriver(address.url().replaceFirst("(?s)\\?.*", ""));
       }
       var unused = DriverManager.getDriver(address.url());
@@ -93,7 +103,10 @@ final class Login {
     }
   }
 
-  /** JDBC's own timeout for logins is one for the whole process, so each driver is told its way. */
+  /**
+   * Returns the timeout properties for this driver. JDBC's own login timeout is not used, because
+   * it applies to the whole process.
+   */
   private Map<String, Integer> timeouts() {
     int connectMillis = CONNECT_SECONDS * 1_000;
     int readMillis = TIMEOUT_SECONDS * 1_000;
@@ -119,8 +132,8 @@ final class Login {
     return all;
   }
 
-  /** Removes all passwords from the words of a driver. */
-  String hideIn(String words) {
+  /** Removes all passwords from a driver's message. */
+  String hideIn(String message) {
     List<String> secrets = new ArrayList<>();
     properties.forEach(
         (name, value) -> {
@@ -132,13 +145,13 @@ final class Login {
       try {
         secrets.add(password.value());
       } catch (IOException gone) {
-        return "the driver's words are left out, because " + gone.getMessage();
+        return "the driver's message is omitted, because " + gone.getMessage();
       }
     }
-    return address.hideIn(words, secrets);
+    return address.hideIn(message, secrets);
   }
 
-  /** Names the server in alarms, such as {@code PostgreSQL at host:5432/name}. */
+  /** Returns the name of the server for alarms, such as {@code PostgreSQL at host:5432/name}. */
   String describe() {
     String product =
         switch (address.scheme()) {

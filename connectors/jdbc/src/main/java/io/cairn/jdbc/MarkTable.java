@@ -7,11 +7,14 @@ import java.sql.SQLException;
 import java.util.OptionalLong;
 
 /**
- * The table {@code cairn_outbox}, with one row for each outbox. A mark is only changed from what it
- * was, so of two writers one succeeds. One thread uses it.
+ * Reads and writes the table {@code cairn_outbox}. It has one row for each outbox, with the
+ * outbox's mark: the number of the last batch that was written, in the column {@code part}. A mark
+ * is changed by compare-and-set, so only one of two competing writers succeeds. This class is not
+ * thread-safe.
  *
- * <p>The column {@code written_at} is optional, because tables of release 0.3.0 lack it. It has no
- * default: that release would never refresh the time, and its rows would look old while in use.
+ * <p>The column {@code written_at} is optional, because tables that release 0.3.0 created lack it.
+ * The column has no default value. Release 0.3.0 would never update such a value, so its rows would
+ * look old while they are in use.
  */
 final class MarkTable {
   static final String NAME = "cairn_outbox";
@@ -21,7 +24,7 @@ final class MarkTable {
   private final Session session;
   private final boolean hasTime;
 
-  /** Makes the table if it is missing. */
+  /** Creates the table if it is missing. */
   MarkTable(Session session) throws SQLException {
     this.session = session;
     Columns columns = session.findOrCreate(NAME, create(session.dialect()));
@@ -33,31 +36,32 @@ final class MarkTable {
     return dialect.createTable(NAME, COLUMNS);
   }
 
-  /** The way out of a lasting error with this table. */
-  static String cure(Dialect dialect) {
+  /** Returns the advice for a permanent error with this table. */
+  static String advice(Dialect dialect) {
     return "the job's user needs select, insert and update on %s, which is made by: %s"
         .formatted(NAME, create(dialect));
   }
 
-  /** Reads a mark, and ends the transaction. */
+  /** Reads the mark of an outbox, and ends the transaction. */
   OptionalLong read(String outbox) throws SQLException {
     session.begin();
     try (PreparedStatement select =
         session.connection().prepareStatement("select part from " + NAME + " where outbox = ?")) {
       select.setString(1, outbox);
       try (ResultSet found = select.executeQuery()) {
-        OptionalLong part = found.next() ? OptionalLong.of(found.getLong(1)) : OptionalLong.empty();
+        OptionalLong batch =
+            found.next() ? OptionalLong.of(found.getLong(1)) : OptionalLong.empty();
         session.connection().commit();
-        return part;
+        return batch;
       }
     }
   }
 
   /**
-   * Changes a mark in the current transaction, which then holds the lock of its row.
+   * Changes a mark in the current transaction, which then holds the lock on the mark's row.
    *
-   * @param from negative if the outbox has no mark
-   * @throws IOException if the mark is another one by now
+   * @param from the expected mark, or a negative number if the outbox has none yet
+   * @throws IOException if another writer has changed the mark
    */
   void change(String outbox, long from, long to) throws SQLException, IOException {
     String sql =
@@ -80,7 +84,7 @@ final class MarkTable {
         throw e;
       }
     }
-    if (changed == 0 && from == to) { // Some drivers do not count a row that stays the same.
+    if (changed == 0 && from == to) { // Some drivers do not count a row whose values stay the same.
       changed =
           session
               .query("select 1 from " + NAME + " where outbox = ? and part = " + to, outbox)

@@ -6,17 +6,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A statement with names in the places of its values. What stands in quotes or in comments is left
- * alone, and so is PostgreSQL's {@code ::type}.
+ * An SQL statement whose parameters have names, such as {@code :amount}. Quoted text, comments and
+ * PostgreSQL's {@code ::type} casts are left unchanged.
  *
- * @param sql with a question mark for each name, as drivers want it
- * @param names in their order; one may come more than once
+ * @param sql the statement with a question mark for each parameter, as JDBC requires
+ * @param names the parameter names in order; a name may occur more than once
  */
 record NamedSql(String sql, List<String> names) {
   private static final Pattern PARTS =
       Pattern.compile(
-          "'(?:[^']|'')*'" // text
-              + "|\"(?:[^\"]|\"\")*\"" // a name in quotes
+          "'(?:[^']|'')*'" // a string literal
+              + "|\"(?:[^\"]|\"\")*\"" // a quoted identifier
               + "|--[^\\n]*|/\\*(?s:.*?)\\*/" // comments
               + "|::"
               + "|:([A-Za-z_][A-Za-z0-9_]*)");

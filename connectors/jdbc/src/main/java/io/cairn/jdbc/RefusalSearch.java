@@ -14,14 +14,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the rows of a transaction that the database refuses. Drivers do not reliably tell which row
- * of a batch has failed, so a batch that fails is rolled back to a savepoint and tried in halves.
- * Each row is tried after the good ones before it, as it would be written. One search is made in
- * one transaction, by one thread.
+ * Finds the rows of a transaction that the database refuses. Drivers do not reliably report which
+ * row of a batch has failed. So a failing batch is rolled back to an SQL savepoint, and its two
+ * halves are tried separately. Each row is tried after the good rows before it, just as it would be
+ * written. An instance makes one search, in one transaction and on one thread.
  */
 final class RefusalSearch {
-  /** A search that has found so many, or any after this time, ends; the next round finds more. */
-  private static final int MOST_REFUSALS = 2_000;
+  /**
+   * A search ends after finding this many rows, or after {@link #SEARCH_NANOS} if it has found any.
+   * The next search finds the rest.
+   */
+  private static final int MAX_REFUSALS = 2_000;
 
   private static final long SEARCH_NANOS = TimeUnit.SECONDS.toNanos(15);
 
@@ -38,7 +41,8 @@ final class RefusalSearch {
   /**
    * Prepares a search.
    *
-   * @param deferred whether the commit has failed, so that deferred constraints must be checked
+   * @param deferred whether it was the commit that failed, so that deferred constraints must be
+   *     checked
    */
   RefusalSearch(Session session, RowWriter writer, Iterable<Row> rows, boolean deferred) {
     this.session = session;
@@ -49,10 +53,10 @@ final class RefusalSearch {
   }
 
   /**
-   * Searches.
+   * Runs the search.
    *
-   * @return in the order of the rows. If there are none and no constraint is deferred, the
-   *     transaction holds all rows.
+   * @return the refused rows, in order. If there are none and no constraint is deferred, the
+   *     transaction now holds all rows.
    */
   List<Refusal> run() throws SQLException {
     Savepoint start = connection.setSavepoint();
@@ -66,9 +70,9 @@ final class RefusalSearch {
       first += batch.size();
     }
     if (deferred) {
-      clearThoseThatLaterRowsMend();
+      retryAfterOtherRows();
       undo(start);
-      clearThoseThatPassInPlace();
+      retryInOriginalPositions();
     }
     List<Refusal> refusals = new ArrayList<>();
     for (Suspect one : suspects) {
@@ -78,9 +82,12 @@ final class RefusalSearch {
     return refusals;
   }
 
-  /** A deferred constraint may be satisfied by any later row, so that search goes to the end. */
+  /**
+   * Returns whether the search can end early. With deferred constraints it cannot, because any
+   * later row may satisfy a constraint.
+   */
   private boolean hasEnough() {
-    return !deferred && !suspects.isEmpty() && (suspects.size() >= MOST_REFUSALS || isLate());
+    return !deferred && !suspects.isEmpty() && (suspects.size() >= MAX_REFUSALS || isLate());
   }
 
   private boolean isLate() {
@@ -101,8 +108,11 @@ final class RefusalSearch {
     }
   }
 
-  /** A child may come before its parent. */
-  private void clearThoseThatLaterRowsMend() throws SQLException {
+  /**
+   * Retries the suspects after all other rows are written, because a child row may come before its
+   * parent.
+   */
+  private void retryAfterOtherRows() throws SQLException {
     for (int before = Integer.MAX_VALUE; suspects.size() < before; ) {
       before = suspects.size();
       for (int i = suspects.size() - 1; i >= 0; i--) {
@@ -114,11 +124,12 @@ final class RefusalSearch {
   }
 
   /**
-   * A row may be valid only in its own place, as a delete before the insert of the same parent, or
-   * only with another, as two rows that refer to each other. Each try writes the whole transaction,
-   * so this ends in time.
+   * Retries the suspects singly and in pairs at their original positions. A row may be valid only
+   * there, such as the delete of a parent that is then inserted again. It may also be valid only
+   * together with another, such as two rows that refer to each other. Each try writes the whole
+   * transaction, so this step has a time limit.
    */
-  private void clearThoseThatPassInPlace() throws SQLException {
+  private void retryInOriginalPositions() throws SQLException {
     begunNanos = System.nanoTime();
     List<Suspect> all = List.copyOf(suspects);
     for (int distance = 0; distance < all.size(); distance++) {
@@ -147,10 +158,10 @@ final class RefusalSearch {
   }
 
   /**
-   * Tries to write rows.
+   * Tries to write some rows.
    *
-   * @param keep whether they stay in the transaction if the database takes them
-   * @return why the database refuses them; null if it takes them
+   * @param keep whether the rows stay in the transaction if the database accepts them
+   * @return the error with which the database refuses the rows, or null if it accepts them
    */
   private @Nullable SQLException attempt(List<Row> some, boolean keep) throws SQLException {
     Savepoint before = connection.setSavepoint();
@@ -173,7 +184,7 @@ final class RefusalSearch {
       undo(before);
     }
     if (session.dialect() != Dialect.OTHER && session.dialect() != Dialect.SQL_SERVER) {
-      connection.releaseSavepoint(before); // Oracle and SQL Server cannot.
+      connection.releaseSavepoint(before); // Oracle and SQL Server cannot release savepoints.
     }
     return error;
   }
@@ -181,7 +192,8 @@ final class RefusalSearch {
   private void undo(Savepoint savepoint) throws SQLException {
     try {
       connection.rollback(savepoint);
-    } catch (SQLException e) { // A deadlock later in the batch takes the savepoints with it.
+      // A deadlock later in the batch rolls back the transaction and discards its savepoints.
+    } catch (SQLException e) {
       throw new SQLTransientException(
           "the transaction has ended during the search for a refused row", "40000");
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of a record.
+ * The values of one record, as the outbox stores them until they are written to the database.
  *
- * @param writing {@link Writing#id}
+ * @param writing the {@link Writing#id} that says how this row is written
  */
 record Row(int writing, List<@Nullable Object> values) {}

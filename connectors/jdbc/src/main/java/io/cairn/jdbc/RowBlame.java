@@ -11,15 +11,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the error of a single row is that row's fault. A table that does not fit the job
- * refuses each row with the same errors that a bad value causes, and skipping would lose them all.
+ * Decides whether the error that one row has caused is the fault of that row. A table that does not
+ * fit the job refuses every row with the same errors that a bad value causes. Skipping such rows as
+ * bad records would lose all of them.
  */
 record RowBlame(Session session, Target target, Row row, SQLException error) {
 
   /**
-   * The refusal of the row. The transaction must be usable.
+   * Returns the refusal of the row. The current transaction must be usable, because this may query
+   * the database.
    *
-   * @throws IllegalStateException if the fault is in the table or the job
+   * @throws IllegalStateException if the table or the job is at fault, and not the row
    */
   Refusal refusal(int index) throws SQLException {
     Columns columns = target.columns();
@@ -55,7 +57,10 @@ record RowBlame(Session session, Target target, Row row, SQLException error) {
     }
   }
 
-  /** For a job's own statement, or a column of another table that a trigger writes. */
+  /**
+   * Guesses whether a NULL in this column may have come from the row. The guess is needed for a
+   * job's own statement, and for a column of another table that a trigger writes.
+   */
   private boolean mayComeFromRow(String column) {
     String sql = target.writing().sql();
     Pattern named = Pattern.compile("(?i)(?<!\\w)" + Pattern.quote(column) + "(?!\\w)");
@@ -67,8 +72,9 @@ record RowBlame(Session session, Target target, Row row, SQLException error) {
   }
 
   /**
-   * Text may well be meant for a number or a date, where the database converts it. So text is taken
-   * for the wrong type only if the column has never accepted a value.
+   * Fails if a component has the wrong type for its column. A job may well write text to a number
+   * or date column and let the database convert it. So text counts as the wrong type only if the
+   * column holds no value yet.
    */
   private void checkTypes(Columns columns, Optional<Column> named) throws SQLException {
     for (int place : places().toArray()) {

@@ -3,33 +3,37 @@ package io.cairn.jdbc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.cairn.api.Serializer;
+import io.cairn.formats.mapping.OptionalType;
+import io.cairn.formats.mapping.OtherType;
+import io.cairn.formats.mapping.ScalarType;
+import io.cairn.formats.mapping.ValueType;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How rows wait for their checkpoint: the writing (4 bytes), the number of values (2), then each
- * value behind a letter for its kind. Values come back as drivers take them.
+ * Serializes the rows that wait for their checkpoint. A row consists of the id of its {@link
+ * Writing} (4 bytes), the number of values (2 bytes), and the values, each preceded by a letter for
+ * its type. Values are read back as the types that JDBC drivers accept.
  */
 final class RowBytes implements Serializer<Row> {
 
-  /** The kinds of values, by their letters. */
+  /** The letters that mark the type of a value. */
   private static final char NULL = '0';
 
   private static final char BOOLEAN = 'b';
@@ -45,31 +49,19 @@ final class RowBytes implements Serializer<Row> {
   private static final char INSTANT = 'I';
   private static final char UUIDS = 'u';
 
-  private static final List<Class<?>> OTHERS =
-      List.of(
-          boolean.class,
-          Boolean.class,
-          String.class,
-          byte[].class,
-          BigDecimal.class,
-          BigInteger.class,
-          LocalDate.class,
-          LocalTime.class,
-          LocalDateTime.class,
-          Instant.class,
-          OffsetDateTime.class,
-          UUID.class);
+  /** The scalar types of the record mapping that have no column type common to all databases. */
+  private static final List<Class<?>> WITHOUT_COLUMN =
+      List.of(char.class, Character.class, ZonedDateTime.class, Duration.class);
 
-  static boolean canWrite(Type type) {
-    if (type instanceof ParameterizedType container) {
-      return container.getRawType() == Optional.class
-          && canWrite(container.getActualTypeArguments()[0]);
+  /** Returns whether a row can hold a component of this type. */
+  static boolean canWrite(ValueType type) {
+    if (type instanceof OptionalType optional) {
+      return canWrite(optional.value());
     }
-    return type instanceof Class<?> plain
-        && (OTHERS.contains(plain)
-            || plain.isEnum()
-            || (plain.isPrimitive() && plain != char.class)
-            || Number.class.isAssignableFrom(plain));
+    if (type instanceof OtherType other) {
+      return other.type() instanceof Class<?> plain && Number.class.isAssignableFrom(plain);
+    }
+    return type instanceof ScalarType scalar && !WITHOUT_COLUMN.contains(scalar.type());
   }
 
   @Override
@@ -182,7 +174,10 @@ final class RowBytes implements Serializer<Row> {
     };
   }
 
-  /** An instant beyond the calendar stays as it is, so that its row can be named as a bad one. */
+  /**
+   * Converts an instant to UTC. An instant outside the range of {@code OffsetDateTime} is returned
+   * unchanged, so that its row can later be reported as a bad record.
+   */
   private static Object inUtc(Instant instant) {
     try {
       return instant.atOffset(ZoneOffset.UTC);

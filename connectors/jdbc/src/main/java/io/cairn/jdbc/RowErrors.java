@@ -6,28 +6,40 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes the errors that the values of one row can cause. Databases quote values in such
- * messages, so the reasons here are made from the error's code and the names in it.
+ * Recognizes the database errors that the values of one row can cause. Databases quote values in
+ * such messages, so this class builds its reasons only from the error code and from the names in
+ * the message.
  */
 final class RowErrors {
   /**
-   * Classes of SQLSTATE: cardinality, data, constraints, triggered changes, a view's check option,
-   * and what triggers raise in MariaDB and in PostgreSQL.
+   * The SQLSTATE classes of such errors: cardinality, data, constraint, triggered change, a view's
+   * check option, and errors that triggers raise in MariaDB and in PostgreSQL.
    */
   private static final Set<String> CLASSES = Set.of("21", "22", "23", "27", "44", "45", "P0");
 
-  /** Truncated, wrong text, wrong value, no partition, signalled, check (MySQL), wrong JSON. */
+  /**
+   * Further such error codes in MariaDB and MySQL: truncated data, wrong text, wrong value, no
+   * partition, a signal, a check constraint and invalid JSON.
+   */
   private static final Set<Integer> IN_MARIADB = Set.of(1265, 1366, 1411, 1526, 1644, 3819, 3140);
 
-  /** No automatic number is left, a column is ambiguous, the count of columns is wrong. */
+  /**
+   * The MariaDB error codes in those classes that no row causes, such as for exhausted
+   * auto-increment values, an ambiguous column or a wrong number of columns.
+   */
   private static final Set<Integer> NOT_IN_MARIADB = Set.of(167, 1052, 1058, 1136, 1222, 1241);
 
-  /** Too big, constraint, mismatch. */
+  /**
+   * SQLite's error codes for a value that is too big, a violated constraint and a type mismatch.
+   */
   private static final Set<Integer> IN_SQLITE = Set.of(18, 19, 20);
 
   private static final int TRIGGER_IN_H2 = 90044;
 
-  /** Each is anchored, so that a value that looks like a message does not match. */
+  /**
+   * Finds the name of the violated constraint. Each alternative is anchored, so that a quoted value
+   * that looks like a message does not match.
+   */
   private static final Pattern CONSTRAINT =
       Pattern.compile(
           "^[^']* violates [a-z -]+ constraint \"([^\"]+)\""
@@ -46,7 +58,7 @@ final class RowErrors {
     SQLException error = Failures.unwrapped(thrown);
     String state = Failures.state(error);
     int code = error.getErrorCode();
-    if (Failures.mayPass(dialect, error)) {
+    if (Failures.isTransient(dialect, error)) {
       return false;
     }
     boolean byClass = CLASSES.contains(Failures.stateClass(error)) && !state.startsWith("21S");
@@ -70,7 +82,10 @@ final class RowErrors {
     };
   }
 
-  /** Whether a trigger or a function has made up the message. */
+  /**
+   * Returns whether a trigger or a function has raised the error, so that its message may be any
+   * text.
+   */
   static boolean isRaised(SQLException error) {
     return Set.of("45", "P0").contains(Failures.stateClass(error))
         || error.getErrorCode() == 1644
@@ -88,19 +103,22 @@ final class RowErrors {
         && (Failures.state(error).equals("23502") || error.getErrorCode() == 1048);
   }
 
-  /** The column that a violation of NOT NULL names; empty if that cannot be told. */
+  /**
+   * Returns the column that a NOT NULL violation names, or an empty string if it cannot be
+   * determined.
+   */
   static String nullColumn(SQLException error) {
     Matcher column = NULL_COLUMN.matcher(line(error));
     return column.find() ? column.group(1) : "";
   }
 
-  /** Whether a value could not be converted to the type of its column. */
+  /** Returns whether a value could not be converted to the type of its column. */
   static boolean isConversion(SQLException error) {
     return Set.of("22007", "22018", "22P02").contains(Failures.state(error))
         || Set.of(1265, 1366).contains(error.getErrorCode());
   }
 
-  /** Says what is wrong with the row, without its values. */
+  /** Returns what is wrong with the row, without any of its values. */
   static String reason(Dialect dialect, SQLException error) {
     if (error instanceof UnwritableRowException) {
       return String.valueOf(error.getMessage());
@@ -118,7 +136,7 @@ final class RowErrors {
     String state =
         switch (dialect == Dialect.MARIADB ? error.getErrorCode() : 0) {
           case 1048 -> "23502";
-          case 1062, 1242 -> "23505"; // See Dialect.MARIADB for the second.
+          case 1062, 1242 -> "23505"; // The upsert of Dialect.MARIADB causes error 1242 on purpose.
           case 1451, 1452 -> "23503";
           case 3819, 4025 -> "23514";
           case 1265, 1366 -> "22018";

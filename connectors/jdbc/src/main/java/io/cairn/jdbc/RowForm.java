@@ -1,59 +1,56 @@
 package io.cairn.jdbc;
 
 import io.cairn.api.Change;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
+import io.cairn.formats.mapping.RecordType.Component;
+import io.cairn.formats.mapping.ValueTypes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes rows of records. Immutable.
+ * Converts a job's records and changes to rows, and hashes their keys. This class is immutable.
  *
  * @param <T> the record type
  */
 final class RowForm<T extends Record> {
   private final int writing;
-  private final List<Method> components = new ArrayList<>();
-  private final List<Method> keys = new ArrayList<>();
+  private final List<Component> components;
+  private final List<Component> keys;
 
   /**
-   * The form of the rows of one writing.
+   * Creates the conversion for the given way of writing.
    *
-   * @throws IllegalArgumentException if a component is of a type that no column has
+   * @throws IllegalArgumentException if a component has a type that no column can hold
    */
   RowForm(Class<T> type, Writing writing) {
     this.writing = writing.id();
-    for (RecordComponent component : type.getRecordComponents()) {
-      if (!RowBytes.canWrite(component.getGenericType())) {
+    this.components = ValueTypes.of(type).components();
+    for (Component component : components) {
+      if (!RowBytes.canWrite(component.type())) {
         throw new IllegalArgumentException(
-            "%s.%s: no column takes a %s; make text or a number of it"
+            "%s.%s: no column takes a %s; convert it to text or to a number"
                 .formatted(
                     type.getSimpleName(),
-                    component.getName(),
-                    component.getGenericType().getTypeName()));
-      }
-      Method accessor = component.getAccessor();
-      accessor.setAccessible(true); // the record may be private to the job
-      components.add(accessor);
-      if (writing.keys().contains(component.getName())) {
-        keys.add(accessor);
+                    component.name(),
+                    component.declaredType().getTypeName()));
       }
     }
+    this.keys = components.stream().filter(one -> writing.keys().contains(one.name())).toList();
   }
 
   static List<String> names(Class<? extends Record> type) {
-    return Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).toList();
+    return ValueTypes.of(type).names();
   }
 
   Row row(T record) {
     return new Row(writing, values(record));
   }
 
-  /** The values of a change, with null for those that it does not know, and then its shape. */
+  /**
+   * Returns the row for a change. It has null for each unknown value, and its {@link RowShape} as
+   * the last value.
+   */
   Row changeRow(Change<T> change) {
     List<@Nullable Object> values;
     RowShape shape = change.isDelete() ? RowShape.DELETE : RowShape.UPSERT;
@@ -61,9 +58,9 @@ final class RowForm<T extends Record> {
       values = values(change.row());
     } else {
       values = new ArrayList<>(components.size() + 1);
-      for (Method component : components) {
-        boolean known = change.has(component.getName());
-        values.add(known ? unwrapped(change.get(component.getName())) : null);
+      for (Component component : components) {
+        boolean known = change.has(component.name());
+        values.add(known ? unwrapped(change.get(component.name())) : null);
         shape = shape.followedBy(known);
       }
     }
@@ -77,37 +74,32 @@ final class RowForm<T extends Record> {
 
   private List<@Nullable Object> values(T record) {
     List<@Nullable Object> values = new ArrayList<>(components.size() + 1);
-    for (Method component : components) {
-      values.add(value(component, record));
+    for (Component component : components) {
+      values.add(unwrapped(component.in(record)));
     }
     return values;
-  }
-
-  private static @Nullable Object value(Method component, Record record) {
-    try {
-      return unwrapped(component.invoke(record));
-    } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new IllegalStateException(component.getName() + " cannot be read", e);
-    }
   }
 
   /** Hashes the key of a record. */
   int keyHash(T record) {
     int hash = 0;
-    for (Method key : keys) {
-      hash = 31 * hash + KeyHash.of(value(key, record));
+    for (Component key : keys) {
+      hash = 31 * hash + KeyHash.of(unwrapped(key.in(record)));
     }
     return hash;
   }
 
-  /** Hashes the key of a change as that of its row; an unknown component counts as null. */
+  /**
+   * Hashes the key of a change in the same way as the key of a record. An unknown component counts
+   * as null.
+   */
   int keyHashOfChange(Change<T> change) {
     if (change.isComplete()) {
       return keyHash(change.row());
     }
     int hash = 0;
-    for (Method key : keys) {
-      String name = key.getName();
+    for (Component key : keys) {
+      String name = key.name();
       hash = 31 * hash + KeyHash.of(change.has(name) ? unwrapped(change.get(name)) : null);
     }
     return hash;

@@ -1,10 +1,11 @@
 package io.cairn.jdbc;
 
 /**
- * What a staged change does, and which of its values are known.
+ * Describes whether a staged change is an upsert or a delete, and which of its values are known.
  *
- * @param code as it is staged: {@code u} for an upsert or {@code d} for a delete; then, unless all
- *     values are known, {@code +} or {@code -} for each component that is known or not
+ * @param code the stored form: {@code u} for an upsert or {@code d} for a delete. If some values
+ *     are unknown, one character follows for each component: {@code +} if it is known, and {@code
+ *     -} if not.
  */
 record RowShape(String code) {
   static final RowShape UPSERT = new RowShape("u");

@@ -15,13 +15,18 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A prepared statement, and how the values of a row become its parameters. Of one thread. */
+/**
+ * A prepared statement that takes its parameters from the values of a row. This class is not
+ * thread-safe.
+ */
 final class RowStatement {
-  /** An upper bound for a number or a time in a statement, with its quotes and its comma. */
+  /**
+   * An upper bound on the bytes of a number or a time in a statement, including quotes and a comma.
+   */
   private static final int SMALL_VALUE_BYTES = 48;
 
-  /** UTF-8 needs up to three bytes for a char; one that is escaped needs two. */
-  private static final int MOST_BYTES_OF_CHAR = 3;
+  /** UTF-8 needs up to three bytes for a {@code char}, and an escaped character needs two. */
+  private static final int MAX_BYTES_OF_CHAR = 3;
 
   private final Session session;
   private final Dialect dialect;
@@ -31,10 +36,11 @@ final class RowStatement {
   private final ZoneRules machineZone = ZoneId.systemDefault().getRules();
 
   /**
-   * One parameter.
+   * One parameter of the statement.
    *
-   * @param place of its value in a row
-   * @param family of its column; null in a job's own statement, where the column is not known
+   * @param place the index of the parameter's value in a row
+   * @param family the type family of its column, or null in a job's own statement, where the column
+   *     is unknown
    */
   record Parameter(int place, String component, @Nullable Family family) {}
 
@@ -53,7 +59,7 @@ final class RowStatement {
   /**
    * Sets the parameters to the values of a row.
    *
-   * @return an upper bound of the bytes that the statement has with them
+   * @return an upper bound on the size of the statement with these values, in bytes
    */
   long bind(Row row) throws SQLException {
     long bytes = sql.length();
@@ -62,18 +68,19 @@ final class RowStatement {
       Object value = row.values().get(parameter.place());
       bytes += SMALL_VALUE_BYTES;
       if (value instanceof String text) {
-        bytes += (long) MOST_BYTES_OF_CHAR * text.length();
+        bytes += (long) MAX_BYTES_OF_CHAR * text.length();
       } else if (value instanceof byte[] array) {
         bytes += 2L * array.length;
       }
       try {
         set(i + 1, parameter, value);
-      } catch (RuntimeException e) { // Drivers throw these for times beyond their range.
+        // Drivers throw unchecked exceptions for times that are outside their range.
+      } catch (RuntimeException e) {
         throw unwritable(parameter, "a value that the driver cannot send");
       }
     }
     if (bytes > session.statementBytes() && escapedBytes(row) > session.statementBytes()) {
-      // The server would close the connection, which looks like an outage.
+      // The server would close the connection, which would look like an outage.
       throw new UnwritableRowException(
           "the row is larger than the %d bytes that the server takes%s"
               .formatted(
@@ -91,12 +98,13 @@ final class RowStatement {
     } else if (value instanceof UUID && !dialect.hasUuid()) {
       statement.setString(index, value.toString());
     } else if (dialect == Dialect.MARIADB && value instanceof OffsetDateTime time) {
-      // The driver would convert it to the machine's zone; it is in UTC, as the session is.
+      // The driver would convert this time to the machine's zone. The value and the session are
+      // both in UTC.
       statement.setObject(index, time.toLocalDateTime());
     } else if (dialect == Dialect.MARIADB
         && value instanceof Long
         && parameter.family() == Family.TEXT) {
-      // Compared as numbers, the key 1 would match the rows '01' and '1.0' too.
+      // If it were compared as a number, the key 1 would also match the rows '01' and '1.0'.
       statement.setString(index, value.toString());
     } else if (dialect == Dialect.MARIADB && !isFinite(value)) {
       throw unwritable(parameter, "a number that is not finite");
@@ -105,19 +113,23 @@ final class RowStatement {
     }
   }
 
-  /** Text without a type takes that of its column: an enum, JSON, a UUID, an address. */
+  /**
+   * Sets a parameter for PostgreSQL. Text is sent without a type, so that the server converts it to
+   * the type of its column, such as an enum, JSON, a UUID or a network address.
+   */
   private void setInPostgres(int index, Parameter parameter, @Nullable Object value)
       throws SQLException {
     if (parameter.family() == Family.TEXT && (value instanceof String || value instanceof UUID)) {
       statement.setObject(index, value.toString(), Types.OTHER);
     } else if (value instanceof LocalDateTime time && isSkippedHere(time)) {
-      statement.setObject(index, time.toString(), Types.OTHER); // The driver would move it.
+      // The driver would shift this time out of the gap.
+      statement.setObject(index, time.toString(), Types.OTHER);
     } else {
       statement.setObject(index, value);
     }
   }
 
-  /** Whether the machine's clocks skip this time when summer time begins. */
+  /** Returns whether the machine's time zone skips this local time when summer time begins. */
   private boolean isSkippedHere(LocalDateTime time) {
     return !machineZone.isFixedOffset() && machineZone.getValidOffsets(time).isEmpty();
   }

@@ -9,26 +9,32 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Writes rows over one connection, in their order and in batches. Of one thread. */
+/** Writes rows over one connection, in order and in JDBC batches. This class is not thread-safe. */
 final class RowWriter {
   static final int ROWS_IN_BATCH = 1_000;
 
-  /** Tables are checked again after this time, because people drop indexes under running jobs. */
+  /**
+   * Tables are checked again after this time, because an index may be dropped while a job is
+   * running.
+   */
   private static final long CHECKS_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final Session session;
   private final Map<Integer, Writing> writings;
   private final Map<Integer, Target> targets = new HashMap<>();
 
-  /** Whether the driver may join a batch into one statement, in which no key may come twice. */
+  /**
+   * Whether the driver may merge a batch into one statement. Such a statement must not contain a
+   * key twice.
+   */
   private final boolean joinsBatches;
 
   private long checkedNanos = System.nanoTime();
 
   /**
-   * Prepares nothing before the first row.
+   * Creates a writer. It prepares no statement until the first row arrives.
    *
-   * @param writings by their ids
+   * @param writings all known ways of writing, by id
    */
   RowWriter(Session session, Map<Integer, Writing> writings) {
     this.session = session;
@@ -36,9 +42,7 @@ final class RowWriter {
     this.joinsBatches = session.login().sets("reWriteBatchedInserts");
   }
 
-  /**
-   * Writes the rows of a transaction. Of those that a later one overwrites, some may be left out.
-   */
+  /** Writes the rows of a transaction. A row may be omitted if a later row overwrites it. */
   void write(Iterable<Row> rows) throws SQLException {
     if (System.nanoTime() - checkedNanos > CHECKS_NANOS
         || targets.values().stream().anyMatch(Target::isCrowded)) {
@@ -51,7 +55,7 @@ final class RowWriter {
     write(rows, joinsBatches);
   }
 
-  /** Writes each of the rows. */
+  /** Writes all given rows, without omitting any. */
   void writeEach(Iterable<Row> rows) throws SQLException {
     write(rows, false);
   }
@@ -85,12 +89,13 @@ final class RowWriter {
 
   private void execute(RowStatement to, List<Row> batch, boolean lastOfKey) throws SQLException {
     Target target = targetOf(batch.get(0));
-    to.statement().clearBatch(); // A bad row may have ended the last one early.
+    to.statement().clearBatch(); // A bad row may have left the previous batch unfinished.
     long bytes = 0;
     for (Row row : lastOfKey && target.isUpsert(to) ? lastOfEachKey(target, batch) : batch) {
       long more = to.bind(row);
       if (bytes > 0 && bytes + more > session.statementBytes()) {
-        var unused = to.statement().executeBatch(); // Drivers may send a batch as one statement.
+        // Drivers may send a batch as one statement, which must not exceed the server's limit.
+        var unused = to.statement().executeBatch();
         bytes = 0;
         more = to.bind(row);
       }
@@ -118,7 +123,8 @@ final class RowWriter {
   Writing writingOf(Row row) {
     Writing writing = writings.get(row.writing());
     if (writing == null) {
-      throw new IllegalStateException("rows wait that an unknown version of the job has staged");
+      throw new IllegalStateException(
+          "some waiting rows were staged by an unknown version of the job");
     }
     return writing;
   }

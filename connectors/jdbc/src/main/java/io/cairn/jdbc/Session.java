@@ -10,22 +10,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A connection that is set up so that what is stored depends neither on the agent's machine nor on
- * the server's defaults: its time zone is UTC, values that do not fit are errors, and no lock is
- * held or awaited for ever. One thread uses it.
+ * A database connection that is set up so that the stored data depends neither on the agent's
+ * machine nor on the server's defaults. Its time zone is UTC, values that do not fit are errors,
+ * and no lock is held or awaited forever. This class is not thread-safe.
  */
 final class Session {
-  /** Below the driver's timeout, so that the server ends the wait and says what it was for. */
+  /**
+   * The timeout for locks. It is below the driver's timeout, so that the server ends the wait and
+   * reports what it was waiting for.
+   */
   private static final int LOCK_SECONDS = 20;
 
-  /** PostgreSQL's limit for one message, which no other database exceeds. */
-  private static final long MOST_STATEMENT_BYTES = 1_000_000_000;
+  /** PostgreSQL's limit on the size of one message. No other database allows more. */
+  private static final long MAX_STATEMENT_BYTES = 1_000_000_000;
 
   private final Login login;
   private final Connection connection;
   private final Dialect dialect;
   private String settingsOfTransaction = "";
-  private long statementBytes = MOST_STATEMENT_BYTES;
+  private long statementBytes = MAX_STATEMENT_BYTES;
 
   private Session(Login login, Connection connection, Dialect dialect) {
     this.login = login;
@@ -46,7 +49,7 @@ final class Session {
         connection.setNetworkTimeout(Runnable::run, Login.TIMEOUT_SECONDS * 1_000);
       }
     } catch (SQLFeatureNotSupportedException e) {
-      // Then it waits for as long as the driver likes.
+      // This driver has no network timeout, so calls may wait indefinitely.
     }
     if (session.dialect == Dialect.POSTGRESQL) {
       session.setUpPostgres();
@@ -60,12 +63,15 @@ final class Session {
     return session;
   }
 
-  /** Behind a pool, settings of the session would go to other clients and be missing here. */
+  /**
+   * Prepares settings that are applied in each transaction. Behind a connection pool, session
+   * settings would leak to other clients and be missing here.
+   */
   private void setUpPostgres() throws SQLException {
     if (!login.sets("prepareThreshold")) {
       avoidNamedStatementsBehindPool();
     }
-    // An agent that is frozen would hold its rows for ever.
+    // Without the idle timeout, a frozen agent would hold its row locks forever.
     settingsOfTransaction =
         "set local time zone 'UTC'; set local idle_in_transaction_session_timeout = "
             + Login.TIMEOUT_SECONDS * 1_000;
@@ -75,9 +81,11 @@ final class Session {
   }
 
   /**
-   * A pool such as PgBouncer may lend another server connection for each transaction, where the
-   * name of a prepared statement is unknown or means another statement. A pool gives itself away by
-   * announcing a process id of its own. The job brings the driver, so it is called by reflection.
+   * Turns off named prepared statements if the connection goes through a pool such as PgBouncer. A
+   * pool may use another server connection for each transaction, where a statement's name is
+   * unknown or means another statement. A pool can be recognized because it announces a process id
+   * that differs from the server's. The driver comes from the job's jar, so it is called by
+   * reflection.
    */
   private void avoidNamedStatementsBehindPool() throws SQLException {
     try {
@@ -86,12 +94,13 @@ final class Session {
         connection.getClass().getMethod("setPrepareThreshold", int.class).invoke(connection, 0);
       }
     } catch (ReflectiveOperationException anotherDriver) {
-      // If there is a pool, the failure names the setting.
+      // If there is a pool after all, the later error names the setting to change.
     }
   }
 
   private void setUpMariaDb(boolean keyed) throws SQLException {
-    // Without these modes the server cuts values to size, and replaces the key 0 by a new number.
+    // Without these modes, the server truncates values to fit, and replaces the key 0 with a
+    // generated number.
     String modes = keyed ? "STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO" : "STRICT_ALL_TABLES";
     execute(
         "set time_zone = '+00:00', sql_mode = concat_ws(',', nullif(@@sql_mode, ''), '%s'),"
@@ -105,7 +114,10 @@ final class Session {
     statementBytes = Long.parseLong(query("select @@max_allowed_packet").get(0));
   }
 
-  /** Call it at the start of each transaction. */
+  /**
+   * Applies the settings that last for one transaction. Call this method at the start of each
+   * transaction.
+   */
   void begin() throws SQLException {
     if (!settingsOfTransaction.isEmpty()) {
       execute(settingsOfTransaction);
@@ -118,7 +130,7 @@ final class Session {
     }
   }
 
-  /** The first column of each row that a query finds. */
+  /** Runs a query and returns the first column of each row. */
   List<String> query(String sql, String... parameters) throws SQLException {
     try (PreparedStatement select = connection.prepareStatement(sql)) {
       for (int i = 0; i < parameters.length; i++) {
@@ -135,16 +147,16 @@ final class Session {
   }
 
   /**
-   * The columns of one of Cairn's tables, which is made if it is missing. This ends the current
-   * transaction.
+   * Returns the columns of one of Cairn's tables, and creates the table if it is missing. This ends
+   * the current transaction.
    *
-   * @throws SQLException why the table cannot be read, if it cannot be made either
+   * @throws SQLException if the table can be neither read nor created
    */
   Columns findOrCreate(String table, String create) throws SQLException {
     try {
       return inOwnTransaction(table, "");
     } catch (SQLException unreadable) {
-      if (Failures.mayPass(dialect, unreadable)) {
+      if (Failures.isTransient(dialect, unreadable)) {
         throw unreadable;
       }
     }
@@ -152,9 +164,10 @@ final class Session {
       return inOwnTransaction(table, create);
     } catch (SQLException notMade) {
       try {
-        return inOwnTransaction(table, ""); // Another sink may have made it meanwhile.
+        // Another sink may have created the table in the meantime.
+        return inOwnTransaction(table, "");
       } catch (SQLException unreadable) {
-        throw Failures.mayPass(dialect, unreadable) || Failures.saysTableExists(notMade)
+        throw Failures.isTransient(dialect, unreadable) || Failures.saysTableExists(notMade)
             ? unreadable
             : notMade;
       }
@@ -184,7 +197,7 @@ final class Session {
     return login;
   }
 
-  /** The size of the largest statement that the server takes. */
+  /** Returns the size in bytes of the largest statement that the server accepts. */
   long statementBytes() {
     return statementBytes;
   }

@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Asks a database whether a table can keep what a sink promises. One thread uses it. */
+/**
+ * Queries a database for the properties of a table that a sink depends on, such as transactions and
+ * a unique key. This class is not thread-safe.
+ */
 record TableChecks(Session session, Columns columns) {
   private static final String NO_INDEX_FOR_CONFLICT = "42P10";
   private static final int FIRST_POSTGRES_WITH_NULLS_NOT_DISTINCT = 15;
@@ -37,7 +40,10 @@ record TableChecks(Session session, Columns columns) {
     }
   }
 
-  /** Refuses a table that could hold two rows with the same key. SQLite does so by itself. */
+  /**
+   * Refuses a table that could hold two rows with the same key. SQLite needs no check, because it
+   * refuses the upsert itself.
+   */
   void requireUnique(List<Column> keys) throws SQLException {
     String list = keys.stream().map(Column::quoted).collect(Collectors.joining(", "));
     Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -57,7 +63,10 @@ record TableChecks(Session session, Columns columns) {
     }
   }
 
-  /** The planner knows best which indexes count, for views and partitions too. */
+  /**
+   * Asks PostgreSQL's planner whether it can upsert by these keys. The planner knows best which
+   * indexes count, also for views and partitions.
+   */
   private boolean postgresFindsIndex(String keys) throws SQLException {
     try {
       session.execute(
@@ -72,7 +81,7 @@ record TableChecks(Session session, Columns columns) {
     }
   }
 
-  /** A view shows no indexes. */
+  /** Returns whether the table is a view, for which MariaDB lists no indexes. */
   private boolean isView() throws SQLException {
     return session
         .query(
@@ -113,7 +122,7 @@ record TableChecks(Session session, Columns columns) {
     return List.copyOf(indexes.values());
   }
 
-  /** Whether a unique index on the key takes NULL for a value like any other. */
+  /** Returns whether a unique index on the key treats NULL as an ordinary value. */
   boolean nullIsKey(List<Column> keys) throws SQLException {
     if (session.dialect() != Dialect.POSTGRESQL
         || session.connection().getMetaData().getDatabaseMajorVersion()
@@ -134,7 +143,10 @@ record TableChecks(Session session, Columns columns) {
         .anyMatch(index -> index.lines().collect(Collectors.toSet()).equals(names));
   }
 
-  /** Whether an expression or a trigger may compute a column from the other values of its row. */
+  /**
+   * Returns whether an expression or a trigger may compute a column from the other values of its
+   * row.
+   */
   boolean isComputed(Column column) throws SQLException {
     String sql =
         switch (session.dialect()) {
@@ -152,7 +164,7 @@ record TableChecks(Session session, Columns columns) {
     return !sql.isEmpty() && !session.query(sql, table, column.name()).isEmpty();
   }
 
-  /** Whether any row has a value in a column. */
+  /** Returns whether any row has a value other than NULL in a column. */
   boolean holdsValues(Column column) throws SQLException {
     try (Statement select = session.connection().createStatement()) {
       select.setMaxRows(1);

@@ -17,7 +17,10 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A table that a job writes rows to, and that a trial of the job reads back. */
+/**
+ * Supplies the instances of a sink that writes to a table. It also gives the job the key by which
+ * records are routed, and lets a trial of the job read the table back.
+ */
 record TableOutput<T>(
     Database database, Writing writing, Function<T, Integer> keyHash, Supplier<Sink<T>> sink)
     implements Supplier<Sink<T>>, ReadableOutput, KeyedOutput<T> {
@@ -38,7 +41,10 @@ record TableOutput<T>(
     return writing.table();
   }
 
-  /** Only with the columns that the job writes: a serial number would differ from run to run. */
+  /**
+   * Creates the trial's table from the model, with only the columns that the job writes. A
+   * generated column such as a serial number would differ from run to run.
+   */
   @Override
   public void makeLike(String model) throws SQLException, IOException {
     try (Connection connection = database.access().connect();

@@ -19,32 +19,36 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an outbox to tables. Each transaction changes the mark, then writes the dead letters and
- * the rows. The mark comes first because its lock keeps other writers of the outbox away, whose
- * rows would otherwise make ours look like duplicates.
+ * Writes the batches of an outbox to database tables. Each transaction first changes the outbox's
+ * mark, and then writes the dead letters and the rows. The mark comes first because its lock keeps
+ * out other writers of the same outbox. Their rows would otherwise make this writer's rows look
+ * like duplicates.
  */
 final class TableStore implements OutboxStore<Row> {
-  /** How many ways of writing are remembered, of older versions of the job too. */
-  private static final int MOST_WRITINGS = 100;
+  /**
+   * The number of {@link Writing}s that are kept in state, including those of older versions of the
+   * job.
+   */
+  private static final int MAX_WRITINGS = 100;
 
   private final Database database;
   private final Login login;
   private final Writing writing;
   private final Map<Integer, Writing> known = new HashMap<>();
 
-  /** Any thread may close it. */
+  /** The open connection, if there is one. Any thread may close it. */
   private volatile @Nullable Connection connection;
 
   private volatile @Nullable Opened opened;
 
-  /** Of the outbox that was taken over last. */
+  /** The mark of the outbox that was taken over last. */
   private long mark;
 
   private record Opened(
       Session session, MarkTable marks, DeadLetterTable deadLetters, RowWriter rows) {}
 
   private record Transaction(
-      String outbox, long part, Iterable<Row> rows, List<RefusedRecord<Row>> deadLetters) {}
+      String outbox, long batch, Iterable<Row> rows, List<RefusedRecord<Row>> deadLetters) {}
 
   TableStore(Database database, Writing writing) {
     this.database = database;
@@ -62,7 +66,7 @@ final class TableStore implements OutboxStore<Row> {
             OperatorState.Redistribution.UNION);
     List<Writing> all = new ArrayList<>(List.of(writing));
     kept.get().stream().filter(one -> !all.contains(one)).distinct().forEach(all::add);
-    kept.set(all.subList(0, Math.min(all.size(), MOST_WRITINGS)));
+    kept.set(all.subList(0, Math.min(all.size(), MAX_WRITINGS)));
     all.forEach(one -> known.put(one.id(), one));
   }
 
@@ -76,7 +80,10 @@ final class TableStore implements OutboxStore<Row> {
     return database.policy();
   }
 
-  /** Always, because a person may choose dead letters for a job that is stuck. */
+  /**
+   * Returns true regardless of the job's policy, because a person may switch a stuck job to dead
+   * letters.
+   */
   @Override
   public boolean takesDeadLetters() {
     return true;
@@ -91,7 +98,7 @@ final class TableStore implements OutboxStore<Row> {
     try {
       session = Session.on(login, open, !writing.keys().isEmpty());
     } catch (SQLException e) {
-      throw Failures.told(login, login.dialect(), "setting up the connection", e);
+      throw Failures.translate(login, login.dialect(), "setting up the connection", e);
     }
     try {
       MarkTable marks = new MarkTable(session);
@@ -109,8 +116,8 @@ final class TableStore implements OutboxStore<Row> {
     Dialect dialect = session.dialect();
     String doing = "using the table " + MarkTable.NAME;
     return Failures.isOfPool(thrown)
-        ? Failures.told(login, dialect, doing, thrown)
-        : Failures.told(login, dialect, doing, thrown, MarkTable.cure(dialect));
+        ? Failures.translate(login, dialect, doing, thrown)
+        : Failures.translate(login, dialect, doing, thrown, MarkTable.advice(dialect));
   }
 
   private Opened opened() throws IOException {
@@ -122,11 +129,11 @@ final class TableStore implements OutboxStore<Row> {
   }
 
   @Override
-  public boolean has(Map<String, Long> parts) throws Exception {
+  public boolean has(Map<String, Long> batches) throws Exception {
     Opened open = opened();
     try {
-      for (Map.Entry<String, Long> part : parts.entrySet()) {
-        if (open.marks().read(part.getKey()).orElse(0) < part.getValue()) {
+      for (Map.Entry<String, Long> batch : batches.entrySet()) {
+        if (open.marks().read(batch.getKey()).orElse(0) < batch.getValue()) {
           return false;
         }
       }
@@ -137,27 +144,28 @@ final class TableStore implements OutboxStore<Row> {
   }
 
   @Override
-  public void write(String outbox, long part, Iterable<Row> rows) throws Exception {
-    write(outbox, part, rows, List.of());
+  public void write(String outbox, long batch, Iterable<Row> rows) throws Exception {
+    write(outbox, batch, rows, List.of());
   }
 
   @Override
   public void write(
-      String outbox, long part, Iterable<Row> rows, List<RefusedRecord<Row>> deadLetters)
+      String outbox, long batch, Iterable<Row> rows, List<RefusedRecord<Row>> deadLetters)
       throws Exception {
     Opened open = opened();
-    Transaction transaction = new Transaction(outbox, part, rows, deadLetters);
+    Transaction transaction = new Transaction(outbox, batch, rows, deadLetters);
     boolean committed = false;
     try {
       writeRows(open, transaction);
       commit(open, transaction);
-      mark = part;
+      mark = batch;
       committed = true;
     } catch (SQLException e) {
-      throw Failures.told(login, open.session().dialect(), "writing", e);
+      throw Failures.translate(login, open.session().dialect(), "writing", e);
     } finally {
       if (!committed) {
-        close(); // Nobody should wait for our locks until the next try.
+        // Closing releases the locks, so that no other writer has to wait until the next try.
+        close();
       }
     }
   }
@@ -170,7 +178,7 @@ final class TableStore implements OutboxStore<Row> {
       if (!RowErrors.concernsRow(open.session().dialect(), e)) {
         throw e;
       }
-      search(open, transaction, false); // If it finds no bad row, it has written them all.
+      search(open, transaction, false); // If the search finds no bad row, it has written all rows.
     }
   }
 
@@ -198,7 +206,7 @@ final class TableStore implements OutboxStore<Row> {
     }
   }
 
-  /** Begins a transaction with all but its rows. */
+  /** Begins a transaction, changes the mark and writes the dead letters. */
   private void begin(Opened open, Transaction transaction) throws Exception {
     DeadLetterTable letters = open.deadLetters();
     boolean hasLetters = !transaction.deadLetters().isEmpty();
@@ -212,14 +220,14 @@ final class TableStore implements OutboxStore<Row> {
       }
     } catch (SQLException e) {
       Dialect dialect = open.session().dialect();
-      throw Failures.told(login, dialect, "writing dead letters", e, letters.cure());
+      throw Failures.translate(login, dialect, "writing dead letters", e, letters.advice());
     }
   }
 
   private void changeMark(Opened open, Transaction transaction) throws Exception {
     try {
       open.session().begin();
-      open.marks().change(transaction.outbox(), mark, transaction.part());
+      open.marks().change(transaction.outbox(), mark, transaction.batch());
     } catch (SQLException e) {
       throw ofMarks(open.session(), e);
     }
@@ -234,7 +242,8 @@ final class TableStore implements OutboxStore<Row> {
       return;
     }
     try (open) {
-      // Oracle's driver commits at a close. Others roll back, and must not wait for a server here.
+      // Oracle's driver commits when it is closed, so it needs a rollback. Other drivers roll back
+      // by themselves, and an explicit rollback could block on the server.
       if (login.dialect() == Dialect.OTHER && !open.getAutoCommit()) {
         open.rollback();
       }

@@ -15,12 +15,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the rows of one {@link Writing} go on one connection: the table, once it has passed its
- * checks, and the statements for it. One thread uses it.
+ * The table and the prepared statements for one {@link Writing} on one connection. The table is
+ * checked when an instance is created. This class is not thread-safe.
  */
 final class Target {
-  /** Each set of unchanged columns has its own update; more than so many are prepared anew. */
-  private static final int MOST_STATEMENTS = 64;
+  /**
+   * Each combination of unchanged columns needs its own update statement. Beyond this number, all
+   * statements are closed and prepared again when needed.
+   */
+  private static final int MAX_STATEMENTS = 64;
 
   private static final Pattern TABLE_OF_STATEMENT =
       Pattern.compile(
@@ -30,7 +33,7 @@ final class Target {
   private final Session session;
   private final Writing writing;
 
-  /** Null for a job's own statement. */
+  /** The columns of the table, or null for a job's own statement. */
   private final @Nullable Columns columns;
 
   private final List<Column> written = new ArrayList<>();
@@ -40,9 +43,9 @@ final class Target {
   private final Map<String, RowStatement> byKey = new HashMap<>();
 
   /**
-   * Looks at the table, in the current transaction.
+   * Checks the table and prepares the main statement, in the current transaction.
    *
-   * @throws IllegalStateException if the table cannot take the rows as the job means them
+   * @throws IllegalStateException if the table cannot store the rows as the job intends
    */
   Target(Session session, Writing writing) throws SQLException {
     this.session = session;
@@ -84,10 +87,12 @@ final class Target {
       try {
         columns = Columns.of(session.connection(), table.group(1));
       } catch (SQLException e) {
-        if (Failures.mayPass(session.dialect(), e)) {
+        if (Failures.isTransient(session.dialect(), e)) {
           throw e;
         }
-        return; // The statement needs no right to read; if the table is missing, it says so.
+        // The job's user may lack the right to read. If the table is missing, the statement itself
+        // reports that.
+        return;
       }
       new TableChecks(session, columns).requireTransactions();
     }
@@ -101,7 +106,9 @@ final class Target {
     return columns;
   }
 
-  /** Whether this statement writes whole rows by their keys, so that the last of a key counts. */
+  /**
+   * Returns whether a statement upserts whole rows, so that only the last row of each key matters.
+   */
   boolean isUpsert(RowStatement statement) {
     return !keyPlaces.isEmpty() && statement.equals(whole);
   }
@@ -112,13 +119,15 @@ final class Target {
     return key;
   }
 
-  /** Whether a row is an update of some columns, which needs its row to be there. */
+  /**
+   * Returns whether a row updates only some columns, which requires an existing row with its key.
+   */
   boolean isPartialUpdate(Row row) {
     RowShape shape = writing.shapeOf(row);
     return !shape.isDelete() && !shape.isComplete();
   }
 
-  /** The statement for a row that is no partial update. */
+  /** Returns the statement for a row that is not a partial update. */
   RowStatement statementFor(Row row) throws SQLException {
     RowShape shape = writing.shapeOf(row);
     checkKey(row, shape);
@@ -127,7 +136,10 @@ final class Target {
         : whole;
   }
 
-  /** Updates the columns that a change knows. An insert would make up values for the others. */
+  /**
+   * Updates the columns whose values a change has. It never inserts, because that would invent
+   * values for the other columns.
+   */
   void updatePartly(Row row) throws SQLException {
     RowShape shape = writing.shapeOf(row);
     checkKey(row, shape);
@@ -199,14 +211,17 @@ final class Target {
     return new Parameter(place, writing.names().get(place), column(place).family());
   }
 
-  /** The column of a value; only for a table. */
+  /**
+   * Returns the column for the value at the given index. Do not call this for a job's own
+   * statement.
+   */
   Column column(int place) {
     return written.get(place);
   }
 
-  /** Whether so many statements are prepared that they should be released. */
+  /** Returns whether so many statements are prepared that they should be released. */
   boolean isCrowded() {
-    return byKey.size() > MOST_STATEMENTS;
+    return byKey.size() > MAX_STATEMENTS;
   }
 
   void close() throws SQLException {

@@ -3,8 +3,9 @@ package io.cairn.jdbc;
 import java.sql.SQLDataException;
 
 /**
- * Stands for a database's refusal where the database would store something wrong, or fail without
- * blaming the row. The message holds none of the row's values.
+ * Refuses a row before it is sent to the database. It is thrown where the database would store
+ * wrong data, or would fail with an error that does not point to the row. The message contains none
+ * of the row's values.
  */
 final class UnwritableRowException extends SQLDataException {
   private static final long serialVersionUID = 1L;

@@ -4,18 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How rows are written. It is kept with those that wait, as a later version of the job may write in
- * another way.
+ * Describes how rows are written: inserted, upserted, applied as changes, or passed to a statement.
+ * It is stored in checkpoints together with the staged rows, because a later version of the job may
+ * write differently.
  *
- * @param table empty: by the statement
- * @param names of the values of a row, in their order
- * @param keys of these; none: each is a new row
- * @param sql with names for values, if there is no table
+ * @param table the name of the table, or empty if rows are written by {@code sql}
+ * @param names the names of a row's values, in order
+ * @param keys those names that form the key, or none if each row is inserted
+ * @param sql the job's own statement with named parameters, or empty if there is a table
  */
 record Writing(String table, List<String> names, List<String> keys, String sql) {
   /**
-   * Names the last value of a change, its {@link RowShape}. No component can have this name, so a
-   * release that knows no changes fails on such rows and does not take a delete for an upsert.
+   * The name of a change's last value, which is its {@link RowShape}. No component can have this
+   * name. So a release that does not support changes fails on such rows, instead of mistaking a
+   * delete for an upsert.
    */
   private static final String SHAPE = "(change)";
 
@@ -41,7 +43,7 @@ record Writing(String table, List<String> names, List<String> keys, String sql) 
     return !names.isEmpty() && names.get(names.size() - 1).equals(SHAPE);
   }
 
-  /** The names of the record's components. */
+  /** Returns the names of the record's components. */
   List<String> components() {
     return ofChanges() ? names.subList(0, names.size() - 1) : names;
   }
@@ -52,7 +54,9 @@ record Writing(String table, List<String> names, List<String> keys, String sql) 
         : RowShape.UPSERT;
   }
 
-  /** Stands for it in each row; the same in each process. */
+  /**
+   * Returns the id by which each row refers to this description. It is the same in every process.
+   */
   int id() {
     return String.join("\n", table, sql, String.join(",", names), String.join(",", keys))
         .hashCode();

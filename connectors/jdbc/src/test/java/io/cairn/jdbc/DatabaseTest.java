@@ -155,7 +155,7 @@ class DatabaseTest {
                 .define(define, arguments);
 
     assertEquals(10, JobTrial.of(job).outputLike("table", "words").runs(1).check().records());
-    assertTold(
+    assertFailsWith(
         "let it name the topic or table",
         () -> JobTrial.of(job).set("table", "words").outputLike("other", "words").check());
 
@@ -244,19 +244,19 @@ class DatabaseTest {
     String url = database("wrong", "create table words (word varchar(3), times bigint)");
     Database database = Database.at(url);
 
-    assertTold(
+    assertFailsWith(
         "no column for the component 'times'",
         () -> {
           execute(url, "create table short (word varchar)");
           LocalJob.run(counting(database.insert(Count.class, "short"), 1), Map.of());
         });
-    assertTold(
+    assertFailsWith(
         "VARYING(3)",
         () -> LocalJob.run(counting(database.insert(Count.class, "words"), 1), Map.of()));
-    assertTold("no component 'wrod'", () -> database.upsert(Count.class, "words", "wrod"));
-    assertTold("no such component", () -> database.execute(Count.class, "delete :wrod"));
-    assertTold("no column takes a", () -> database.insert(Lists.class, "words"));
-    assertTold("jdbc:postgresql", () -> Database.at("postgres://host"));
+    assertFailsWith("no component 'wrod'", () -> database.upsert(Count.class, "words", "wrod"));
+    assertFailsWith("no such component", () -> database.execute(Count.class, "delete :wrod"));
+    assertFailsWith("no column takes a", () -> database.insert(Lists.class, "words"));
+    assertFailsWith("jdbc:postgresql", () -> Database.at("postgres://host"));
   }
 
   record Lists(List<String> words) {}
@@ -265,7 +265,7 @@ class DatabaseTest {
     void run() throws Exception;
   }
 
-  private static void assertTold(String what, Work work) {
+  private static void assertFailsWith(String what, Work work) {
     Exception thrown = assertThrows(Exception.class, work::run);
     String all = thrown.getMessage();
     if (thrown instanceof LocalJobException && thrown.getCause() != null) {

@@ -104,7 +104,7 @@ class LoginTest {
 
   @Test
   void tablesForUnknownDatabasesHaveOnlyTypesThatOracleKnows() {
-    assertSays(MarkTable.cure(Dialect.of("Oracle")), "part numeric(19)");
-    assertFalse(MarkTable.cure(Dialect.of("Microsoft SQL Server")).contains("timestamp"));
+    assertSays(MarkTable.advice(Dialect.of("Oracle")), "part numeric(19)");
+    assertFalse(MarkTable.advice(Dialect.of("Microsoft SQL Server")).contains("timestamp"));
   }
 }

@@ -256,7 +256,7 @@ abstract class TableRules {
   }
 
   @Test
-  void aWriterThatWasOvertakenBlamesNoRow() throws Exception {
+  void aWriterThatWasSupersededBlamesNoRow() throws Exception {
     tables().execute("create table raced (id int primary key, body varchar(9))");
     Writing writing = Writing.insert("raced", List.of("id", "body"));
     List<Row> rows = List.of(new Row(writing.id(), List.of(1L, "a")));

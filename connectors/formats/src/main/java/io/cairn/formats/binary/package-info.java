@@ -1,0 +1,10 @@
+/**
+ * What the binary formats Avro and Parquet share: a seekable stream over a file, and the
+ * explanation of why a file cannot be opened. It knows neither of their libraries.
+ */
+@Internal
+@NullMarked
+package io.cairn.formats.binary;
+
+import io.cairn.api.Internal;
+import org.jspecify.annotations.NullMarked;

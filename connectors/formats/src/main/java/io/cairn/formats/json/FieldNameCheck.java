@@ -1,0 +1,111 @@
+package io.cairn.formats.json;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.api.files.BrokenRecordException;
+import io.cairn.formats.mapping.ColumnNames;
+import io.cairn.formats.mapping.RecordMapping;
+import io.cairn.formats.text.TextRecords;
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Checks the first objects of a JSON Lines file for signs that a component name is misspelled. A
+ * missing field alone is no error, because many writers omit null values. It is an error if no
+ * component has a field at all, or if an unused field has nearly the name of the component.
+ */
+record FieldNameCheck(RecordMapping<?> mapping, ObjectMapper mapper) {
+
+  /** The number of objects that are checked. */
+  private static final int OBJECTS = 100;
+
+  private static final int SHOWN_NAMES = 12;
+
+  /** Two names count as nearly equal if they differ by at most one edit per this many letters. */
+  private static final int LETTERS_PER_EDIT = 4;
+
+  /**
+   * Checks the first objects, and then closes {@code lines}.
+   *
+   * @throws IOException if a component appears to be misspelled; the message names it
+   */
+  void check(TextRecords lines) throws IOException {
+    Set<String> fields = new LinkedHashSet<>();
+    try (lines) {
+      for (int i = 0; i < OBJECTS && !lines.isAtEnd(); i++) {
+        addFields(lines, fields);
+      }
+    }
+    if (fields.isEmpty()) {
+      return;
+    }
+    JsonNames names = new JsonNames(mapping.fileNames());
+    boolean[] found = new boolean[mapping.record().components().size()];
+    Set<String> unwanted = new LinkedHashSet<>();
+    for (String field : fields) {
+      int component = names.find(field);
+      if (component >= 0) {
+        found[component] = true;
+      } else {
+        unwanted.add(field);
+      }
+    }
+    boolean any = false;
+    for (boolean one : found) {
+      any |= one;
+    }
+    for (int i = 0; i < found.length; i++) {
+      String columnName = mapping.fileNames().get(i);
+      boolean needed = !mapping.record().components().get(i).type().mayBeAbsent();
+      if (!found[i]
+          && needed
+          && (!any || unwanted.stream().anyMatch(one -> isNearly(one, columnName)))) {
+        List<String> shown = fields.stream().limit(SHOWN_NAMES).toList();
+        throw new IOException(
+            "it has no field '" + columnName + "'; its objects have " + String.join(", ", shown));
+      }
+    }
+  }
+
+  private void addFields(TextRecords lines, Set<String> fields) throws IOException {
+    try (JsonParser in = mapper.getFactory().createParser(lines.next())) {
+      if (in.nextToken() == JsonToken.START_OBJECT) {
+        while (in.nextToken() == JsonToken.FIELD_NAME) {
+          fields.add(in.currentName());
+          in.nextToken();
+          in.skipChildren();
+        }
+      }
+    } catch (BrokenRecordException | JsonProcessingException e) {
+      return; // The reader reports the broken line when it gets there.
+    }
+  }
+
+  /** Returns whether two names differ only by typing errors, measured by their edit distance. */
+  private static boolean isNearly(String one, String other) {
+    String from = ColumnNames.plain(one);
+    String to = ColumnNames.plain(other);
+    if (from.replaceAll("\\d", "").equals(to.replaceAll("\\d", ""))) {
+      return false; // Names such as address1 and address2 are different fields, not typing errors.
+    }
+    int[] edits = new int[to.length() + 1];
+    for (int i = 0; i <= from.length(); i++) {
+      int diagonal = 0;
+      for (int j = 0; j <= to.length(); j++) {
+        int above = edits[j];
+        edits[j] =
+            i == 0 || j == 0
+                ? i + j
+                : Math.min(
+                    Math.min(above, edits[j - 1]) + 1,
+                    diagonal + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1));
+        diagonal = above;
+      }
+    }
+    return edits[to.length()] <= Math.min(from.length(), to.length()) / LETTERS_PER_EDIT;
+  }
+}

@@ -1,0 +1,66 @@
+package io.cairn.formats.json;
+
+import io.cairn.formats.mapping.ColumnNames;
+import io.cairn.formats.mapping.UnfitValueException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maps the field names of JSON objects to the components of a record, and caches the results. This
+ * class is not thread-safe.
+ */
+final class JsonNames {
+
+  /** Limits the cache, because some files use data as field names. */
+  private static final int MAX_KNOWN = 1_000;
+
+  private final List<String> columnNames;
+  private final ColumnNames components;
+  private final Map<String, Integer> known = new HashMap<>();
+
+  /** Creates the mapping from the expected field name of each component. */
+  JsonNames(List<String> columnNames) {
+    this.columnNames = columnNames;
+    this.components = new ColumnNames(columnNames);
+  }
+
+  /** Returns the index of the component for a field, or a negative number if there is none. */
+  int find(String field) {
+    Integer place = known.get(field);
+    if (place != null) {
+      return place;
+    }
+    int found = components.find(field);
+    if (known.size() < MAX_KNOWN) {
+      known.put(field, found);
+    }
+    return found;
+  }
+
+  /**
+   * Returns whether a field should be read into its component. An exact match wins: if an object
+   * has both {@code id} and {@code _id}, then {@code id} is read.
+   *
+   * @param taken the field that was chosen for each component so far; this method updates it
+   * @throws UnfitValueException if two fields match equally well
+   */
+  boolean isMeant(String field, int component, @Nullable String[] taken) {
+    String before = taken[component];
+    String columnName = columnNames.get(component);
+    if (before == null || field.equals(columnName)) {
+      taken[component] = field;
+      return true;
+    }
+    if (before.equals(columnName)) {
+      return false;
+    }
+    if (!before.equals(field)) {
+      throw new UnfitValueException(
+          "has fields '" + before + "' and '" + field + "', and both may be '" + columnName + "'",
+          null);
+    }
+    return true;
+  }
+}

@@ -1,0 +1,22 @@
+package io.cairn.formats.mapping;
+
+import java.lang.reflect.Type;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A type that the mapping does not know. JSON formats leave such values to Jackson, and the other
+ * formats refuse the type.
+ */
+public record OtherType(Type type) implements ValueType {
+
+  /** Returns the value unchanged, because Jackson has already converted it. */
+  @Override
+  public @Nullable Object from(@Nullable Object found, SpellingRules spelling) {
+    return found;
+  }
+
+  /** Returns the exception with which a format that has columns refuses this type. */
+  IllegalArgumentException refused() {
+    return new IllegalArgumentException("no column can hold a " + type.getTypeName());
+  }
+}

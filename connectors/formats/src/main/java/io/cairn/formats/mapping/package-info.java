@@ -1,0 +1,19 @@
+/**
+ * Converts between Java records and the raw values that file formats read and write. It knows no
+ * format and no library.
+ *
+ * <p>Begin reading at {@code ValueType}, which describes the type of a component. {@code
+ * ValueTypes} finds the types of a record class by reflection. {@code RecordMapping} adds the job's
+ * settings, {@code ColumnNames} matches columns to components, and {@code SpellingRules} parses and
+ * formats values as text.
+ *
+ * <p>{@code cairn-jdbc} and {@code cairn-connect} also use {@code ValueTypes} and the types that it
+ * returns. A job's jar holds those connectors in the version that the job was built with, while the
+ * agent provides this package. So the declarations that they call must stay in later releases.
+ */
+@Internal
+@NullMarked
+package io.cairn.formats.mapping;
+
+import io.cairn.api.Internal;
+import org.jspecify.annotations.NullMarked;
