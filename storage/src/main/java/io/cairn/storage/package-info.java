@@ -1,9 +1,9 @@
 /**
- * Storage: keyed state, snapshots of it, and the blob stores that snapshots go to.
+ * Keyed state, its snapshots, and the blob stores to which snapshots are uploaded.
  *
- * <p>Of the rest of Cairn it knows the module {@code job-api} only, whose states and serializers it
- * implements: no protocol, no coordinator, no task. The arrows inside are {@code state -> snapshot
- * -> blob}. Begin reading at {@link io.cairn.storage.blob.BlobStore}.
+ * <p>This module implements the state interfaces of {@code job-api} and depends on no other part of
+ * Cairn. Within the module, {@code state} depends on {@code snapshot}, which depends on {@code
+ * blob}. Begin reading at {@link io.cairn.storage.blob.BlobStore}.
  */
 @NullMarked
 package io.cairn.storage;

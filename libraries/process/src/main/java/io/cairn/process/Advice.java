@@ -5,19 +5,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A failure's message that ends with the command that helps, such as {@code bad record at orders-3
- * offset 7: it is null; to skip it: cairn job bad-records 1 orders skip}. Whoever shortens or wraps
- * such a message keeps the command whole, so that it can be copied. Pure.
+ * An error message that ends with a command that fixes the problem, split into its parts. An
+ * example is {@code bad record at orders-3 offset 7: it is null; to skip it: cairn job bad-records
+ * 1 orders skip}. Code that shortens or wraps messages uses this class to keep the command intact,
+ * so that users can copy it.
  *
- * @param failure what comes before the advice
- * @param purpose such as {@code to skip it}
- * @param command begins with {@code cairn}
+ * @param failure the text before the advice
+ * @param purpose what the command achieves, such as {@code to skip it}
+ * @param command the command, which begins with {@code cairn}
  */
 public record Advice(String failure, String purpose, String command) {
   private static final Pattern ENDING =
       Pattern.compile("; (to [a-z ]{1,30}): (cairn [^;:\\n]{1,140})$");
 
-  /** The parts of a message; empty if it does not end with such advice. */
+  /** Splits a message into its parts, or returns empty if it does not end with advice. */
   public static Optional<Advice> in(String message) {
     Matcher found = ENDING.matcher(message);
     return found.find()
@@ -26,7 +27,7 @@ public record Advice(String failure, String purpose, String command) {
         : Optional.empty();
   }
 
-  /** The end of the message, from the semicolon on. */
+  /** Returns the advice as it appears at the end of the message, starting with the semicolon. */
   public String ending() {
     return "; " + purpose + ": " + command;
   }

@@ -4,9 +4,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 
 /**
- * The pool that Java's own asynchronous code uses, its HTTP client above all. With one thread, as
- * on one or two processors, {@link CompletableFuture} does not use it, and begins a thread for each
- * step instead.
+ * Configures Java's common thread pool, which the JDK's HTTP client and other asynchronous code
+ * use. On a machine with one or two processors, the pool has only one thread by default. {@link
+ * CompletableFuture} then bypasses the pool and starts a new thread for every step.
  */
 public final class CommonPool {
   private static final String PARALLELISM = "java.util.concurrent.ForkJoinPool.common.parallelism";
@@ -15,8 +15,8 @@ public final class CommonPool {
   private CommonPool() {}
 
   /**
-   * Gives {@link ForkJoinPool#commonPool} two threads where it would have one, unless somebody has
-   * set its system property. To be called first in a main: the pool is made when it is first used.
+   * Gives {@link ForkJoinPool#commonPool} at least two threads, unless its size is set by a system
+   * property. Call this at the start of {@code main}, before anything uses the pool.
    */
   public static void prepare() {
     if (Runtime.getRuntime().availableProcessors() <= ENOUGH

@@ -6,29 +6,29 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Threads that have a name, and do not keep their process alive. */
+/** Creates named daemon threads, and executors that use them. */
 public final class Daemons {
   private Daemons() {}
 
-  /** One that is not started. */
+  /** Returns a daemon thread that has not been started yet. */
   public static Thread of(String name, Runnable work) {
     Thread thread = new Thread(work, name);
     thread.setDaemon(true);
     return thread;
   }
 
-  /** For an executor, all of whose threads are called so. */
+  /** Returns a factory of daemon threads that all have the given name. */
   public static ThreadFactory named(String name) {
     return work -> of(name, work);
   }
 
-  /** An executor that refuses what finds all its threads at work and so many tasks waiting. */
+  /** Returns a fixed-size executor that rejects new tasks when {@code waiting} tasks are queued. */
   public static ExecutorService pool(String name, int threads, int waiting) {
     return new ThreadPoolExecutor(
         threads, threads, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(waiting), named(name));
   }
 
-  /** Lets an executor finish what it has, and interrupts it if that takes longer than this. */
+  /** Shuts an executor down, and interrupts its tasks if they do not finish in the given time. */
   public static void stop(ExecutorService executor, long millis) {
     executor.shutdown();
     try {

@@ -1,38 +1,38 @@
 package io.cairn.process;
 
-/** Exit codes of every Cairn process. */
+/** The exit codes that all Cairn processes use. */
 public final class ExitCode {
-  /** Everything that was asked for has been done. */
+  /** The command succeeded. */
   public static final int OK = 0;
 
-  /** What was asked for failed; one line on standard error says why. */
+  /** The command failed. A line on standard error gives the reason. */
   public static final int FAILED = 1;
 
-  /** The command line, the configuration or an input is wrong; nothing was started. */
+  /** The command line, the configuration or an input is invalid. Nothing was started. */
   public static final int USAGE = 2;
 
-  /** An invariant is broken and the process halted at once ({@code EX_SOFTWARE}). */
+  /** The process halted because an invariant was violated ({@code EX_SOFTWARE}). */
   public static final int INTERNAL_FAULT = 70;
 
-  /** A failpoint halted the process, as a kill would have. */
+  /** A failpoint halted the process to simulate a kill. */
   public static final int FAILPOINT = 71;
 
-  /** The process was fenced: a newer incarnation of it is registered. */
+  /** The process was fenced, because a newer incarnation of it has registered. */
   public static final int FENCED = 72;
 
-  /** The parent process, which this one was told to watch, is gone. */
+  /** The process was configured to watch its parent process, and the parent has ended. */
   public static final int PARENT_GONE = 73;
 
-  /** The disk of the Raft log failed or is full; a restart works once it is well again. */
+  /** The disk of the Raft log has failed or is full. A restart works once the disk is fixed. */
   public static final int DISK_FAILED = 74;
 
-  /** What a replica once wrote is missing or altered: it must be rebuilt, a restart is no cure. */
+  /** A replica's stored data is missing or corrupt. The replica must be rebuilt, not restarted. */
   public static final int DATA_DAMAGED = 75;
 
-  /** The coordinator was removed from its cluster; a restart is no cure. */
+  /** The coordinator was removed from its cluster. Restarting it does not help. */
   public static final int REMOVED = 76;
 
-  /** It is not known who asks, or they may not ask this ({@code EX_NOPERM}). */
+  /** The caller is not authenticated or lacks the required role ({@code EX_NOPERM}). */
   public static final int NOT_PERMITTED = 77;
 
   private ExitCode() {}

@@ -3,29 +3,31 @@ package io.cairn.process;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens when an invariant is broken: a state that the code holds to be impossible.
+ * Handles a violated invariant, which is a state that the code considers impossible.
  *
- * <p>Injected, so that tests see the fault instead of losing their JVM. Operating errors (a lost
- * connection, a slow peer) are no faults; they are handled where they happen. The one that cannot
- * be, a disk that fails under the Raft log, has {@link #diskFailed}.
+ * <p>The handler is injected so that tests can observe the fault without losing their JVM.
+ * Operating errors such as a lost connection or a slow peer are handled where they occur and never
+ * reach this interface. The only exception is a failure of the Raft log's disk, which is reported
+ * to {@link #diskFailed}.
  */
 @FunctionalInterface
 public interface FaultHandler {
   /**
-   * Stops this replica or agent. Thread-safe. A caller must not go on with its work afterwards,
-   * even when the call returns (as it does in tests).
+   * Stops this replica or agent. This method is thread-safe. In tests it returns, but the caller
+   * must still not continue its work.
    *
-   * @param what what should have been true and with which values, in one line
-   * @param cause the exception that showed it, if any
+   * @param what one line that states the violated invariant and the values involved
+   * @param cause the exception that revealed the fault, or null
    */
   void halt(String what, @Nullable Throwable cause);
 
   /**
-   * Stops this process because the disk that it cannot do without failed or is full: no fault of
-   * the code, but going on would leave a hole. As {@link #halt}, with a code and words of its own.
+   * Stops this process because an essential disk has failed or is full. This is not a bug, but
+   * continuing would leave a gap in the stored data. It works like {@link #halt}, with a different
+   * exit code and message.
    *
-   * @param what which file, and what could not be done with it, in one line
-   * @param cause the exception that showed it, if any
+   * @param what one line that names the file and the failed operation
+   * @param cause the exception that revealed the failure, or null
    */
   default void diskFailed(String what, @Nullable Throwable cause) {
     halt(what, cause);

@@ -14,27 +14,27 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
 
 /**
- * Finds ports of the loopback address for servers that are started a moment later, or again after a
- * while. They lie below the range from which the kernel takes ports for outgoing connections: none
- * is taken by a client while its server is down. Nor does another process find the same ones: as
- * long as this one lives, it holds the UDP port of the same number, which tells the others.
+ * Finds free loopback ports for servers that will be started or restarted later. The ports lie
+ * below the kernel's range for outgoing connections, so no client takes a port while its server is
+ * down. This process also holds the UDP port of the same number until it ends, which keeps other
+ * users of this class from choosing the same port.
  */
 public final class FreePorts {
   private static final int LOWEST = 12_000;
   private static final int HIGHEST = 32_000;
   private static final int ATTEMPTS = 5_000;
 
-  /** Sockets that nobody refers to would be closed. */
+  /** Keeps the UDP sockets reachable, because garbage collection would close them. */
   private static final Queue<DatagramSocket> CLAIMS = new ConcurrentLinkedQueue<>();
 
   private FreePorts() {}
 
-  /** So many different ports, none of which was ever found before by this process. */
+  /** Returns {@code count} distinct ports that this process has never returned before. */
   public static List<Integer> find(int count) throws IOException {
     return find(count, () -> ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST));
   }
 
-  /** The same, of those that are drawn. */
+  /** Works like {@link #find(int)}, taking the candidate ports from the given supplier. */
   static List<Integer> find(int count, IntSupplier draw) throws IOException {
     List<Integer> found = new ArrayList<>();
     for (int attempt = 0; found.size() < count; attempt++) {

@@ -6,11 +6,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** What {@link CompletableFuture} leaves to its users. */
+/** Small additions to {@link CompletableFuture}. */
 public final class Futures {
   private Futures() {}
 
-  /** The exception that a chain of futures has wrapped. */
+  /** Returns the original exception, without any {@link CompletionException} wrappers. */
   public static Throwable unwrap(Throwable failure) {
     Throwable cause = failure;
     while (cause instanceof CompletionException && cause.getCause() != null) {
@@ -19,7 +19,10 @@ public final class Futures {
     return cause;
   }
 
-  /** Has the work done there. The future ends whatever is thrown, by the executor too. */
+  /**
+   * Runs work on an executor. The returned future always completes, even if the work throws an
+   * error or the executor rejects it.
+   */
   public static <T> CompletableFuture<T> call(Executor executor, Callable<T> work) {
     CompletableFuture<T> done = new CompletableFuture<>();
     try {
@@ -27,7 +30,7 @@ public final class Futures {
           () -> {
             try {
               done.complete(work.call());
-            } catch (Throwable e) { // or somebody would wait for ever
+            } catch (Throwable e) { // Catch everything, or the caller would wait forever.
               done.completeExceptionally(e);
             }
           });

@@ -5,15 +5,16 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints one clear line and the stack of the cause, then halts the process without shutdown hooks:
- * after a broken invariant, nothing more may be written.
+ * The fault handler of real processes. It prints one line and the cause's stack trace, then halts
+ * the JVM. Shutdown hooks do not run, because nothing more may be written after an invariant has
+ * been violated.
  */
 public final class HaltingFaultHandler implements FaultHandler {
   private final String node;
   private final PrintStream out;
   private final IntConsumer halt;
 
-  /** For a process, named {@code node} in the message: standard error and {@link Runtime#halt}. */
+  /** Creates a handler that prints to standard error and names {@code node} in its message. */
   public HaltingFaultHandler(String node) {
     this(node, System.err, code -> Runtime.getRuntime().halt(code));
   }

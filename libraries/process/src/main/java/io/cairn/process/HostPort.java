@@ -5,13 +5,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network address as a person writes it: {@code host:port}, IPv6 in brackets.
+ * A network address in the form {@code host:port}. An IPv6 address is written in brackets.
  *
- * @param host a name or an address, not empty, without brackets
- * @param port 0 to 65535; 0 asks for any free port where an address is bound
+ * @param host a non-empty host name or IP address, without brackets
+ * @param port a port from 0 to 65535. When binding, 0 means any free port.
  */
 public record HostPort(String host, int port) {
-  /** What stands in URLs, and in no name or address. */
+  /** Matches characters that can occur in a URL but not in a host name or IP address. */
   private static final Pattern FOREIGN = Pattern.compile("[\\s/@?#,'\"]");
 
   /** Checks the ranges. */
@@ -25,9 +25,9 @@ public record HostPort(String host, int port) {
   }
 
   /**
-   * Reads {@code host:port}.
+   * Parses {@code host:port}.
    *
-   * @throws IllegalArgumentException when it is not one; the message says what is wrong
+   * @throws IllegalArgumentException if the text is invalid. The message explains why.
    */
   public static HostPort parse(String text) {
     if (FOREIGN.matcher(text).find()) {
@@ -52,12 +52,12 @@ public record HostPort(String host, int port) {
     }
   }
 
-  /** In one line, whatever was typed. */
+  /** Returns an exception whose message has any control characters of the input escaped. */
   private static IllegalArgumentException wrong(String message, @Nullable Exception cause) {
     return new IllegalArgumentException(VisibleText.of(message), cause);
   }
 
-  /** Looks the name up now. */
+  /** Resolves the host name now, without caching the result. */
   public InetSocketAddress resolve() {
     return new InetSocketAddress(host, port);
   }
@@ -67,7 +67,7 @@ public record HostPort(String host, int port) {
     return text(host, port);
   }
 
-  /** The same of what somebody else has checked, if anybody. */
+  /** Formats a host and a port like {@link #toString}, without validating them. */
   public static String text(String host, int port) {
     return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;
   }

@@ -7,32 +7,33 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The line by which a process says why it ends, in the form of its logs. It does not go through
- * them: who halts waits for no lock. Thread-safe.
+ * Prints the message with which a process explains why it is ending, in the same format as its log.
+ * It bypasses the logging framework, because a halting process must not wait for a lock. This class
+ * is thread-safe.
  */
 public final class LastLine {
-  /** Whom JSON lines name; null while lines are for people. */
+  /** The node name for JSON output, or null while the output is plain text. */
   private static volatile @Nullable String jsonNode;
 
   private LastLine() {}
 
-  /** From now on it is a JSON object, with the fields of the log. */
+  /** Switches the output to JSON objects with the same fields as the log. */
   public static void asJson(String node) {
     jsonNode = node;
   }
 
-  /** Whether it is one. */
+  /** Returns whether the output is JSON. */
   public static boolean isJson() {
     return jsonNode != null;
   }
 
-  /** Prints it on standard error. */
+  /** Prints a message on standard error. */
   public static void print(String line) {
     System.err.print(text(line, null));
     System.err.flush();
   }
 
-  /** What is to be printed, with the end of the line; a cause with its stack. */
+  /** Returns the text to print, including the cause's stack trace and a final line break. */
   public static String text(String line, @Nullable Throwable cause) {
     String node = jsonNode;
     return node == null ? plain(line, cause) : json(node, line, cause);

@@ -4,23 +4,23 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * Ends this process when its parent is gone, however the parent ended.
+ * Ends this process when its parent process ends, for whatever reason.
  *
- * <p>The parent keeps the write end of this process's standard input and never writes to it; the
- * kernel closes it when the parent dies, be it by SIGKILL. Switched on by {@code
- * -Dcairn.parent-watch=stdin}, so that a process started by hand or by an init system is not
- * watched.
+ * <p>The parent keeps this process's standard input open. The kernel closes that pipe when the
+ * parent dies, even after SIGKILL. The watch must be enabled with {@code
+ * -Dcairn.parent-watch=stdin}, so that it does not affect a process started by hand or by an init
+ * system.
  */
 public final class ParentWatch {
-  /** The system property that switches the watch on. */
+  /** The system property that enables the watch. */
   public static final String PROPERTY = "cairn.parent-watch";
 
-  /** The only value of {@link #PROPERTY} that switches the watch on. */
+  /** The only value of {@link #PROPERTY} that enables the watch. */
   public static final String STDIN = "stdin";
 
   private ParentWatch() {}
 
-  /** Starts the watch when it is switched on. To be called once, first thing in a main. */
+  /** Starts the watch if it is enabled. Call this once, at the start of {@code main}. */
   public static void startIfEnabled() {
     if (STDIN.equals(System.getProperty(PROPERTY))) {
       start(System.in, () -> Runtime.getRuntime().halt(ExitCode.PARENT_GONE));
@@ -37,10 +37,10 @@ public final class ParentWatch {
     byte[] ignored = new byte[256];
     try {
       while (in.read(ignored) >= 0) {
-        // The parent has nothing to say; only the end counts.
+        // Discard any input. Only the end of the stream matters.
       }
     } catch (IOException endOfPipe) {
-      // A broken pipe says the same as its end.
+      // A broken pipe also means that the parent is gone.
     }
     gone.run();
   }

@@ -5,24 +5,26 @@ import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a replica waits for another before it acts without it: measured, not guessed.
+ * An adaptive timeout that decides how long a process waits for a peer before it considers the peer
+ * dead. Election timeouts and agent leases are based on it.
  *
- * <p>Two things lengthen it. What is late again and again: three times the longest wait that the
- * last minute has seen in three separate moments, which a busy machine shows before anything is
- * lost. A single standstill, for a collection or a machine that is moved, counts for nothing. And
- * leaders that were given up though they lived: each doubles it, for that shows that the measure
- * was too short. Each minute without such a loss halves it again. It stays between two bounds;
- * where they are equal it is a fixed time.
+ * <p>Two things lengthen the timeout. The first is repeated delay: the timeout is at least three
+ * times the longest delay that was seen in three separate time slices of the last minute. A busy
+ * machine shows such delays before any timeout fires. A single pause, such as a garbage collection
+ * or a VM migration, has no effect.
  *
- * <p>Pure but for its memory; thread-safe. Times are those of one monotonic clock, in nanoseconds.
+ * <p>The second is a false alarm: each time that a live leader was declared dead, the timeout
+ * doubles. Each minute without a false alarm halves it again. The timeout always stays between a
+ * lower and an upper bound, so equal bounds make it fixed.
+ *
+ * <p>This class is thread-safe and does not read a clock itself. All times are nanoseconds of one
+ * monotonic clock.
  */
 public final class Patience {
-  /**
-   * The longest that is waited, whatever is measured: a dead machine is to be replaced some day.
-   */
+  /** The usual upper bound. However slow the cluster is, a dead machine must be replaced. */
   public static final Duration LONGEST = Duration.ofSeconds(10);
 
-  private static final int TIMES_THE_LATEST = 3;
+  private static final int DELAY_FACTOR = 3;
   private static final int MOMENTS = 3;
   private static final int SLICES = 24;
   private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
@@ -31,7 +33,7 @@ public final class Patience {
   private final long shortestNanos;
   private final long longestNanos;
 
-  /** The longest wait in each slice of the last minute, and which slice it was. */
+  /** The longest delay in each time slice of the last minute. The next array has their numbers. */
   private final long[] latest = new long[SLICES];
 
   private final long[] slices = new long[SLICES];
@@ -39,7 +41,7 @@ public final class Patience {
   private int doublings;
   private long doubledAtNanos;
 
-  /** Between these bounds. */
+  /** Creates a timeout with the given lower and upper bound. */
   public Patience(Duration shortest, Duration longest) {
     this.shortestNanos = shortest.toNanos();
     this.longestNanos = Math.max(shortestNanos, longest.toNanos());
@@ -47,8 +49,8 @@ public final class Patience {
   }
 
   /**
-   * This process has started so many times slower than it could have: until something is measured,
-   * all else is taken to be as slow.
+   * Reports that this process started {@code times} slower than it would on an idle machine. Until
+   * there are measurements, the timeout assumes that everything else is equally slow.
    */
   public synchronized void startedSlower(double times, long now) {
     for (double left = times; left >= 2; left /= 2) {
@@ -56,7 +58,7 @@ public final class Patience {
     }
   }
 
-  /** Somebody who lives was heard after so long. */
+  /** Records that a message from a live peer arrived after the given delay. */
   public synchronized void waited(long nanos, long now) {
     long slice = Math.floorDiv(now, SLICE_NANOS);
     int at = Math.floorMod(slice, SLICES);
@@ -64,28 +66,28 @@ public final class Patience {
     slices[at] = slice;
   }
 
-  /** Somebody was given up and lived, or an election came to nothing: it was too short. */
+  /** Doubles the timeout, because a live peer was declared dead or an election had no winner. */
   public synchronized void wasTooShort(long now) {
     doublings = Math.min(doublingsAt(now) + 1, Long.SIZE / 4);
     doubledAtNanos = now;
   }
 
-  /** What it is now. */
+  /** Returns the current timeout. */
   public synchronized long nanos(long now) {
     long raised = shortestNanos;
     for (int i = doublingsAt(now); i > 0 && raised < longestNanos; i--) {
       raised *= 2;
     }
-    long measured = TIMES_THE_LATEST * Math.min(longestNanos, latest(now, MOMENTS));
+    long measured = DELAY_FACTOR * Math.min(longestNanos, latest(now, MOMENTS));
     return Math.min(longestNanos, Math.max(raised, measured));
   }
 
-  /** The longest wait of the last minute. */
+  /** Returns the longest delay of the last minute. */
   public synchronized long latestNanos(long now) {
     return latest(now, 1);
   }
 
-  /** So much or more was waited in that many slices of the last minute. */
+  /** Returns the longest delay reached in at least {@code moments} slices of the last minute. */
   private long latest(long now, int moments) {
     long slice = Math.floorDiv(now, SLICE_NANOS);
     long[] recent = new long[SLICES];

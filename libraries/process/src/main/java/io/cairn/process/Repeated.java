@@ -7,30 +7,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Work that a schedule does again and again. What one turn throws is logged, and the next comes all
- * the same: a schedule of Java's ends with the first exception, and tells nobody.
+ * Wraps periodic work so that an exception is logged and the next run still happens. A plain
+ * scheduled executor would silently stop the schedule at the first exception.
  *
- * <p>Not for what a process cannot do without: that goes to a {@link FaultHandler}.
+ * <p>Do not use this for work that the process cannot live without. Report such failures to a
+ * {@link FaultHandler} instead.
  */
 public final class Repeated implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(Repeated.class);
 
   private final String what;
-  private final Runnable turn;
+  private final Runnable work;
 
-  /** {@code what}: as it follows "could not", for the log. */
-  public Repeated(String what, Runnable turn) {
+  /** Creates the wrapper. {@code what} completes the log message "could not …". */
+  public Repeated(String what, Runnable work) {
     this.what = what;
-    this.turn = turn;
+    this.work = work;
   }
 
-  /** Work that is being repeated. Closing it interrupts the turn that is under way. */
+  /** A running schedule. Closing it ends the schedule and interrupts the current run. */
   public interface Running extends AutoCloseable {
     @Override
     void close();
   }
 
-  /** Begins on a thread of its own: after the first pause, then with the other between turns. */
+  /** Starts the schedule on its own thread, with an initial delay and a pause between runs. */
   public Running start(String thread, long firstMillis, long pauseMillis) {
     ScheduledExecutorService own =
         Executors.newSingleThreadScheduledExecutor(Daemons.named(thread));
@@ -41,7 +42,7 @@ public final class Repeated implements Runnable {
   @Override
   public void run() {
     try {
-      turn.run();
+      work.run();
     } catch (RuntimeException | Error e) {
       log.error("could not {}; it is tried again", what, e);
     }

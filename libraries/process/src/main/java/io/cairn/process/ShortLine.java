@@ -5,22 +5,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The message of a failure in one line of limited length. Pure.
+ * Shortens an error message to one line of limited length. This class has no side effects.
  *
- * <p>Such messages tend to say first what was tried, then with which file, and only at the end what
- * went wrong: {@code cannot write /a/long/path: No space left on device}. So a line that is too
- * long loses its middle, and keeps those last words. {@link Advice} at its end stays whole.
+ * <p>Error messages usually name the operation first and the actual cause last, as in {@code cannot
+ * write /a/long/path: No space left on device}. A line that is too long is therefore cut in the
+ * middle, so that it keeps its ending. {@link Advice} at the end is kept intact too.
  */
 public final class ShortLine {
-  /** The last words, with their signs: the C library's longest for a file are about so long. */
+  /** The maximum length of the ending that is kept. It fits the C library's file errors. */
   private static final int MAX_ENDING = 40;
 
-  /** After a colon, or in brackets, as {@link java.io.FileNotFoundException} has them. */
+  /**
+   * Matches a cause at the end of a line, either after a colon or in parentheses as in a {@link
+   * java.io.FileNotFoundException}.
+   */
   private static final Pattern ENDING = Pattern.compile("(?:: [^:]+| \\([^()]+\\))$");
 
   private ShortLine() {}
 
-  /** The first line of a text that is not blank, without the space around it. */
+  /**
+   * Returns the first non-blank line of a text, trimmed and followed by the text's advice, if any.
+   */
   public static String first(String text) {
     return Advice.in(text)
         .map(advice -> firstLine(advice.failure()) + advice.ending())
@@ -31,7 +36,10 @@ public final class ShortLine {
     return text.lines().map(String::strip).filter(line -> !line.isEmpty()).findFirst().orElse("");
   }
 
-  /** At most {@code maxChars}, cut between characters; "…" stands for what is left out. */
+  /**
+   * Shortens a line to at most {@code maxChars}, and marks the gap with "…". It never splits a
+   * surrogate pair.
+   */
   public static String cut(String line, int maxChars) {
     if (line.length() <= maxChars) {
       return line;

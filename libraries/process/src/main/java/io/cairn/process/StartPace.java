@@ -3,22 +3,23 @@ package io.cairn.process;
 import java.lang.management.ManagementFactory;
 
 /**
- * How busy the machine is, as the start of this process shows it: the first measure there is, when
- * nobody else has been heard yet.
+ * Estimates how busy the machine is from how long this process took to start. {@link Patience} uses
+ * the estimate until it has measured the delays of real messages.
  */
 public final class StartPace {
-  /** A process that has the processors for itself waits so much for disks while it starts. */
-  private static final int IDLE = 3;
+  /** The usual ratio of elapsed time to processor time during a start on an idle machine. */
+  private static final int IDLE_RATIO = 3;
 
   private StartPace() {}
 
-  /** How many times slower than it could have this process has started; for {@link Patience}. */
+  /** Returns how many times slower this process started than it would on an idle machine. */
   public static double timesSlower() {
     ProcessHandle.Info self = ProcessHandle.current().info();
     if (self.totalCpuDuration().isEmpty()) {
       return 1;
     }
-    long ran = ManagementFactory.getRuntimeMXBean().getUptime(); // wall clocks jump
-    return (double) ran / Math.max(1, self.totalCpuDuration().get().toMillis()) / IDLE;
+    // Use the uptime, because the wall clock can jump.
+    long ran = ManagementFactory.getRuntimeMXBean().getUptime();
+    return (double) ran / Math.max(1, self.totalCpuDuration().get().toMillis()) / IDLE_RATIO;
   }
 }

@@ -8,33 +8,43 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * People's text as it may be shown to people: in a line, a cell of a table, a log. Pure.
+ * Escapes untrusted text so that it is safe to show in a terminal, a table cell or a log. This
+ * class has no side effects.
  *
- * <p>Messages of exceptions, names of persons and classes, reasons and arguments hold whatever
- * somebody wrote. A terminal obeys its control characters, a line break forges a line of a log, and
- * what changes the direction of writing makes a line say something else. Each of these is shown by
- * its code instead, such as {@code \x1b}: not dropped, so that one sees that something was there.
- * Letters of all scripts stay as they are. The dashboard has the same rules in {@code format.js}.
+ * <p>Exception messages, names and arguments can contain any characters. Control characters can
+ * manipulate a terminal, a line break can forge a log line, and bidirectional overrides can change
+ * what a line appears to say. Such characters are replaced by escapes like {@code \x1b} instead of
+ * being dropped, so that the reader sees that they were there. Letters of all scripts are left
+ * unchanged. The dashboard applies the same rules in {@code format.js}.
  */
 public final class VisibleText {
-  /** Persian and the scripts of India join and part letters by these; elsewhere they are hidden. */
+  /**
+   * The zero-width joiner and non-joiner. Persian and Indic scripts need them between letters.
+   * Anywhere else they are escaped.
+   */
   private static final String JOINERS = "\\x{200c}\\x{200d}";
 
-  /** With the second halves of characters: looking back, the JDK sees no more of them. */
+  /**
+   * Matches letters that a joiner may connect. It includes surrogates, because a lookbehind in the
+   * JDK sees only the second half of a surrogate pair.
+   */
   private static final String JOINED = "[\\p{L}\\p{M}\\p{Cs}&&[^\\x00-\\x{5ff}]]";
 
-  /** Signs before a number in Arabic and Syriac: formats to Unicode, but one sees them. */
+  /** Arabic and Syriac signs that Unicode classifies as format characters but that are visible. */
   private static final String SEEN =
       "\\x{600}-\\x{605}\\x{6dd}\\x{70f}\\x{8e2}\\x{110bd}\\x{110cd}";
 
-  /** Blank, though they count as letters or marks; and codes that never are characters. */
+  /** Letters and marks that are displayed as blanks, and Unicode noncharacters. */
   private static final String BLANK =
       "\\x{34f}\\x{115f}\\x{1160}\\x{17b4}\\x{17b5}\\x{180b}-\\x{180f}\\x{3164}\\x{ffa0}"
           + "\\x{fdd0}-\\x{fdef}\\x{fffe}\\x{ffff}";
 
   private static final String VARIANTS = "\\x{fe00}-\\x{fe0f}\\x{e0100}-\\x{e01ef}";
 
-  /** Marks above and below a letter pile up over other lines; no script needs more on one. */
+  /**
+   * Matches the sixth and later combining marks on one letter. No script needs that many, and they
+   * would pile up over adjacent lines.
+   */
   private static final String PILED = "(?<=\\p{M}{5})\\p{M}";
 
   private static final Pattern HIDDEN =
@@ -47,12 +57,12 @@ public final class VisibleText {
 
   private VisibleText() {}
 
-  /** The text in one line. */
+  /** Returns the text as a single line, with all unsafe characters escaped. */
   public static String of(String text) {
     return isPlain(text, "") ? text : HIDDEN.matcher(text).replaceAll(VisibleText::shown);
   }
 
-  /** A text that was laid out in lines: they stay, and tabs at their beginnings. */
+  /** Works like {@link #of}, but keeps line breaks and the tabs at the start of each line. */
   public static String lines(String text) {
     return isPlain(text, "\n")
         ? text
@@ -70,14 +80,14 @@ public final class VisibleText {
     return text.charAt(place) == '\n' || (text.charAt(place) == '\t' && first);
   }
 
-  /** In one line of ASCII, as a header of HTTP wants it. */
+  /** Returns the text as a single line of printable ASCII, as HTTP headers require. */
   public static String ascii(String text) {
     return isPlain(text, "") ? text : NO_ASCII.matcher(text).replaceAll(VisibleText::shown);
   }
 
   /**
-   * A whole JSON text with the same meaning: what is hidden in its strings stands there by its
-   * code. JSON wants that for some of it only.
+   * Returns an equivalent JSON document in which all unsafe characters inside strings are written
+   * as JSON escapes. JSON itself requires that for only some of them.
    */
   public static String json(String json) {
     return isPlain(json, "\r\n\t")
@@ -87,7 +97,7 @@ public final class VisibleText {
             .replaceAll(found -> found.group().charAt(0) < ' ' ? found.group() : escaped(found));
   }
 
-  /** The same for YAML, where such strings must stand between double quotes. */
+  /** Does the same for a YAML document. Strings with unsafe characters must be double-quoted. */
   public static String yaml(String yaml) {
     return HIDDEN
         .matcher(yaml)
@@ -98,24 +108,24 @@ public final class VisibleText {
             });
   }
 
-  /** The same for JSON as UTF-8. */
+  /** Works like {@link #json(String)} for a document encoded in UTF-8. */
   public static byte[] json(byte[] json) {
-    for (byte octet : json) {
-      if (octet < 0 || octet == 0x7f) {
+    for (byte value : json) {
+      if (value < 0 || value == 0x7f) {
         return json(new String(json, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
       }
     }
     return json;
   }
 
-  /** What was thrown, with its causes and where; each message in one line. */
+  /** Returns a stack trace, including causes, in which each message is escaped to a single line. */
   public static String trace(Throwable thrown) {
     StringWriter trace = new StringWriter();
     thrown.printStackTrace(new TraceLines(trace));
     return trace.toString();
   }
 
-  /** The JDK prints line by line, each behind its own tabs. */
+  /** Escapes each line that the JDK prints for a stack trace, and keeps its leading tabs. */
   private static final class TraceLines extends PrintWriter {
     private TraceLines(StringWriter out) {
       super(out);
@@ -129,7 +139,10 @@ public final class VisibleText {
     }
   }
 
-  /** Most texts are: this costs less than to look for each of the others. */
+  /**
+   * Returns whether the text has only printable ASCII and the allowed breaks. Most texts do, and
+   * this check is much cheaper than the regular expression.
+   */
   private static boolean isPlain(String text, String breaks) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);

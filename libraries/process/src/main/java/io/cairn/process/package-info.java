@@ -1,10 +1,11 @@
 /**
- * What every process of Cairn shares: exit codes, the handling of broken invariants, the watch on a
- * parent process; below it configuration files, failpoints and the event history.
+ * Code that every Cairn process needs: exit codes, the handling of violated invariants, and
+ * watching the parent process. Subpackages cover configuration files, logging, security, failpoints
+ * and the event history.
  *
- * <p>It is no place for odds and ends: it knows processes, and must not know anything of
- * coordinators, agents, jobs or the network. Begin reading at {@link
- * io.cairn.process.config.ConfigFile} and {@link io.cairn.process.FaultHandler}.
+ * <p>This is not a place for miscellaneous utilities. It must not know about coordinators, agents,
+ * jobs or their protocol. Begin reading at {@link io.cairn.process.config.ConfigFile} and {@link
+ * io.cairn.process.FaultHandler}.
  */
 @NullMarked
 package io.cairn.process;

@@ -10,24 +10,28 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the tasks of each operator do together, and how many records flow between operators. Pure.
+ * The throughput and load of each operator of a job, and the rate of records on each edge. The
+ * dashboard draws its job graph from these values. This class has no side effects.
  *
- * @param operators those of which a task was heard, in graph order
- * @param edges in graph order
+ * @param operators the operators for which at least one task has reported, in graph order
+ * @param edges all edges of the job, in graph order
  */
 public record JobFlow(List<OperatorPace> operators, List<EdgePace> edges) {
-  /** So many bars show at a glance whether the work is shared out evenly. */
-  static final int MOST_BARS = 16;
+  /** The maximum number of load bars per operator. Sixteen are enough to show data skew. */
+  static final int MAX_BARS = 16;
 
   /**
-   * An operator. The percentages are parts of a task's time.
+   * The combined metrics of all tasks of one operator.
    *
-   * @param busyPercent of its busiest task, as that one determines how fast the others are
-   * @param blockedPercent of the task that waits longest for its receivers
-   * @param queuePercent of the buffers that may wait for its tasks, so many do
-   * @param busy the same as {@code busyPercent} for each task, in their order; where there are more
-   *     than {@link #MOST_BARS}, the busiest of each run of neighbours
-   * @param timeMillis the least time of its streams, since 1970; null where they have none
+   * @param busyPercent the share of time that the busiest task spends processing. That task limits
+   *     the speed of the others.
+   * @param blockedPercent the largest share of time that any of the tasks is blocked by
+   *     backpressure
+   * @param queuePercent how full the input buffers of the tasks are, on average
+   * @param busy the busy percentage of each task, in task order. If there are more than {@link
+   *     #MAX_BARS} tasks, adjacent tasks are grouped and each value is the maximum of one group.
+   * @param timeMillis the lowest watermark of the tasks in milliseconds since the epoch, or null if
+   *     they have no watermark
    */
   public record OperatorPace(
       String id,
@@ -40,13 +44,13 @@ public record JobFlow(List<OperatorPace> operators, List<EdgePace> edges) {
       @Nullable Long timeMillis) {}
 
   /**
-   * What flows from one operator to another.
+   * The rate of records on the edge between two operators.
    *
-   * @param recordsPerSecond null where it does not follow from what operators read and emit
+   * @param recordsPerSecond the rate, or null if it cannot be derived from the operators' counters
    */
   public record EdgePace(String from, String to, @Nullable Double recordsPerSecond) {}
 
-  /** Of what was heard of the tasks. */
+  /** Computes the flow from the latest reports of the job's tasks. */
   public static JobFlow of(JobProgress job) {
     Map<String, OperatorPace> paces = new HashMap<>();
     List<OperatorPace> operators = new ArrayList<>();
@@ -70,7 +74,7 @@ public record JobFlow(List<OperatorPace> operators, List<EdgePace> edges) {
     int blocked = 0;
     int queued = 0;
     Long time = null;
-    int bars = Math.min(MOST_BARS, node.parallelism());
+    int bars = Math.min(MAX_BARS, node.parallelism());
     int[] busy = new int[bars];
     for (Map.Entry<Integer, TaskPace> each : tasks.entrySet()) {
       TaskPace.Lately lately = each.getValue().lately();
@@ -102,9 +106,11 @@ public record JobFlow(List<OperatorPace> operators, List<EdgePace> edges) {
   }
 
   /**
-   * Agents count what a task reads and emits, and not by which edge. What comes by the only unknown
-   * edge into an operator is the rest of what it reads; where nothing else is known, the only edge
-   * out of one has all that it emits.
+   * Derives the rate of each edge, because agents count records per task and not per edge.
+   *
+   * <p>If only one edge into an operator has an unknown rate, that rate is the operator's input
+   * rate minus the rates of its other edges. Otherwise, if an edge is the only one that leaves an
+   * operator, its rate is that operator's output rate.
    */
   private static List<EdgePace> edges(JobGraph graph, Map<String, OperatorPace> paces) {
     Map<Edge, Double> known = new HashMap<>();

@@ -14,14 +14,15 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What arrives at a job's stores and what does not, by operator. Measures only: {@link
- * TroubleRules} judges them. Pure.
+ * The health metrics of a job, summed up per operator: waiting output, unreachable input, and late,
+ * future and bad records. {@link TroubleRules} decides which of these values are a problem. All
+ * lists are in graph order. This class has no side effects.
  *
- * @param sinks those that deliver beside their tasks' threads, in graph order, as the next lists
- * @param unreachableInputs the sources that cannot read
- * @param lateRecords of the operators that have dropped late records
- * @param futureRecords of the sources that have read timestamps far ahead of the clock
- * @param badRecords of the operators that have skipped bad records or written dead letters
+ * @param sinks the sinks that deliver their output in the background
+ * @param unreachableInputs the sources that cannot read their input
+ * @param lateRecords a count for each operator that has dropped late records
+ * @param futureRecords a count for each source that has read timestamps far ahead of the clock
+ * @param badRecords a count for each operator that has skipped bad records or written dead letters
  */
 public record JobHealth(
     List<Sink> sinks,
@@ -31,14 +32,17 @@ public record JobHealth(
     List<Count> badRecords) {
 
   /**
-   * All tasks of a sink together. The times are those of the task that is worst off.
+   * The combined delivery metrics of all tasks of a sink. Each duration is the maximum over the
+   * tasks.
    *
-   * @param store names it for people; empty if the sink does not say
-   * @param waitingMillis the age of the oldest output that waits; 0 if none does
-   * @param pausedMillis for how long output has waited while the store took none of it
-   * @param waitingBytes null if the sink does not say, as the next two
-   * @param deliveredRecords since the tasks began
-   * @param lastError of a call that is being tried again; empty if there is none
+   * @param store a readable name of the external store, or empty if the sink reports none
+   * @param waitingMillis the age of the oldest undelivered output, or 0 if there is none
+   * @param pausedMillis how long output has been waiting without the store accepting any of it
+   * @param waitingBytes the size of the undelivered output, or null if the sink does not report it
+   * @param deliveredRecords the records delivered since the tasks started, or null if the sink does
+   *     not report them
+   * @param deliveredPerSecond the recent delivery rate, or null if the sink does not count records
+   * @param lastError the error of a call that is being retried, or empty if there is none
    */
   public record Sink(
       String operator,
@@ -50,19 +54,19 @@ public record JobHealth(
       @Nullable Double deliveredPerSecond,
       String lastError) {}
 
-  /** A source that cannot read, in the words of the task that has said so for longest. */
+  /** A source that cannot read. The reason comes from the task that has been failing longest. */
   public record UnreachableInput(String operator, String why, long forMillis) {}
 
   /**
-   * Records of one kind at all tasks of an operator.
+   * The number of late, future or bad records over all tasks of an operator.
    *
-   * @param total since the tasks began
-   * @param perSecond over the last ten seconds or so
-   * @param agoMillis since the last one
+   * @param total the number since the tasks started
+   * @param perSecond the rate over roughly the last ten seconds
+   * @param agoMillis the time since the last such record
    */
   public record Count(String operator, long total, double perSecond, long agoMillis) {}
 
-  /** Of what was heard of the tasks. */
+  /** Computes the health metrics from the latest reports of the job's tasks. */
   public static JobHealth of(JobProgress job) {
     List<Sink> sinks = new ArrayList<>();
     List<UnreachableInput> inputs = new ArrayList<>();
@@ -73,7 +77,7 @@ public record JobHealth(
     for (OperatorNode node : job.graph().operators()) {
       Collection<TaskPace> tasks = job.tasks().subMap(first, first + node.parallelism()).values();
       sink(node.id(), tasks).ifPresent(sinks::add);
-      said(tasks, TaskHealth::inputTrouble).stream()
+      reported(tasks, TaskHealth::inputTrouble).stream()
           .max(Comparator.comparingLong(InputTrouble::forMillis))
           .map(worst -> new UnreachableInput(node.id(), worst.why(), worst.forMillis()))
           .ifPresent(inputs::add);
@@ -85,20 +89,20 @@ public record JobHealth(
     return new JobHealth(sinks, inputs, late, future, bad);
   }
 
-  private static <T> List<T> said(
+  private static <T> List<T> reported(
       Collection<TaskPace> tasks, Function<TaskHealth, @Nullable T> what) {
-    List<T> said = new ArrayList<>();
+    List<T> reported = new ArrayList<>();
     for (TaskPace task : tasks) {
       T one = what.apply(task.now().health());
       if (one != null) {
-        said.add(one);
+        reported.add(one);
       }
     }
-    return said;
+    return reported;
   }
 
   private static Optional<Sink> sink(String operator, Collection<TaskPace> tasks) {
-    List<Delivery> all = said(tasks, TaskHealth::delivery);
+    List<Delivery> all = reported(tasks, TaskHealth::delivery);
     if (all.isEmpty()) {
       return Optional.empty();
     }

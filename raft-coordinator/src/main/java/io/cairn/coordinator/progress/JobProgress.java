@@ -16,58 +16,63 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the paces of a job's tasks mean together. Pure.
+ * Analyzes the metrics of a job's tasks. It finds the bottleneck, estimates when the job will have
+ * caught up with its input, and detects a stalled job. This class has no side effects.
  *
- * @param graph of the job
- * @param tasks by number, as far as they are known
+ * @param graph the graph of the job
+ * @param tasks the metrics of the tasks that have reported, by task number
  */
 public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
-  /** Nobody waits that long for a record, unless it took so long before. */
+  /** A task counts as stalled when it has made no progress for at least this long. */
   static final long STILL_MILLIS = 20_000;
 
-  /** How many times longer than ever before a call may take. */
-  private static final int LONGER = 3;
+  /**
+   * A task is stalled only if its pause is also this many times longer than its longest earlier
+   * call of user code.
+   */
+  private static final int STALL_FACTOR = 3;
 
-  /** Above this a task has no time left. */
+  /** A task that is busy for this share of its time is saturated. */
   private static final int BUSY_PERCENT = 80;
 
-  /** Below this nobody waits for it. */
+  /** A task that is busy for less than this share of its time is never the bottleneck. */
   private static final int WORKING_PERCENT = 20;
 
-  /** Above this a task is held up by others. */
-  private static final int HELD_UP_PERCENT = 20;
+  /** A task that is blocked for this share of its time is under backpressure. */
+  private static final int BACKPRESSURE_PERCENT = 20;
 
   /**
-   * The task that the others wait for.
+   * The task that limits the speed of the job.
    *
-   * @param heldUp a task before it that waits most; null: it is a source itself, or nobody waits
+   * @param backpressured the upstream task that is most affected by the backpressure, or null if
+   *     the bottleneck is a source or no upstream task is waiting
    */
-  public record Slowest(int task, @Nullable Integer heldUp) {}
+  public record Slowest(int task, @Nullable Integer backpressured) {}
 
   /**
-   * A job that has something to do, and does nothing.
+   * A stall: the job has work to do but makes no progress.
    *
-   * @param task the cause
-   * @param millis for how long
-   * @param why in a few words, which begin with the task's name
+   * @param task the task that causes the stall
+   * @param millis how long the stall has lasted
+   * @param why a short explanation that begins with the name of the task
    */
   public record Standstill(int task, long millis, String why) {}
 
-  /** Who determines how fast the job is; empty when it keeps up with its input. */
+  /** Returns the bottleneck, or empty if the job keeps up with its input. */
   public Optional<Slowest> slowest() {
     int slowest = busiest();
     TaskPace pace = tasks.get(slowest);
     int busy = pace == null ? -1 : pace.lately().busyPercent();
-    // Where somebody waits, also who has time left may be the reason: it works in bursts.
-    return busy >= (isHeldUp() ? WORKING_PERCENT : BUSY_PERCENT)
-        ? Optional.of(new Slowest(slowest, heldUpBy(slowest)))
+    // If there is backpressure, a task that is not saturated can also be the cause, because it may
+    // work in bursts.
+    return busy >= (hasBackpressure() ? WORKING_PERCENT : BUSY_PERCENT)
+        ? Optional.of(new Slowest(slowest, backpressuredBy(slowest)))
         : Optional.empty();
   }
 
   /**
-   * The task that has the least time left; -1 while none is known. A source that emits nothing is
-   * never that task: it may spend its time waiting for input within its polls, and gives nobody
-   * work.
+   * Returns the number of the busiest task, or -1 if there is none yet. Sources that emit nothing
+   * are ignored, because they may look busy while they only wait for input in {@code poll}.
    */
   public int busiest() {
     int busiest = -1;
@@ -84,7 +89,7 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     return busiest;
   }
 
-  /** The records that all sources emit; empty until a source was heard of twice. */
+  /** Returns the total output rate of the sources, or empty until a source has reported twice. */
   public OptionalDouble recordsPerSecond() {
     double sum = 0;
     boolean known = false;
@@ -98,14 +103,17 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     return known ? OptionalDouble.of(sum) : OptionalDouble.empty();
   }
 
-  /** Whether some task waits until its receivers take more. */
-  boolean isHeldUp() {
+  /** Returns whether any task is blocked by backpressure. */
+  boolean hasBackpressure() {
     return tasks.values().stream()
-        .anyMatch(pace -> pace.lately().blockedPercent() >= HELD_UP_PERCENT);
+        .anyMatch(pace -> pace.lately().blockedPercent() >= BACKPRESSURE_PERCENT);
   }
 
-  /** A source, if it says how far it is: people want to know that. */
-  private @Nullable Integer heldUpBy(int slowest) {
+  /**
+   * Returns the upstream task that is most affected by the bottleneck. A source that reports its
+   * lag is preferred, because users want to know how far it has read.
+   */
+  private @Nullable Integer backpressuredBy(int slowest) {
     Set<String> before = before(graph.operatorOf(slowest).id());
     Integer held = null;
     double most = -1;
@@ -125,12 +133,12 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     return held;
   }
 
-  /** Which part is left, in percent. */
+  /** Returns the share of the input that is still unread, in percent. */
   private static double left(TaskCounters.Input input) {
     return 100.0 * input.left() / Math.max(1, input.left() + input.read());
   }
 
-  /** The operators whose records come to this one. */
+  /** Returns the ids of all operators upstream of the given one. */
   private Set<String> before(String operator) {
     Set<String> before = new HashSet<>();
     Deque<String> open = new ArrayDeque<>(Set.of(operator));
@@ -145,7 +153,7 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     return before;
   }
 
-  /** What all sources have read together, and what is left; null: none says it. */
+  /** Returns the read and unread input of all sources together, or null if none reports it. */
   public TaskCounters.@Nullable Input input() {
     long read = 0;
     long left = 0;
@@ -162,8 +170,8 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
   }
 
   /**
-   * When nothing is left to read, if it goes on like that; empty where no source says what is left,
-   * where nothing is, and where it does not become less.
+   * Returns the estimated time until all input is read, at the current rates. The result is empty
+   * if no source reports its lag, if there is no lag, or if the lag is not shrinking.
    */
   public OptionalLong caughtUpInMillis() {
     long longest = 0;
@@ -181,7 +189,7 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     return longest == 0 ? OptionalLong.empty() : OptionalLong.of(longest);
   }
 
-  /** Whether more comes in than it reads. */
+  /** Returns whether the lag is growing, because input arrives faster than the job reads it. */
   public boolean fallsBehind() {
     double grows = 0;
     for (TaskPace pace : tasks.values()) {
@@ -191,9 +199,10 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     return grows > 0;
   }
 
-  /** Whether it has something to do and does nothing, and whose fault that is. */
+  /** Returns the job's stall and the task that causes it, or empty if the job is not stalled. */
   public Optional<Standstill> standstill() {
-    // User code that does not return, or a source that does not read what is there.
+    // First look for user code that does not return, then for a source that does not read although
+    // input is available.
     Optional<Standstill> found =
         longest(
             task -> is(task, Doing.WORKING) && (!graph.isSource(task) || hasLeft(task)),
@@ -209,7 +218,8 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     }
     Optional<Standstill> waits =
         longest(this::waitsForNothing, "has waited for %s for those behind it, which are idle");
-    // Whoever waits for the barrier of a source that does not return reads nothing either.
+    // The receivers may be idle because they wait for the barrier of a source that is stuck in
+    // poll. In that case the source is the cause.
     return waits.isEmpty()
         ? waits
         : longest(
@@ -237,7 +247,7 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
 
   private static boolean stands(TaskPace pace) {
     TaskCounters.Still still = pace.now().still();
-    return still.millis() >= Math.max(STILL_MILLIS, LONGER * still.longestMillis());
+    return still.millis() >= Math.max(STILL_MILLIS, STALL_FACTOR * still.longestMillis());
   }
 
   private boolean is(int task, Doing doing) {
@@ -251,7 +261,7 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     return input != null && input.left() > 0;
   }
 
-  /** It waits until its receivers take more, and these wait for input. */
+  /** Returns whether the task is blocked by backpressure although all its receivers are idle. */
   private boolean waitsForNothing(int task) {
     if (!is(task, Doing.BLOCKED)) {
       return false;

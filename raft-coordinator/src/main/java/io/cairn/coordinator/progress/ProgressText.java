@@ -5,13 +5,17 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** How a job gets on, in a line for people. Pure. */
+/**
+ * Describes the progress of a job in one line, for the CLI and the dashboard. This class has no
+ * side effects.
+ */
 public final class ProgressText {
   private ProgressText() {}
 
   /**
-   * Such as {@code clean/0 is busy 99 % at 950 records/s and holds up city/0, which has read 41 %
-   * of its input; caught up in 5 min}. Empty while nothing is known.
+   * Returns a line such as {@code clean/0 is busy 99 % at 950 records/s and backpressures city/0,
+   * which has read 41 % of its input; caught up in 5 min}. The line is empty if no task has
+   * reported yet.
    */
   public static String of(JobProgress job) {
     if (job.tasks().isEmpty()) {
@@ -24,12 +28,15 @@ public final class ProgressText {
     String who =
         job.slowest()
             .map(slowest -> slowest(job, slowest))
-            .orElse(job.isHeldUp() ? "records wait, though no task is busy" : "it keeps up");
+            .orElse(job.hasBackpressure() ? "records wait, though no task is busy" : "it keeps up");
     String when = when(job);
     return when.isEmpty() ? who : who + "; " + when;
   }
 
-  /** The same for a job with troubles: it does not keep up while its output is delayed. */
+  /**
+   * Returns the first trouble that delays the job's output. If there is none, returns the line of
+   * {@link #of(JobProgress)}.
+   */
   public static String of(JobProgress job, List<Trouble> troubles) {
     return troubles.stream()
         .filter(trouble -> trouble.kind().delaysOutput())
@@ -38,7 +45,10 @@ public final class ProgressText {
         .orElseGet(() -> of(job));
   }
 
-  /** Such as {@code 1,204 so far, now 3.5 records/s}, or {@code 1 so far, the last 3 min ago}. */
+  /**
+   * Formats a count as {@code 1,204 so far, now 3.5 records/s} or as {@code 1 so far, the last 3
+   * min ago}.
+   */
   static String count(JobHealth.Count count) {
     String total = String.format(Locale.ROOT, "%,d so far, ", count.total());
     return count.perSecond() > 0
@@ -53,23 +63,23 @@ public final class ProgressText {
     }
     boolean source = job.graph().isSource(slowest.task());
     double records = source ? pace.lately().emittedPerSecond() : pace.lately().readPerSecond();
-    StringBuilder told =
+    StringBuilder text =
         new StringBuilder()
             .append(job.graph().taskName(slowest.task()))
             .append(" is busy ")
             .append(pace.lately().busyPercent())
             .append(" % at ")
             .append(rate(records));
-    Integer held = slowest.heldUp();
+    Integer held = slowest.backpressured();
     if (held != null) {
-      told.append(" and holds up ").append(job.graph().taskName(held));
-      TaskPace heldUp = job.tasks().get(held);
-      TaskCounters.Input input = heldUp == null ? null : heldUp.now().input();
+      text.append(" and backpressures ").append(job.graph().taskName(held));
+      TaskPace backpressured = job.tasks().get(held);
+      TaskCounters.Input input = backpressured == null ? null : backpressured.now().input();
       if (input != null) {
-        told.append(", which has read ").append(percent(input)).append(" % of its input");
+        text.append(", which has read ").append(percent(input)).append(" % of its input");
       }
     }
-    return told.toString();
+    return text.toString();
   }
 
   private static long percent(TaskCounters.Input input) {

@@ -10,22 +10,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * How jobs got on in the last ten minutes, for whoever opens a page now. Each coordinator has it in
- * memory, as any may lead next. Any thread. 1,000 jobs with 60 points of some 40 bytes are 2.4 MB.
+ * Keeps the progress of each job over the last ten minutes, so that a dashboard page can draw a
+ * chart as soon as it is opened. Every coordinator keeps this history in memory, because any of
+ * them may become the leader.
+ *
+ * <p>This class is thread-safe. With 1,000 jobs, 60 points per job and about 40 bytes per point, it
+ * needs 2.4 MB.
  */
 public final class RecentPaces {
-  /** Of each job. */
+  /** The number of points that are kept for each job. */
   public static final int POINTS = 60;
 
-  /** Between two points. */
+  /** The interval between two points. */
   public static final long EVERY_MILLIS = 10_000;
 
   /**
-   * A job at one moment.
+   * The progress of a job at one moment.
    *
-   * @param recordsPerSecond that its sources emit; -1: not known
-   * @param left of its input, in a unit of the sources' own; -1: not known
-   * @param busyPercent of its busiest task
+   * @param recordsPerSecond the output rate of the sources, or -1 if it is unknown
+   * @param left the unread input in a unit that the sources choose, or -1 if it is unknown
+   * @param busyPercent the share of time that the busiest task spends processing
    */
   public record Point(double recordsPerSecond, long left, int busyPercent) {}
 
@@ -33,13 +37,13 @@ public final class RecentPaces {
   private final Map<JobId, Deque<Point>> jobs = new HashMap<>();
   private long newestAt;
 
-  /** {@code nanoClock}: a monotonic one. */
+  /** Creates an empty history. The clock must be monotonic. */
   public RecentPaces(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
     this.newestAt = nanoClock.getAsLong();
   }
 
-  /** Adds a point to each of these jobs, and forgets all others. */
+  /** Adds a point to each of the given jobs, and removes the history of all other jobs. */
   public synchronized void add(Map<JobId, Point> now) {
     newestAt = nanoClock.getAsLong();
     jobs.keySet().retainAll(now.keySet());
@@ -53,12 +57,12 @@ public final class RecentPaces {
         });
   }
 
-  /** Since the newest point of each job. */
+  /** Returns the time since the newest points were added. */
   public synchronized long millisAgo() {
     return TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - newestAt);
   }
 
-  /** Those of a job, the oldest first. */
+  /** Returns the points of a job, oldest first. */
   public synchronized List<Point> of(JobId job) {
     Deque<Point> points = jobs.get(job);
     return points == null ? List.of() : List.copyOf(points);

@@ -10,74 +10,79 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * What the agents' heartbeats say of each task, lately. The leader's memory; a new leader hears it
- * again within seconds. Any thread; bounded by {@link #MAX_TASKS}.
+ * Keeps the task metrics from the agents' recent heartbeats. The metrics exist only in the leader's
+ * memory, and a new leader receives them again within seconds.
+ *
+ * <p>This class is thread-safe. It tracks at most {@link #MAX_TASKS} tasks.
  */
 public final class ReportedProgress {
-  /** 65,536 tasks with three words each, of about 150 bytes: 30 MB. Sinks add their texts. */
+  /**
+   * Limits memory use: 65,536 tasks with three reports of about 150 bytes each need 30 MB. The
+   * error texts of sinks come on top of that.
+   */
   static final int MAX_TASKS = 1 << 16;
 
-  /** An agent says it every two seconds. What it does not repeat holds no more. */
+  /** A report older than this is ignored. Agents report every two seconds. */
   static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-  /** So much lies at least between the words from which a pace is known, and twice that at most. */
-  private static final long STRETCH_MILLIS = 10_000;
+  /** Rates are computed between two reports that are between one and two times this far apart. */
+  private static final long RATE_INTERVAL_MILLIS = 10_000;
 
   private final LongSupplier nanoClock;
-  private final Map<JobId, Map<Integer, Heard>> jobs = new HashMap<>();
+  private final Map<JobId, Map<Integer, Reports>> jobs = new HashMap<>();
   private int count;
 
-  /** A word, and two before it. */
-  private record Heard(TaskCounters first, TaskCounters middle, TaskCounters last, long atNanos) {
-    Heard next(TaskCounters now, long nanos) {
+  /** The latest report of a task and two earlier ones. Rates are computed from first to last. */
+  private record Reports(TaskCounters first, TaskCounters middle, TaskCounters last, long atNanos) {
+    Reports next(TaskCounters now, long nanos) {
       if (!now.follows(last)) {
-        return new Heard(now, now, now, nanos);
+        return new Reports(now, now, now, nanos);
       }
-      return now.allMillis() - middle.allMillis() >= STRETCH_MILLIS
-          ? new Heard(middle, now, now, nanos)
-          : new Heard(first, middle, now, nanos);
+      return now.allMillis() - middle.allMillis() >= RATE_INTERVAL_MILLIS
+          ? new Reports(middle, now, now, nanos)
+          : new Reports(first, middle, now, nanos);
     }
   }
 
-  /** {@code nanoClock}: a monotonic one. */
+  /** Creates an empty instance. The clock must be monotonic. */
   public ReportedProgress(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
   }
 
-  /** An agent has said this of a task. */
+  /** Records the counters that an agent has reported for a task. */
   public synchronized void put(JobId job, int task, TaskCounters now) {
-    Map<Integer, Heard> tasks = jobs.computeIfAbsent(job, any -> new HashMap<>());
-    Heard before = tasks.get(task);
+    Map<Integer, Reports> tasks = jobs.computeIfAbsent(job, any -> new HashMap<>());
+    Reports before = tasks.get(task);
     long nanos = nanoClock.getAsLong();
     if (before != null) {
       tasks.put(task, before.next(now, nanos));
     } else if (count < MAX_TASKS) {
       count++;
-      tasks.put(task, new Heard(now, now, now, nanos));
+      tasks.put(task, new Reports(now, now, now, nanos));
     }
   }
 
-  /** How fast the job's tasks are, by their number: those that were heard of lately. */
+  /** Returns the rates of the job's tasks that have reported recently, by task number. */
   public synchronized SortedMap<Integer, TaskPace> of(JobId job) {
     SortedMap<Integer, TaskPace> paces = new TreeMap<>();
     long now = nanoClock.getAsLong();
     jobs.getOrDefault(job, Map.of())
         .forEach(
-            (task, heard) -> {
-              if (now - heard.atNanos() < FORGET_NANOS) {
-                paces.put(task, TaskPace.between(heard.first(), heard.last()));
+            (task, reports) -> {
+              if (now - reports.atNanos() < FORGET_NANOS) {
+                paces.put(task, TaskPace.between(reports.first(), reports.last()));
               }
             });
     return paces;
   }
 
-  /** Forgets every job that the predicate does not name. */
+  /** Removes every job that the predicate rejects. */
   public synchronized void retain(Predicate<JobId> running) {
     jobs.keySet().removeIf(job -> !running.test(job));
     count = jobs.values().stream().mapToInt(Map::size).sum();
   }
 
-  /** Forgets everything: leadership begins or ends. */
+  /** Removes all reports. This is called when the coordinator gains or loses leadership. */
   public synchronized void clear() {
     jobs.clear();
     count = 0;

@@ -1,6 +1,6 @@
 package io.cairn.coordinator.progress;
 
-/** Spans of time, for people. */
+/** Formats durations for messages. */
 final class Spans {
   private static final long MINUTE = 60_000;
   private static final long HOUR = 60 * MINUTE;
@@ -8,7 +8,7 @@ final class Spans {
 
   private Spans() {}
 
-  /** {@code 25 s}, {@code 3 min}, {@code 5 h}, {@code 2 days}: no more than one needs. */
+  /** Rounds a duration to one unit, as in {@code 25 s}, {@code 3 min} or {@code 2 days}. */
   static String inWords(long millis) {
     if (millis < 2 * MINUTE) {
       return Math.max(1, Math.round(millis / 1_000.0)) + " s";

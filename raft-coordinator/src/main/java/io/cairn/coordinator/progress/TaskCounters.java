@@ -3,19 +3,20 @@ package io.cairn.coordinator.progress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agent says of a task: all that it has done since it began to process.
+ * The metrics that an agent reports for a task in a heartbeat. The counters are totals since the
+ * task started processing. The busy, blocked and idle times add up to the task's running time.
  *
- * @param attempt with which it began; with another one all figures begin anew
- * @param read records; 0 for a source
- * @param emitted records
- * @param busyMillis processing
- * @param blockedMillis waiting until a receiver takes more
- * @param idleMillis waiting for input; the three are all its time
- * @param still how long it has been standing
- * @param input of a source that knows it; else null
- * @param time of the task's stream; null: it has none
- * @param queuePercent of the buffers that may wait for it, so many do
- * @param health what keeps its input from being read, or its output from arriving
+ * @param attempt the attempt in which the task started. All counters restart with a new attempt.
+ * @param read the number of records read, which is 0 for a source
+ * @param emitted the number of records emitted
+ * @param busyMillis the time spent processing
+ * @param blockedMillis the time spent blocked by backpressure
+ * @param idleMillis the time spent waiting for input
+ * @param still how long the task has made no progress
+ * @param input the read and unread input of a source that reports them, otherwise null
+ * @param time the task's watermark, or null if the task does not use event time
+ * @param queuePercent how full the task's input buffers are
+ * @param health the task's problems with reading input and delivering output
  */
 public record TaskCounters(
     long attempt,
@@ -31,58 +32,62 @@ public record TaskCounters(
     TaskHealth health) {
 
   /**
-   * How far the time of the task's stream has come.
+   * The watermark of a task.
    *
-   * @param millis since 1970, or {@link #UNKNOWN}, {@link #SILENT}, {@link #ENDED}
-   * @param heldBy the task that has promised the least; -1: itself
-   * @param part of its input that has, if it is a source; may be empty
-   * @param idle whether all of its input is idle, so that it holds nothing back
-   * @param futureAllowed whether it is a source of which the job expects future timestamps
+   * @param millis milliseconds since the epoch, or {@link #UNKNOWN}, {@link #SILENT} or {@link
+   *     #ENDED}
+   * @param heldBy the upstream task with the lowest watermark, or -1 if the task determines its own
+   *     watermark
+   * @param split for a source, the split with the lowest watermark. It may be empty.
+   * @param idle whether all input of the task is idle, so that the task holds back no other
+   *     watermark
+   * @param futureAllowed whether the task is a source that is allowed to have timestamps in the
+   *     future
    */
-  public record Time(long millis, int heldBy, String part, boolean idle, boolean futureAllowed) {
-    /** It has not begun. */
+  public record Time(long millis, int heldBy, String split, boolean idle, boolean futureAllowed) {
+    /** The task has no watermark yet. */
     public static final long UNKNOWN = Long.MIN_VALUE;
 
-    /** There was nothing yet, and nobody waits for the task. */
+    /** The task is idle and has never read a record. No other task waits for its watermark. */
     public static final long SILENT = Long.MIN_VALUE + 1;
 
-    /** It has ended, with the input. */
+    /** The task's input has ended. */
     public static final long ENDED = Long.MAX_VALUE;
 
-    /** Of input that is active, and is not expected to be ahead of the clock. */
-    public Time(long millis, int heldBy, String part) {
-      this(millis, heldBy, part, false, false);
+    /** Creates the watermark of an active input that should not have timestamps in the future. */
+    public Time(long millis, int heldBy, String split) {
+      this(millis, heldBy, split, false, false);
     }
 
-    /** Whether a clock can show it. */
+    /** Returns whether {@link #millis} is a real timestamp and not one of the special values. */
     public boolean isTime() {
       return millis > SILENT && millis < ENDED;
     }
   }
 
-  /** What the task's thread did while it stood. */
+  /** What the task's thread was doing while it made no progress. */
   public enum Doing {
-    /** It waited for input. */
+    /** The thread was waiting for input. */
     IDLE,
-    /** User code worked. */
+    /** The thread was running user code. */
     WORKING,
-    /** It waited until a receiver takes more. */
+    /** The thread was blocked by backpressure. */
     BLOCKED
   }
 
   /**
-   * For how long the task's thread has read and emitted nothing.
+   * How long the task's thread has neither read nor emitted a record.
    *
-   * @param longestMillis that a call of user code took there before
+   * @param longestMillis the duration of the longest earlier call of user code on that thread
    */
   public record Still(long millis, Doing doing, long longestMillis) {
-    /** It moves. */
+    /** The value for a task that is making progress. */
     public static final Still NOT = new Still(0, Doing.IDLE, 0);
   }
 
-  /** What a source has read, and what is left, in a unit of its own. */
+  /** How much input a source has read and how much is left, in a unit that the source chooses. */
   public record Input(long read, long left) {
-    /** Checks the ranges. */
+    /** Rejects negative amounts. */
     public Input {
       if (read < 0 || left < 0) {
         throw new IllegalArgumentException("negative input: " + read + " read, " + left + " left");
@@ -90,7 +95,7 @@ public record TaskCounters(
     }
   }
 
-  /** Checks the ranges. */
+  /** Rejects negative counters, and clamps the queue percentage to the range 0 to 100. */
   public TaskCounters {
     if (read < 0 || emitted < 0 || busyMillis < 0 || blockedMillis < 0 || idleMillis < 0) {
       throw new IllegalArgumentException("negative figures of a task");
@@ -102,7 +107,7 @@ public record TaskCounters(
     return busyMillis + blockedMillis + idleMillis;
   }
 
-  /** Whether these are of the same run as earlier ones. */
+  /** Returns whether these counters continue the given earlier ones, without a restart. */
   boolean follows(TaskCounters before) {
     return attempt == before.attempt && allMillis() >= before.allMillis() && read >= before.read;
   }

@@ -3,15 +3,16 @@ package io.cairn.coordinator.progress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an agent says keeps a task's input from being read or its output from arriving, and which
- * records the task has left out. Agents before release 0.4.0 say nothing of it.
+ * The health metrics that an agent reports for a task: problems with reading input or delivering
+ * output, and counts of problematic records. Agents older than release 0.4.0 do not report them.
  *
- * @param delivery of a sink that delivers beside the task's thread; else null
- * @param inputTrouble of a source that cannot read; else null
- * @param late records that were dropped for being late
- * @param future records whose timestamps are far ahead of the clock
- * @param bad records that were skipped or written as dead letters
- * @param watermarkHeldMillis for how long records have come or waited while the watermark stood
+ * @param delivery the delivery state of a sink that delivers in the background, otherwise null
+ * @param inputTrouble the reason why a source cannot read, otherwise null
+ * @param late the records that were dropped because they were late
+ * @param future the records whose timestamps are far ahead of the clock
+ * @param bad the records that were skipped or written as dead letters
+ * @param watermarkHeldMillis how long the watermark has not advanced although records were arriving
+ *     or waiting
  */
 public record TaskHealth(
     @Nullable Delivery delivery,
@@ -21,19 +22,21 @@ public record TaskHealth(
     Tally bad,
     long watermarkHeldMillis) {
 
-  /** Of a task about which there is nothing to say. */
+  /** The health of a task that has nothing to report. */
   public static final TaskHealth NONE =
       new TaskHealth(null, null, Tally.NONE, Tally.NONE, Tally.NONE, 0);
 
   /**
-   * What waits for a sink's store, and what has arrived there.
+   * How much output a sink has delivered to its external store, and how much is still waiting.
    *
-   * @param store names it for people; empty if the sink does not say
-   * @param waitingMillis the age of the oldest output that waits; 0 if none does
-   * @param pausedMillis for how long output has waited while the store took none of it
-   * @param waitingBytes negative if the sink does not say
-   * @param deliveredRecords in this attempt; negative if the sink does not say
-   * @param lastError of the call that is being tried again; empty if there is none
+   * @param store a readable name of the store, or empty if the sink reports none
+   * @param waitingMillis the age of the oldest undelivered output, or 0 if there is none
+   * @param pausedMillis how long output has been waiting without the store accepting any of it
+   * @param waitingBytes the size of the undelivered output, or negative if the sink does not report
+   *     it
+   * @param deliveredRecords the records delivered in this attempt, or negative if the sink does not
+   *     report them
+   * @param lastError the error of the call that is being retried, or empty if there is none
    */
   public record Delivery(
       String store,
@@ -43,16 +46,16 @@ public record TaskHealth(
       long deliveredRecords,
       String lastError) {}
 
-  /** Why a source cannot read, in its own words, and for how long it has said so. */
+  /** The reason that a source gives for being unable to read, and how long this has lasted. */
   public record InputTrouble(String why, long forMillis) {}
 
-  /** How many records of a kind there were in this attempt, and how long ago the last one was. */
+  /** The number of late, future or bad records in this attempt, and the time since the last. */
   public record Tally(long total, long agoMillis) {
-    /** There was none. */
+    /** The tally of no records. */
     public static final Tally NONE = new Tally(0, 0);
   }
 
-  /** The records that the store has taken; 0 if that is not known. */
+  /** Returns the number of records that the store has accepted, or 0 if it is unknown. */
   long delivered() {
     return delivery == null ? 0 : Math.max(0, delivery.deliveredRecords());
   }

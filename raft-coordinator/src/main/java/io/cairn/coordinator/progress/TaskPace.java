@@ -4,23 +4,25 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How fast a task has been lately.
+ * The latest counters of a task, together with its recent rates.
  *
- * @param now what it said last
- * @param lately between two words of it, some ten seconds apart
- * @param before what it said at the beginning of that time
+ * @param now the counters from the latest heartbeat
+ * @param lately the rates between two heartbeats about ten seconds apart
+ * @param before the health metrics from the earlier of those two heartbeats
  */
 public record TaskPace(TaskCounters now, Lately lately, TaskHealth before) {
 
   /**
-   * Of a stretch of time.
+   * The rates of a task over the interval between two heartbeats.
    *
-   * @param overMillis how long it is; 0: there was one word only, and the next ones say nothing
-   * @param readPerSecond records
-   * @param emittedPerSecond records
-   * @param busyPercent processing
-   * @param blockedPercent waiting until a receiver takes more
-   * @param leftPerSecond by which the rest of the input grew, or shrank; null: not known
+   * @param overMillis the length of the interval. It is 0 if the task has reported only once, and
+   *     the other components are then meaningless.
+   * @param readPerSecond the records read per second
+   * @param emittedPerSecond the records emitted per second
+   * @param busyPercent the share of time spent processing
+   * @param blockedPercent the share of time spent blocked by backpressure
+   * @param leftPerSecond the change of the source's lag per second, or null if it is unknown. It is
+   *     negative while the source catches up.
    */
   public record Lately(
       long overMillis,
@@ -30,7 +32,7 @@ public record TaskPace(TaskCounters now, Lately lately, TaskHealth before) {
       int blockedPercent,
       @Nullable Double leftPerSecond) {}
 
-  /** {@code before}: an earlier word of the same run. */
+  /** Computes the rates between two reports from the same run of a task. */
   static TaskPace between(TaskCounters before, TaskCounters now) {
     double millis = Math.max(1, now.allMillis() - before.allMillis());
     double seconds = millis / 1_000;
@@ -50,7 +52,7 @@ public record TaskPace(TaskCounters now, Lately lately, TaskHealth before) {
         before.health());
   }
 
-  /** By how much one of its counts has grown per second, lately. */
+  /** Returns the recent growth per second of one of the health counters. */
   double perSecond(ToLongFunction<TaskHealth> count) {
     long more = count.applyAsLong(now.health()) - count.applyAsLong(before);
     return lately.overMillis() == 0 ? 0 : Math.max(0, more) * 1_000.0 / lately.overMillis();
@@ -60,12 +62,12 @@ public record TaskPace(TaskCounters now, Lately lately, TaskHealth before) {
     return (int) Math.min(100, Math.max(0, Math.round(100 * part / all)));
   }
 
-  /** The rest: waiting for input. */
+  /** Returns the share of time spent waiting for input. */
   public int idlePercent() {
     return Math.max(0, 100 - lately.busyPercent() - lately.blockedPercent());
   }
 
-  /** For people: more than a decimal is noise. */
+  /** Rounds a rate to one decimal place for display. */
   public static double rounded(double perSecond) {
     return Math.round(perSecond * 10) / 10.0;
   }

@@ -1,14 +1,15 @@
 package io.cairn.coordinator.progress;
 
 /**
- * Something that keeps a running job's output from arriving, or from being complete.
+ * A problem that delays the output of a running job or makes it incomplete. The leader raises an
+ * alarm for each one.
  *
- * @param operator where it happens; empty if it concerns the whole job
- * @param critical whether output is kept from arriving now
- * @param what is wrong, in a few words that stay the same while it lasts
- * @param why the cause, or the last error
- * @param forMillis for how long it has been so; 0 if that is not known
- * @param cure what a person can do
+ * @param operator the affected operator, or empty if the problem affects the whole job
+ * @param critical whether output is failing to arrive right now
+ * @param what a short description, which stays the same as long as the problem lasts
+ * @param why the cause or the last error
+ * @param forMillis how long the problem has lasted, or 0 if that is unknown
+ * @param cure what the user can do about it
  */
 public record Trouble(
     Kind kind,
@@ -19,13 +20,13 @@ public record Trouble(
     long forMillis,
     String cure) {
 
-  /** Each has an alarm of the same name. */
+  /** The kinds of trouble. Each kind has an alarm of the same name. */
   public enum Kind {
-    /** A sink's store does not take its output, or too slowly. */
+    /** The external store of a sink accepts no output, or accepts it too slowly. */
     OUTPUT_WAITS,
-    /** A source cannot read. */
+    /** A source cannot read its input. */
     INPUT_UNREACHABLE,
-    /** Records come or wait, and the watermark does not move. */
+    /** The watermark does not advance although records are arriving or waiting. */
     WATERMARK_STALLED,
     /** The watermark is ahead of the clock. */
     WATERMARK_AHEAD,
@@ -36,13 +37,13 @@ public record Trouble(
     /** Bad records are skipped, or written as dead letters. */
     BAD_RECORDS;
 
-    /** Whether a job with such a trouble cannot be said to keep up. */
+    /** Returns whether this kind of trouble delays the job's output. */
     public boolean delaysOutput() {
       return this == OUTPUT_WAITS || this == INPUT_UNREACHABLE || this == WATERMARK_STALLED;
     }
   }
 
-  /** Whether it is of this kind, at this operator. */
+  /** Returns whether this trouble has the given kind and affects the given operator. */
   boolean is(Kind other, String at) {
     return kind == other && operator.equals(at);
   }

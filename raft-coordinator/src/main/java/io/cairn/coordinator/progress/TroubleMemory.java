@@ -5,15 +5,20 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The troubles of one job, each kept for a while after it was last found. So an alarm stays while
- * the job restarts and its tasks measure from zero, and while a store that is hardly well takes a
- * little output. Immutable.
+ * Remembers each trouble of a job for a short time after it was last detected. This keeps an alarm
+ * raised while the job restarts and its counters begin again at zero. It also keeps the alarm
+ * raised when a failing store briefly accepts some output.
+ *
+ * <p>This class is immutable. All its methods take the time from a monotonic clock.
  */
 public final class TroubleMemory {
-  /** Longer than a sink needs after a restart to find that its store is still away. */
+  /**
+   * How long a trouble is remembered. A restarted sink needs less time than this to notice that its
+   * store is still unavailable.
+   */
   static final long KEPT_MILLIS = 10_000;
 
-  /** Of a job that has had none. */
+  /** The memory of a job without troubles. */
   public static final TroubleMemory EMPTY = new TroubleMemory(List.of());
 
   private final List<Kept> kept;
@@ -24,11 +29,7 @@ public final class TroubleMemory {
     this.kept = kept;
   }
 
-  /**
-   * The memory after the job was judged.
-   *
-   * @param nowMillis by a clock that only goes forward, as in all methods
-   */
+  /** Returns a copy that includes the troubles just found and omits those that have timed out. */
   public TroubleMemory with(List<Trouble> found, long nowMillis) {
     List<Kept> next = new ArrayList<>();
     for (Trouble trouble : found) {
@@ -53,13 +54,16 @@ public final class TroubleMemory {
     return new TroubleMemory(next);
   }
 
-  /** The memory while the job cannot be judged, which is no proof that anything is over. */
+  /**
+   * Returns a copy in which every trouble counts as just found. Callers use this while the job
+   * cannot be checked, because missing metrics do not prove that a trouble is over.
+   */
   public TroubleMemory unchanged(long nowMillis) {
     return new TroubleMemory(
         kept.stream().map(old -> new Kept(old.trouble(), old.sinceMillis(), nowMillis)).toList());
   }
 
-  /** The troubles in the order of their kinds, each with the time since it began. */
+  /** Returns the troubles ordered by kind, each with the time since it began. */
   public List<Trouble> troubles(long nowMillis) {
     return kept.stream().map(one -> one.trouble().lasting(nowMillis - one.sinceMillis())).toList();
   }

@@ -9,35 +9,45 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Judges a job by what arrives. Pure.
+ * Detects the {@link Trouble troubles} of a job from its health metrics and watermarks. This class
+ * has no side effects.
  *
- * <p>A trouble begins at one limit and ends at a lower one, so that a measure near the limit does
- * not raise and clear an alarm again and again.
+ * <p>The threshold that ends a trouble is lower than the threshold that starts it. A value near the
+ * threshold therefore does not raise and clear an alarm repeatedly.
  */
 public final class TroubleRules {
   /**
-   * A pause in delivery is to be an alarm before it has lasted 30 s. Output begins to wait up to a
-   * checkpoint interval after the last delivery, commonly 10 s, and heartbeats and the leader take
-   * another 3 s. A database that restarts is back sooner.
+   * Output that has waited this long is a trouble. The goal is an alarm within 30 s of the last
+   * delivery. New output appears up to one checkpoint interval later, commonly 10 s, and reporting
+   * takes another 3 s. A normal database restart is shorter than this threshold.
    */
   static final long OUTPUT_WAITS_MILLIS = 12_000;
 
-  /** A store that was in trouble is well again when its output is younger than this. */
+  /** A store has recovered when its oldest waiting output is younger than this. */
   static final long OUTPUT_RECOVERED_MILLIS = 5_000;
 
-  /** A source itself takes some seconds to notice that its server is gone. */
+  /**
+   * A source that has been unable to read for this long is a trouble. The source needs a few more
+   * seconds to notice that its server is gone.
+   */
   static final long INPUT_UNREACHABLE_MILLIS = 10_000;
 
-  /** Several idle timeouts; and timestamps in whole minutes move a watermark sooner. */
+  /**
+   * A watermark that has not advanced for this long is a trouble. This spans several idle timeouts,
+   * and even timestamps rounded to whole minutes advance the watermark within it.
+   */
   static final long WATERMARK_STALLED_MILLIS = 60_000;
 
-  /** The clocks of those who write the records differ by less. */
+  /** A watermark this far ahead of the clock is a trouble. Normal clock skew is smaller. */
   static final long WATERMARK_AHEAD_MILLIS = 60_000;
 
-  /** For so long a late, future or bad record is worth an alarm: every monitor looks once. */
+  /**
+   * How long an alarm lasts after a late, future or bad record. Monitoring systems poll at least
+   * once in this time.
+   */
   static final long RECENT_MILLIS = 5 * 60_000;
 
-  /** The class of every outage, and the address that a sink puts before its error. */
+  /** Matches the exception name and the store's address at the start of a sink's error. */
   private static final Pattern PREAMBLE = Pattern.compile("^IOException: (?:\\S+://\\S+: )?");
 
   private final JobProgress job;
@@ -52,11 +62,11 @@ public final class TroubleRules {
   }
 
   /**
-   * The troubles that a job has now, in the order of their kinds.
+   * Returns the current troubles of a job, ordered by kind.
    *
-   * @param known those that it had when it was last judged
-   * @param checkpointMillis the time from one checkpoint to the next
-   * @param nowMillis since 1970
+   * @param known the troubles that the previous check found
+   * @param checkpointMillis the checkpoint interval
+   * @param nowMillis the current time in milliseconds since the epoch
    */
   public static List<Trouble> of(
       JobProgress job, List<Trouble> known, long checkpointMillis, long nowMillis) {
@@ -74,8 +84,9 @@ public final class TroubleRules {
   }
 
   /**
-   * Output comes in one piece for each checkpoint, and a large piece takes long in a store that is
-   * well. So a store that takes output is too slow only if it needs longer than the next piece.
+   * Checks whether a sink's output is waiting too long. Each checkpoint releases one batch of
+   * output, and even a healthy store needs time for a large batch. A store that accepts output
+   * therefore counts as too slow only if it falls a whole checkpoint interval behind.
    */
   private void sink(Sink sink, long checkpointMillis) {
     boolean had = had(Kind.OUTPUT_WAITS, sink.operator());
@@ -108,7 +119,8 @@ public final class TroubleRules {
   }
 
   /**
-   * The last error without what says nothing beside the store's name: a narrow line has no room.
+   * Returns the sink's last error. If the alarm already names the store, the exception name and the
+   * address are removed so that the error fits a narrow terminal.
    */
   private static String cause(Sink sink) {
     String error = sink.lastError();
@@ -131,8 +143,8 @@ public final class TroubleRules {
   }
 
   /**
-   * It is only a warning if the source that holds the watermark reads records itself: their
-   * timestamps may just be coarse.
+   * Checks a watermark that does not advance. The trouble is only a warning if the responsible
+   * source is reading records, because their timestamps may simply be coarse.
    */
   private void stall(Watermarks.Stall stall) {
     String source = job.graph().operatorOf(stall.source()).id();
@@ -155,7 +167,10 @@ public final class TroubleRules {
             "check that split, and Watermarks.idleTimeout"));
   }
 
-  /** Alone it is a warning, as a job may generate future dates on purpose without saying so. */
+  /**
+   * Checks for a watermark ahead of the clock. The trouble is only a warning unless late records
+   * are being dropped, because a job may generate future dates on purpose.
+   */
   private void ahead(long nowMillis) {
     int task = Watermarks.foremostUnexpected(job);
     long ahead = Watermarks.aheadMillis(job, task, nowMillis);

@@ -8,23 +8,25 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * How far the time of a job's streams has come, and who holds it up, in a line for people. Pure.
+ * Describes a job's watermark in one line, and names the split that holds it back. This class has
+ * no side effects.
  *
- * <p>Each task names the one that has promised it the least. So whoever follows them from the task
- * with the least time comes to a source, and the part of its input that everybody waits for.
+ * <p>Each task reports which upstream task has the lowest watermark. Following these references
+ * from the task with the lowest watermark leads to the source and split that the job is waiting
+ * for.
  */
 public final class WatermarkText {
   private static final DateTimeFormatter FORMAT =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
 
-  /** Clocks that are kept in step differ by less. */
+  /** A watermark less than this far ahead of the clock is attributed to clock skew. */
   private static final long SAME_MILLIS = 1_000;
 
   private WatermarkText() {}
 
   /**
-   * Such as {@code 2026-12-01 12:02:29 UTC, 41 s behind; held by orders/2: partition-7}. Empty
-   * where no stream has a time.
+   * Returns a line such as {@code 2026-12-01 12:02:29 UTC, 41 s behind; held by orders/2:
+   * partition-7}. The line is empty if the job does not use event time.
    */
   public static String of(JobProgress job, long nowMillis) {
     int task = least(job);
@@ -55,15 +57,19 @@ public final class WatermarkText {
     return FORMAT.format(Instant.ofEpochMilli(millis));
   }
 
-  /** How far the time of its streams has come, since 1970; empty where a clock cannot show it. */
+  /**
+   * Returns the job's watermark in milliseconds since the epoch, or empty if the job has none, has
+   * none yet, or has reached the end of its input.
+   */
   public static OptionalLong millis(JobProgress job) {
     Time time = Watermarks.timeOf(job, least(job));
     return time == null || !time.isTime() ? OptionalLong.empty() : OptionalLong.of(time.millis());
   }
 
   /**
-   * The task whose watermark is the job's: the least of those with active input. Idle input holds
-   * nothing back, however old it is; where there is no other, the greatest watermark counts.
+   * Returns the task that determines the job's watermark. This is the task with the lowest
+   * watermark among those with active input. If all input is idle, it is the task with the highest
+   * watermark.
    */
   private static int least(JobProgress job) {
     int slowest = -1;

@@ -9,23 +9,26 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the watermarks of a job that stand still or run ahead, and where they come from. Pure. */
+/**
+ * Finds the watermarks of a job that are stalled or ahead of the clock, and traces them to their
+ * sources. This class has no side effects.
+ */
 public final class Watermarks {
-  /** A source that waits for input less than this part of its time reads as fast as it can. */
+  /** A source that is idle for less than this share of its time is reading at full speed. */
   private static final int SATURATED_IDLE_PERCENT = 20;
 
   private Watermarks() {}
 
   /**
-   * A watermark that does not move although records come or wait behind it.
+   * A watermark that does not advance although records are arriving or waiting.
    *
-   * @param source the task that holds it back
-   * @param replaying whether that task's operator works off a backlog, which explains it: a
-   *     watermark may stand until a file is read, or until the records of one day are
+   * @param source the source task that holds the watermark back
+   * @param replaying whether that source is working through a backlog. A stall is normal then: the
+   *     watermark may stay the same until a whole file or a whole day of records has been read.
    */
   public record Stall(int source, long millis, boolean replaying) {}
 
-  /** The watermark that has been held for longest; empty if none is. */
+  /** Returns the watermark that has been stalled longest, or empty if none is stalled. */
   public static Optional<Stall> stall(JobProgress job) {
     int held = -1;
     long millis = 0;
@@ -59,8 +62,9 @@ public final class Watermarks {
   }
 
   /**
-   * The task with the greatest watermark of those that should not be ahead of the clock; -1 if
-   * there is none. Behind a source that may be ahead, any task may be.
+   * Returns the task with the highest watermark among those that should not be ahead of the clock,
+   * or -1 if there is none. If any source is allowed to be ahead, only the other sources are
+   * considered, because downstream tasks may then be ahead too.
    */
   static int foremostUnexpected(JobProgress job) {
     Set<Integer> allowed = new HashSet<>();
@@ -87,32 +91,35 @@ public final class Watermarks {
     return foremost;
   }
 
-  /** By how much the greatest watermark of the job is ahead of the clock; 0 if it is not. */
+  /** Returns how far the job's highest watermark is ahead of the clock, or 0 if it is not. */
   public static long aheadMillis(JobProgress job, long nowMillis) {
     return aheadMillis(job, foremost(job, task -> true), nowMillis);
   }
 
-  /** The same of one task's watermark. */
+  /** Returns how far a task's watermark is ahead of the clock, or 0 if it is not. */
   static long aheadMillis(JobProgress job, int task, long nowMillis) {
     Time time = timeOf(job, task);
     return time == null || time.millis() <= nowMillis ? 0 : time.millis() - nowMillis;
   }
 
-  /** The source task that determines a task's watermark, as far as the tasks are heard of. */
+  /**
+   * Returns the source task that determines a task's watermark. The search stops early if an
+   * upstream task has not reported.
+   */
   static int origin(JobProgress job, int from) {
     int task = from;
     Set<Integer> seen = new HashSet<>();
-    while (seen.add(task)) { // as long as the answers lead on: they are not of one moment
+    while (seen.add(task)) { // The reports were taken at different times, so guard against a cycle.
       Time here = timeOf(job, task);
       task = here == null || timeOf(job, here.heldBy()) == null ? task : here.heldBy();
     }
     return task;
   }
 
-  /** A source task with its slowest split: {@code orders/2: partition-7}. */
+  /** Names a source task and its slowest split, as in {@code orders/2: partition-7}. */
   static String name(JobProgress job, int source) {
     Time time = timeOf(job, source);
-    String split = time == null || time.part().isEmpty() ? "" : ": " + time.part();
+    String split = time == null || time.split().isEmpty() ? "" : ": " + time.split();
     return job.graph().taskName(source) + split;
   }
 

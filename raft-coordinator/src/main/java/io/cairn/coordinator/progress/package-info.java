@@ -1,14 +1,15 @@
 /**
- * Whether jobs get on: how fast their tasks are, who holds up whom, when they will have caught up,
- * and which stand still although there is something to do. Checkpoints say nothing of that: they
- * complete while no record moves. Records that move say nothing of what arrives, either: {@link
- * io.cairn.coordinator.progress.TroubleRules} judges a job by its stores and its watermarks.
+ * Analyzes the progress of running jobs: throughput, backpressure, lag and stalls. Checkpoints do
+ * not show these, because they complete even when no record moves. Moving records in turn do not
+ * prove that output arrives, so {@link io.cairn.coordinator.progress.TroubleRules} also checks a
+ * job's sinks and watermarks.
  *
- * <p>Knows what agents' heartbeats tell, and the graphs of the jobs. The leader's memory: it is not
- * logged, and a new leader has it after some seconds. Must not know sessions, HTTP or alarms.
+ * <p>This package knows the task metrics from the agents' heartbeats and the graphs of the jobs.
+ * The metrics are not written to the Raft log. A new leader collects them again within seconds.
+ * This package must not depend on sessions, HTTP or alarms.
  *
- * <p>Begin with {@link io.cairn.coordinator.progress.JobProgress}, the rules; {@link
- * io.cairn.coordinator.progress.ReportedProgress} holds what was heard.
+ * <p>Begin reading at {@link io.cairn.coordinator.progress.JobProgress}, which has the rules.
+ * {@link io.cairn.coordinator.progress.ReportedProgress} stores the reported metrics.
  */
 @NullMarked
 package io.cairn.coordinator.progress;

@@ -96,8 +96,8 @@ class JobFlowTest {
       ran(SLOW + i, 1, 1, i == 17 ? 97 : 3, i < 20 ? 100 : 0);
     }
     JobFlow.OperatorPace slow = flow().operators().get(0);
-    assertEquals(JobFlow.MOST_BARS, slow.busy().size());
-    assertEquals(97, slow.busy().get(17 * JobFlow.MOST_BARS / SLOW_TASKS));
+    assertEquals(JobFlow.MAX_BARS, slow.busy().size());
+    assertEquals(97, slow.busy().get(17 * JobFlow.MAX_BARS / SLOW_TASKS));
     assertEquals(1, slow.busy().stream().filter(percent -> percent == 97).count());
     assertEquals(97, slow.busyPercent());
     assertEquals(50, slow.queuePercent());

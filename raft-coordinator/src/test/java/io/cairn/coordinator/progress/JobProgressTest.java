@@ -40,7 +40,7 @@ final class JobProgressTest {
     return new JobProgress(GRAPH, live.of(JOB));
   }
 
-  private String told() {
+  private String text() {
     return ProgressText.of(job());
   }
 
@@ -83,9 +83,9 @@ final class JobProgressTest {
     says(CLEAN, after(20, 10_000, 10_000, 0.99, 0, null));
     says(CLEAN + 1, after(20, 600, 600, 0.2, 0, null));
     assertEquals(
-        "clean/0 is busy 99 % at 950 records/s and holds up city/0, which has read 41 % of its"
+        "clean/0 is busy 99 % at 950 records/s and backpressures city/0, which has read 41 % of its"
             + " input; caught up in 19 s",
-        told());
+        text());
   }
 
   private static TaskCounters timed(long millis, int heldBy, String part) {
@@ -128,24 +128,24 @@ final class JobProgressTest {
     says(CITY, after(10, 0, 0, 0.95, 0, null));
     says(CITY, after(20, 0, 30_000, 0.95, 0, null));
     says(CLEAN, after(20, 30_000, 30_000, 0.3, 0, null));
-    assertEquals("city/0 is busy 95 % at 3,000 records/s", told());
+    assertEquals("city/0 is busy 95 % at 3,000 records/s", text());
   }
 
   @Test
   void aJobWithTimeLeftKeepsUpAndItsInputMayGrowAllTheSame() {
     says(CITY, after(10, 0, 100, 0.1, 0, new Input(100, 50)));
-    assertEquals("it keeps up", told());
+    assertEquals("it keeps up", text());
     says(CITY, after(20, 0, 200, 0.1, 0, new Input(200, 80)));
-    assertEquals("it keeps up; its input grows faster than it reads", told());
+    assertEquals("it keeps up; its input grows faster than it reads", text());
     says(CITY, after(30, 0, 280, 0.1, 0, new Input(280, 0)));
-    assertEquals("it keeps up; all that is there is read", told());
+    assertEquals("it keeps up; all that is there is read", text());
   }
 
   @Test
   void nothingIsSaidOfWhatNobodyHasHeardOfLately() {
     says(CITY, after(10, 0, 100, 0.1, 0, null));
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(16));
-    assertEquals("", told());
+    assertEquals("", text());
   }
 
   @Test
@@ -164,7 +164,7 @@ final class JobProgressTest {
     says(OUT, standing(25, Doing.IDLE, 0, null));
     assertEquals(
         "it stands still: clean/0 has been working for 25 s without reading or emitting a record",
-        told());
+        text());
   }
 
   @Test

@@ -3,14 +3,14 @@ package io.cairn.storage.blob;
 import java.io.IOException;
 
 /**
- * The file system answered, and the answer is no: the permission is missing, a quota is used up or
- * the disks are full. Trying again helps only after a person has done something.
+ * Thrown when the file system rejects an operation because a permission is missing, a quota is used
+ * up or the disks are full. Retrying helps only after an administrator has removed the cause.
  */
 public final class BlobRefusedException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Says which file, and why. */
+  /** Creates an exception whose message names the file and the cause. */
   public BlobRefusedException(String path, IOException cause) {
     super(path + " is refused: " + cause.getMessage(), cause);
   }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens the blob store that a URI names. */
+/** Opens blob stores by URI, and builds their settings from a process's configuration. */
 public final class BlobStores {
 
   private static final String NO_SYNC =
@@ -22,26 +22,28 @@ public final class BlobStores {
 
   private static final Logger LOG = LoggerFactory.getLogger(BlobStores.class);
 
-  /** Schemes that people try, and what serves them. */
+  /** Unsupported URI schemes that users commonly try, each with advice on what to use instead. */
   private static final Map<String, String> INSTEAD =
       Map.of("s3", "write s3a://", "s3n", "write s3a://", "webhdfs", NO_SYNC, "swebhdfs", NO_SYNC);
 
   /**
-   * Not a property of Hadoop: names the directory of {@code core-site.xml} and {@code
-   * hdfs-site.xml}. Without it the environment's {@code HADOOP_CONF_DIR} counts.
+   * The setting that names the directory of {@code core-site.xml} and {@code hdfs-site.xml}. It
+   * defaults to the environment variable {@code HADOOP_CONF_DIR}. Cairn reads this setting itself
+   * and does not pass it to Hadoop.
    */
   public static final String HADOOP_CONF_DIR = "cairn.hadoop.conf.dir";
 
   /**
-   * Not a property of Hadoop either: names a directory for what waits to be uploaded. Without it
-   * the temporary directory counts, which some machines clean while processes run.
+   * The setting that names the directory in which uploads are buffered. It defaults to the
+   * temporary directory, which some machines clean while processes are running. Cairn reads this
+   * setting itself.
    */
   static final String SCRATCH_DIR = "cairn.scratch.dir";
 
-  /** Who the process is for Kerberos; {@code _HOST} in it stands for this machine's name. */
+  /** The setting for the Kerberos principal. {@code _HOST} is replaced by the local host name. */
   static final String KERBEROS_PRINCIPAL = "cairn.kerberos.principal";
 
-  /** The file with the key of {@link #KERBEROS_PRINCIPAL}. */
+  /** The setting for the keytab file that holds the key of {@link #KERBEROS_PRINCIPAL}. */
   static final String KERBEROS_KEYTAB = "cairn.kerberos.keytab";
 
   private static final String UPLOADS = "uploads";
@@ -49,8 +51,8 @@ public final class BlobStores {
   private BlobStores() {}
 
   /**
-   * The same as {@link #settings(Map, UnaryOperator, UnaryOperator, Path)}, with the names of files
-   * taken as {@code text} gives them. Code that was compiled against 0.2.0 may call this.
+   * Works like {@link #settings(Map, UnaryOperator, UnaryOperator, Path)}, but also looks up file
+   * names with {@code text}. This overload exists for code compiled against release 0.2.0.
    */
   public static Map<String, String> settings(
       Map<String, String> hadoop, UnaryOperator<String> text, Path dataDir) {
@@ -58,12 +60,12 @@ public final class BlobStores {
   }
 
   /**
-   * What a process's configuration says of its stores, for {@link #open}.
+   * Builds the settings for {@link #open} from a process's configuration.
    *
-   * @param hadoop the properties below {@code hadoop}
-   * @param text gives the text of a key of the configuration, empty when it is missing
-   * @param path the same of a key that names a file or directory
-   * @param dataDir a directory of the process
+   * @param hadoop the properties in the configuration section {@code hadoop}
+   * @param text returns the value of a configuration key, or an empty string if the key is missing
+   * @param path works like {@code text}, for keys that name a file or directory
+   * @param dataDir the data directory of the process, in which uploads are buffered
    */
   public static Map<String, String> settings(
       Map<String, String> hadoop,
@@ -87,9 +89,10 @@ public final class BlobStores {
   }
 
   /**
-   * Reads a root as a person writes it.
+   * Parses and checks the root URI of a store.
    *
-   * @throws IllegalArgumentException in words for a person, when no store can be there
+   * @throws IllegalArgumentException if the text is not a usable root. The message is meant for
+   *     users.
    */
   public static URI root(String text) {
     URI root;
@@ -122,8 +125,8 @@ public final class BlobStores {
   }
 
   /**
-   * Deletes what a process that was killed in the middle of uploads has left in its directory; for
-   * whoever owns that now, before a store is opened.
+   * Deletes the upload buffers that a killed process has left in the data directory. The process
+   * that now owns the directory calls this before it opens a store.
    */
   public static void clearUploads(Path dataDir) throws IOException {
     try (DirectoryStream<Path> left = Files.newDirectoryStream(dataDir.resolve(UPLOADS))) {
@@ -136,21 +139,21 @@ public final class BlobStores {
   }
 
   /**
-   * What a person must know of this process's login at stores; empty when all is well. A login that
-   * cannot be renewed is told while the old one still counts.
+   * Returns the problem with this process's Kerberos login, or an empty string if there is none. A
+   * failed renewal is reported at once, while the old ticket is still valid.
    */
   public static String loginTrouble() {
     return KerberosLogin.trouble();
   }
 
   /**
-   * Opens a store. {@code file://} is written by the JDK with real fsyncs; every other scheme goes
-   * through Hadoop. The root need not exist.
+   * Opens a store. A {@code file://} store uses the JDK and real fsyncs. Every other scheme uses
+   * Hadoop. The root directory does not have to exist.
    *
    * @param root an absolute URI, such as {@code hdfs://namenode:8020/cairn} or {@code
    *     file:///tmp/x}
-   * @param hadoopSettings Hadoop properties that override {@link HadoopBlobStore}'s defaults
-   * @throws IllegalArgumentException if the root is no absolute URI with a path
+   * @param hadoopSettings Hadoop properties that override the defaults of {@link HadoopBlobStore}
+   * @throws IllegalArgumentException if the root is not an absolute URI with a path
    * @throws IOException if the file system cannot be reached
    */
   public static BlobStore open(URI root, Map<String, String> hadoopSettings) throws IOException {

@@ -20,11 +20,13 @@ import org.apache.hadoop.fs.s3a.AWSBadRequestException;
 import org.apache.hadoop.fs.s3a.RemoteFileChangedException;
 
 /**
- * An object that is written if its name is free; of one thread at a time.
+ * An output stream that creates an S3 object only if no object of that name exists. Only one thread
+ * at a time may use it.
  *
- * <p>When the store's answer is lost, its client asks once more, and is told that the name is taken
- * or that there is no such upload: both because it has worked. So no refusal is believed before the
- * object was read back. One that holds what was written here counts as ours, whoever wrote it.
+ * <p>If the response to a successful write is lost, the S3 client retries. The store then answers
+ * that the name is taken or that the upload does not exist. This class therefore reads the object
+ * back after every rejection. If the object has the content that was written, the write counts as
+ * successful, no matter which writer stored it.
  */
 final class ConditionalObject extends OutputStream implements Abortable, StreamCapabilities {
 
@@ -42,7 +44,7 @@ final class ConditionalObject extends OutputStream implements Abortable, StreamC
     this.out = out;
   }
 
-  /** The store has refused it, and nothing is there: another try may succeed. */
+  /** Thrown when the store has rejected the write and no object exists. A retry may succeed. */
   static final class NotStoredException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -51,7 +53,7 @@ final class ConditionalObject extends OutputStream implements Abortable, StreamC
     }
   }
 
-  /** Length and two sums of 32 bits each: another content with the same will not occur. */
+  /** Identifies content by its length and two 32-bit checksums. A collision is very unlikely. */
   private static final class Content {
     private final Checksum one = new CRC32C();
     private final Checksum other = new CRC32();
@@ -70,7 +72,7 @@ final class ConditionalObject extends OutputStream implements Abortable, StreamC
     }
   }
 
-  /** Begins one; nobody sees it before it is closed. */
+  /** Starts writing an object. The object is invisible until the stream is closed. */
   static ConditionalObject begin(FileSystem fileSystem, Path file) throws IOException {
     FSDataOutputStreamBuilder<?, ?> builder = fileSystem.createFile(file);
     builder.recursive();
@@ -80,8 +82,8 @@ final class ConditionalObject extends OutputStream implements Abortable, StreamC
   }
 
   @Override
-  public void write(int octet) throws IOException {
-    write(new byte[] {(byte) octet}, 0, 1);
+  public void write(int value) throws IOException {
+    write(new byte[] {(byte) value}, 0, 1);
   }
 
   @Override
@@ -91,10 +93,10 @@ final class ConditionalObject extends OutputStream implements Abortable, StreamC
   }
 
   /**
-   * Stores it, all at once.
+   * Stores the object atomically.
    *
-   * @throws FileAlreadyExistsException if something else has the name
-   * @throws NotStoredException if it was refused although the name is free
+   * @throws FileAlreadyExistsException if an object with different content has the name
+   * @throws NotStoredException if the store rejected the write although the name is free
    */
   @Override
   public void close() throws IOException {

@@ -11,24 +11,24 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 
 /**
- * For object stores by S3's protocol. They cannot rename: a name is given by one write on the
- * condition that it is free, which the store itself decides ({@code If-None-Match}). An object
- * appears when its stream is closed, whole; a writer that dies leaves parts that nobody sees, which
- * a rule of the bucket removes.
+ * Creates and publishes files in an S3-compatible object store. Such stores cannot rename, so this
+ * class uses conditional writes ({@code If-None-Match}), which succeed only if the name is free. An
+ * object appears atomically when its stream is closed. A writer that dies leaves an invisible
+ * multipart upload, which a lifecycle rule of the bucket should remove.
  *
- * <p>So publishing is a copy through this process, and costs as much as another upload. A copy
- * inside the store would be cheaper, but few stores take a condition for it.
+ * <p>Publishing copies the object through this process, so it costs as much as a second upload. A
+ * server-side copy would be cheaper, but few stores support conditional copies.
  */
 final class ConditionalObjects implements FileWriting {
 
   private static final int BUFFER_BYTES = 1 << 20;
 
-  /** S3 may refuse all of several writers that come at once, and asks each to try again. */
+  /** How often publishing is tried. S3 may reject all concurrent writers and ask each to retry. */
   private static final int ATTEMPTS = 5;
 
   private final FileSystem fileSystem;
 
-  /** Whether the store has been seen to refuse a name that is taken. */
+  /** Whether a test write has shown that the store enforces the condition. */
   private volatile boolean proved;
 
   ConditionalObjects(FileSystem fileSystem) {
@@ -37,7 +37,8 @@ final class ConditionalObjects implements FileWriting {
 
   @Override
   public FSDataOutputStream create(Path file) throws IOException {
-    if (fileSystem.exists(file)) { // else the writer would hear of it after all its work
+    // Fail early. Otherwise the writer would find out only after writing everything.
+    if (fileSystem.exists(file)) {
       throw new FileAlreadyExistsException(file.toString());
     }
     return new FSDataOutputStream(ConditionalObject.begin(fileSystem, file), null);
@@ -51,13 +52,15 @@ final class ConditionalObjects implements FileWriting {
       proved = true;
     }
     for (int attempt = 1; !copied(status, target, attempt == ATTEMPTS); attempt++) {}
-    // A crash before this leaves both: whoever repeats it is told that the target exists.
+    // A crash before this line leaves both objects. A repeated call then reports that the target
+    // exists.
     fileSystem.delete(source, false);
   }
 
-  /** False when it is to be tried again. */
+  /** Copies the source to the target. Returns false if the copy should be retried. */
   private boolean copied(FileStatus source, Path target, boolean last) throws IOException {
-    if (fileSystem.exists(target)) { // spares the copy; the condition is what counts
+    // This check only avoids a useless copy. The conditional write is what guarantees safety.
+    if (fileSystem.exists(target)) {
       throw new FileAlreadyExistsException(target.toString());
     }
     ConditionalObject out = ConditionalObject.begin(fileSystem, target);
@@ -76,7 +79,7 @@ final class ConditionalObjects implements FileWriting {
       throw e;
     }
     try {
-      // COMMIT POINT: the store takes it if the name is free, and shows all of it at once.
+      // COMMIT POINT: if the name is free, the store makes the whole object visible atomically.
       out.close();
       return true;
     } catch (ConditionalObject.NotStoredException e) {
@@ -87,7 +90,10 @@ final class ConditionalObjects implements FileWriting {
     }
   }
 
-  /** A store that ignores the condition would let two clusters have one root. */
+  /**
+   * Checks that the store enforces conditional writes. If it ignored the condition, two clusters
+   * could claim the same root.
+   */
   private void prove(Path probe) throws IOException {
     write(probe, 1);
     try {
@@ -104,9 +110,9 @@ final class ConditionalObjects implements FileWriting {
                 + " use one that keeps to it"));
   }
 
-  private void write(Path file, int octet) throws IOException {
+  private void write(Path file, int value) throws IOException {
     try (ConditionalObject out = ConditionalObject.begin(fileSystem, file)) {
-      out.write(octet);
+      out.write(value);
     }
   }
 }

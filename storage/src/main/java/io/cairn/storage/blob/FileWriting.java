@@ -4,16 +4,20 @@ import java.io.IOException;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.Path;
 
-/** How one kind of file system makes files and gives them their final name. Any thread. */
+/**
+ * The operations of {@link HadoopBlobStore} that depend on the kind of file system: creating a file
+ * and giving it its final name. Implementations are thread-safe.
+ */
 interface FileWriting {
 
   /**
-   * Makes a file that is durable once its stream is closed.
+   * Creates a file, which is durable once its stream is closed.
    *
-   * @throws IOException also if it is there; some say so only when the stream is closed
+   * @throws IOException if the file exists or cannot be created. Some file systems report an
+   *     existing file only when the stream is closed.
    */
   FSDataOutputStream create(Path file) throws IOException;
 
-  /** As {@link BlobStore#publish}, in Hadoop's exceptions. */
+  /** Works like {@link BlobStore#publish}, but throws Hadoop's exception types. */
   void publish(Path source, Path target) throws IOException;
 }

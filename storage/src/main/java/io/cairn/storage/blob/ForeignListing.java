@@ -21,11 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lists a directory of a Hadoop file system that other programs write to. Any thread.
+ * Lists a Hadoop directory to which other programs are writing. This class is thread-safe.
  *
- * <p>HDFS lists an open file with the length that it had at its last complete block. A listing with
- * block locations says which files are open without a request for each file, and only those are
- * asked for their visible length.
+ * <p>For a file that is still open, HDFS lists only the length of its complete blocks. This class
+ * requests a listing with block locations, which shows which files are open. It then asks for the
+ * current length of only those files.
  */
 final class ForeignListing {
   private static final Logger log = LoggerFactory.getLogger(ForeignListing.class);
@@ -33,9 +33,9 @@ final class ForeignListing {
   private ForeignListing() {}
 
   /**
-   * See {@link BlobStore#listForeign}.
+   * Implements {@link BlobStore#listForeign}.
    *
-   * @param prefix is put before each name
+   * @param prefix the text to put before each file name
    */
   static List<ForeignFile> of(FileSystem files, Path directory, String prefix) throws IOException {
     List<ForeignFile> entries;
@@ -43,7 +43,7 @@ final class ForeignListing {
       entries = entries(files, directory, prefix);
     } catch (FileNotFoundException e) {
       if (files.getScheme().equals("s3a")) {
-        return List.of(); // A directory of an object store ends with its last object.
+        return List.of(); // In an object store, an empty directory does not exist.
       }
       throw (IOException) new NoSuchFileException(directory.toString()).initCause(e);
     }
@@ -92,7 +92,7 @@ final class ForeignListing {
     try (FSDataInputStream in = hdfs.open(status.getPath())) {
       return in instanceof HdfsDataInputStream file ? file.getVisibleLength() : status.getLen();
     } catch (IOException e) {
-      // One such file must not hide the others. Whoever reads it meets the same error.
+      // One unreadable file must not fail the listing. Its reader will get the same error.
       log.debug("the length of {} is not known now", status.getPath(), e);
       return status.getLen();
     }

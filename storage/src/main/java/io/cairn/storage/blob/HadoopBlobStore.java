@@ -26,34 +26,35 @@ import org.apache.hadoop.hdfs.client.HdfsDataInputStream;
 import org.apache.hadoop.util.functional.FutureIO;
 
 /**
- * A blob store on any Hadoop file system: the only class that knows Hadoop. Any thread.
+ * A blob store on any Hadoop file system, such as HDFS or S3. This class is thread-safe.
  *
- * <p>Clients are bounded by {@link #DEFAULT_SETTINGS}: Hadoop's own defaults stall for a minute
- * when a DataNode dies and for ever when a NameNode hangs. A NameNode that dies fails the files
- * that are being written; the writer begins again with a new path.
+ * <p>{@link #DEFAULT_SETTINGS} shortens the client's timeouts. With Hadoop's defaults, the client
+ * stalls for a minute when a DataNode dies and forever when a NameNode hangs. When a NameNode dies,
+ * all files that are being written fail, and their writers start again under new paths.
  */
 final class HadoopBlobStore implements BlobStore {
 
   /**
-   * Bytes that HDFS sends at once: four times its default, since each packet costs two threads and
-   * an answer.
+   * The size of an HDFS packet. It is four times the default, because every packet involves two
+   * threads and an acknowledgement.
    */
   private static final int PACKET_BYTES = 256 << 10;
 
-  /** Packets that wait for their answer: with the above, 8 MiB of memory for a file. */
+  /** The maximum number of unacknowledged packets. They use 8 MiB of memory per open file. */
   private static final int MAX_PACKETS = 32;
 
   /**
-   * Bytes that share one of HDFS's checksums. Of 512, its default, half of the processor time of a
-   * transfer goes into checksums; the price is that a read begins at a multiple of this.
+   * The number of bytes per HDFS checksum. With the default of 512, checksums take half the
+   * processor time of a transfer. The drawback is that every read starts at a multiple of this
+   * size.
    */
   private static final int CHECKSUM_BYTES = 16 << 10;
 
   private static final String CHECKSUM_KEY = "dfs.bytes-per-checksum";
 
   /**
-   * What bounds the client. The write timeout stays far above the socket timeout: with both at 4 s
-   * the stream fails when a DataNode is lost, instead of going on with the others.
+   * The client's timeouts and limits. The write timeout must stay far above the socket timeout.
+   * With both at 4 s, losing one DataNode fails the stream instead of continuing with the others.
    */
   static final Map<String, String> DEFAULT_SETTINGS =
       Map.ofEntries(
@@ -68,8 +69,8 @@ final class HadoopBlobStore implements BlobStore {
           Map.entry("dfs.client-write-packet-size", Integer.toString(PACKET_BYTES)),
           Map.entry("dfs.client.write.max-packets-in-flight", Integer.toString(MAX_PACKETS)),
           Map.entry("dfs.client.block.write.replace-datanode-on-failure.best-effort", "true"),
-          // S3: what is uploaded waits on disk, not in memory; and no requests for the markers by
-          // which Hadoop shows empty directories.
+          // S3: buffer uploads on disk instead of in memory, and skip the requests for Hadoop's
+          // empty-directory markers.
           Map.entry("fs.s3a.fast.upload.buffer", "disk"),
           Map.entry("fs.s3a.multipart.size", "32M"),
           Map.entry("fs.s3a.performance.flags", "create,delete,mkdir"),
@@ -77,7 +78,7 @@ final class HadoopBlobStore implements BlobStore {
           Map.entry("fs.s3a.connection.timeout", "15s"),
           Map.entry("fs.s3a.connection.establish.timeout", "15s"),
           Map.entry("fs.s3a.connection.maximum", "64"),
-          // How long S3 is asked again: see S3Clients.
+          // S3Clients explains how long these settings keep retrying.
           Map.entry("fs.s3a.s3.client.factory.impl", "io.cairn.storage.blob.S3Clients"),
           Map.entry("fs.s3a.attempts.maximum", "8"),
           Map.entry("fs.s3a.retry.limit", "4"),
@@ -88,30 +89,31 @@ final class HadoopBlobStore implements BlobStore {
   private final FileSystem fileSystem;
 
   /**
-   * The same, whose readers compare no checksums. What is written has them all the same: by them
-   * DataNodes find and mend what rots on their disks.
+   * A second client of the same file system, which does not verify HDFS checksums when reading. It
+   * is used for files that carry their own checksums. HDFS checksums are still written, because
+   * DataNodes use them to detect and repair corrupt blocks.
    */
-  private final FileSystem trusting;
+  private final FileSystem unverified;
 
   private final FileWriting writing;
   private final Path root;
 
-  /** Whether others than the active NameNode answer questions: Hadoop's observers. */
-  private final boolean lags;
+  /** Whether reads may go to an observer NameNode, which can lag behind the active one. */
+  private final boolean readsFromObserver;
 
   private HadoopBlobStore(
-      FileSystem fileSystem, FileSystem trusting, FileWriting writing, Path root) {
+      FileSystem fileSystem, FileSystem unverified, FileWriting writing, Path root) {
     this.fileSystem = fileSystem;
-    this.trusting = trusting;
+    this.unverified = unverified;
     this.writing = writing;
     this.root = root;
     String provider = fileSystem.getConf().get(PROVIDER + root.toUri().getHost(), "");
-    this.lags = provider.contains("ObserverRead");
+    this.readsFromObserver = provider.contains("ObserverRead");
   }
 
   /**
-   * Opens it with Hadoop's classes found by our own class loader: a job's thread has its job's,
-   * which knows nothing of Hadoop.
+   * Opens the store. Hadoop runs with Cairn's class loader during this call, because a task's
+   * thread has the job's class loader, which cannot see Hadoop.
    */
   static HadoopBlobStore open(URI root, Map<String, String> settings) throws IOException {
     ClassLoader callers = Thread.currentThread().getContextClassLoader();
@@ -120,28 +122,30 @@ final class HadoopBlobStore implements BlobStore {
       Configuration configuration = HadoopSettings.of(settings, DEFAULT_SETTINGS);
       if (configuration.getLongBytes("dfs.blocksize", CHECKSUM_BYTES) % CHECKSUM_BYTES == 0
           && !settings.containsKey(CHECKSUM_KEY)) {
-        configuration.setInt(CHECKSUM_KEY, CHECKSUM_BYTES); // HDFS wants whole ones in a block
+        // HDFS requires the block size to be a multiple of this size.
+        configuration.setInt(CHECKSUM_KEY, CHECKSUM_BYTES);
       }
       configuration.set(CommonConfigurationKeysPublic.FS_DEFAULT_NAME_KEY, root.toString());
-      // Hadoop's own hook would close it at SIGTERM, beside the hook that finishes the uploads.
+      // Hadoop's shutdown hook would close the client while Cairn's hook is still finishing
+      // uploads.
       configuration.setBoolean(CommonConfigurationKeysPublic.FS_AUTOMATIC_CLOSE_KEY, false);
       if (!root.getScheme().equals("s3a")) {
         KerberosLogin.ensure(configuration);
       }
-      // Not from Hadoop's cache: closing this store must not close another one's client.
+      // Bypass Hadoop's cache, so that closing this store does not close another store's client.
       FileSystem fileSystem = FileSystem.newInstance(root, configuration);
-      FileSystem trusting = FileSystem.newInstance(root, configuration);
-      trusting.setVerifyChecksum(false);
+      FileSystem unverified = FileSystem.newInstance(root, configuration);
+      unverified.setVerifyChecksum(false);
       FileWriting writing =
           fileSystem.getScheme().equals("s3a")
               ? new ConditionalObjects(fileSystem)
               : new RenamedFiles(fileSystem, FileContext.getFileContext(root, configuration));
-      return new HadoopBlobStore(fileSystem, trusting, writing, new Path(root));
+      return new HadoopBlobStore(fileSystem, unverified, writing, new Path(root));
     } catch (UnsupportedFileSystemException e) {
-      throw lacks(root, e);
+      throw missingConnector(root, e);
     } catch (RuntimeException e) {
       if (e.getCause() instanceof ClassNotFoundException) {
-        throw lacks(root, e);
+        throw missingConnector(root, e);
       }
       if (e.getCause() instanceof UnknownHostException) {
         throw new StoreNotReadyException(
@@ -156,7 +160,7 @@ final class HadoopBlobStore implements BlobStore {
     }
   }
 
-  private static IOException lacks(URI root, Exception cause) {
+  private static IOException missingConnector(URI root, Exception cause) {
     return new IOException(
         "nothing here can read "
             + root.getScheme()
@@ -186,7 +190,7 @@ final class HadoopBlobStore implements BlobStore {
 
   @Override
   public BlobInput openSealed(String path) throws IOException {
-    return open(trusting, path, resolve(path));
+    return open(unverified, path, resolve(path));
   }
 
   private BlobInput open(FileSystem reader, String path, Path file) throws IOException {
@@ -206,7 +210,7 @@ final class HadoopBlobStore implements BlobStore {
     }
   }
 
-  /** Told that reads are at any position, its client asks for no more than each of them needs. */
+  /** Opens an object for random access, so that the client requests only the bytes being read. */
   private static BlobInput openObject(FileSystem reader, Path file) throws IOException {
     FileStatus status = reader.getFileStatus(file);
     FutureDataInputStreamBuilder builder = reader.openFile(file);
@@ -221,14 +225,14 @@ final class HadoopBlobStore implements BlobStore {
     try {
       return reader.open(file);
     } catch (FileNotFoundException e) {
-      if (lags) {
+      if (readsFromObserver) {
         return caughtUp(reader).open(file);
       }
       throw e;
     }
   }
 
-  /** HDFS has told it already. */
+  /** Returns the length of an open file. On HDFS this needs no further request. */
   private static long lengthOf(FileSystem reader, Path file, FSDataInputStream in)
       throws IOException {
     return in instanceof HdfsDataInputStream opened
@@ -239,10 +243,10 @@ final class HadoopBlobStore implements BlobStore {
   @Override
   public boolean exists(String path) throws IOException {
     Path file = resolve(path);
-    return fileSystem.exists(file) || (lags && caughtUp(fileSystem).exists(file));
+    return fileSystem.exists(file) || (readsFromObserver && caughtUp(fileSystem).exists(file));
   }
 
-  /** A server for reading may be behind what other clients have written; after this it is not. */
+  /** Waits until the observer NameNode has seen everything that other clients have written. */
   private static FileSystem caughtUp(FileSystem files) throws IOException {
     files.msync();
     return files;
@@ -280,7 +284,7 @@ final class HadoopBlobStore implements BlobStore {
     Path path = directory.isEmpty() ? root : resolve(directory);
     FileStatus[] statuses;
     try {
-      statuses = (lags ? caughtUp(fileSystem) : fileSystem).listStatus(path);
+      statuses = (readsFromObserver ? caughtUp(fileSystem) : fileSystem).listStatus(path);
     } catch (FileNotFoundException e) {
       return List.of();
     }
@@ -299,14 +303,14 @@ final class HadoopBlobStore implements BlobStore {
   public List<ForeignFile> listForeign(String directory) throws IOException {
     BlobPath.checkDirectory(directory);
     return ForeignListing.of(
-        lags ? caughtUp(fileSystem) : fileSystem,
+        readsFromObserver ? caughtUp(fileSystem) : fileSystem,
         directory.isEmpty() ? root : resolve(directory),
         directory.isEmpty() ? "" : directory + "/");
   }
 
   @Override
   public void close() throws IOException {
-    try (trusting) {
+    try (unverified) {
       fileSystem.close();
     }
   }
@@ -319,8 +323,8 @@ final class HadoopBlobStore implements BlobStore {
       implements BlobInput {
 
     /**
-     * Lets go of the connection that an object store's client keeps after a read. A restore has
-     * hundreds of files open, and the client a few dozen connections.
+     * Reads the bytes, then releases the connection that an object store's client would keep. A
+     * restore has hundreds of files open, but the client has only a few dozen connections.
      */
     @Override
     public void readFully(long position, byte[] bytes, int offset, int length) throws IOException {

@@ -10,14 +10,14 @@ import org.apache.hadoop.hdfs.protocol.AlreadyBeingCreatedException;
 import org.apache.hadoop.ipc.RemoteException;
 import org.apache.hadoop.security.AccessControlException;
 
-/** What goes wrong in Hadoop, in the words of {@link BlobStore}. */
+/** Translates Hadoop's exceptions into those that {@link BlobStore} documents. */
 final class HadoopFailures {
 
-  /** A class of the NameNode, which a client need not have. */
+  /** This exception is matched by name, because its class belongs to the NameNode. */
   private static final String RECOVERY_IN_PROGRESS =
       "org.apache.hadoop.hdfs.protocol.RecoveryInProgressException";
 
-  /** A class that a process without S3 lacks. */
+  /** This exception is matched by name, because the S3 connector may not be installed. */
   private static final String S3_NO_BUCKET = "org.apache.hadoop.fs.s3a.UnknownStoreException";
 
   private HadoopFailures() {}
@@ -26,7 +26,7 @@ final class HadoopFailures {
     return failure.getClass().getName().equals(type);
   }
 
-  /** Hadoop's exceptions in the words of the port. */
+  /** Returns the matching exception of {@link BlobStore}, or the original if none matches. */
   static IOException translated(IOException failure, String from, String to) {
     IOException cause = failure;
     if (failure instanceof RemoteException remote) {
@@ -52,8 +52,9 @@ final class HadoopFailures {
   }
 
   /**
-   * HDFS says for a minute that a file is being created whose writer was killed, or whose creation
-   * was answered too late. It is there, and can be deleted, like any other that was left behind.
+   * Returns whether HDFS reports the file as still being created. HDFS does so for a minute after
+   * the writer was killed or the create call timed out. Such a file exists and can be deleted like
+   * any other leftover file.
    */
   private static boolean isBeingWritten(IOException failure) {
     return failure instanceof AlreadyBeingCreatedException

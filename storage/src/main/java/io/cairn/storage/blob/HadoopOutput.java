@@ -7,7 +7,7 @@ import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.StreamCapabilities;
 import org.apache.hadoop.hdfs.client.HdfsDataOutputStream;
 
-/** A file that is being written through Hadoop; of one thread at a time. */
+/** Writes one file through Hadoop. Only one thread at a time may use it. */
 final class HadoopOutput extends BlobOutput {
   private final FileSystem fileSystem;
   private final Path file;
@@ -41,12 +41,13 @@ final class HadoopOutput extends BlobOutput {
     if (!closed) {
       closed = true;
       try {
-        // HDFS syncs when it closes a block, as it was asked to; an object is durable once closed.
+        // HDFS needs no hsync, because SYNC_BLOCK syncs every block. An S3 object is durable once
+        // it is closed.
         if (!(out instanceof HdfsDataOutputStream) && out.hasCapability(StreamCapabilities.HSYNC)) {
           out.hsync();
         }
       } catch (IOException e) {
-        letGo(e);
+        closeAfter(e);
         throw failed(e);
       }
       try {
@@ -57,8 +58,11 @@ final class HadoopOutput extends BlobOutput {
     }
   }
 
-  /** Not try-with-resources: a broken stream throws the very same exception when it is closed. */
-  private void letGo(IOException failure) {
+  /**
+   * Closes the stream after a failure. Try-with-resources would not work here, because a broken
+   * stream throws the same exception object again, and an exception cannot suppress itself.
+   */
+  private void closeAfter(IOException failure) {
     try {
       out.close();
     } catch (IOException e) {
@@ -75,19 +79,19 @@ final class HadoopOutput extends BlobOutput {
     }
     closed = true;
     if (out.hasCapability(StreamCapabilities.ABORTABLE_STREAM)) {
-      out.abort(); // closing would make an object of what was written so far
+      out.abort(); // Closing the stream would store the incomplete object.
       return;
     }
     try {
-      // Deleted first, so that closing need not wait for its blocks to be complete.
+      // Delete the file first, so that closing does not wait for its blocks to be completed.
       fileSystem.delete(file, false);
     } catch (IOException e) {
-      Discarded.failure("remove", file.toString(), e);
+      FailedCleanups.log("remove", file.toString(), e);
     }
     try {
       out.close();
     } catch (IOException e) {
-      // Expected: the file is gone. Closing only freed the client's side of it.
+      // This is expected, because the file is gone. Closing only frees the client's resources.
       return;
     }
   }

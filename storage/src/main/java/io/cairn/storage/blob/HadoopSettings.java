@@ -10,8 +10,9 @@ import org.apache.hadoop.conf.Configuration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which of the settings counts: what Cairn's configuration names, else what the Hadoop
- * configuration directory says, else our own defaults, else Hadoop's.
+ * Builds the Hadoop configuration of a store. From highest to lowest priority, the sources are
+ * Cairn's configuration, the files in the Hadoop configuration directory, Cairn's defaults and
+ * Hadoop's defaults.
  */
 final class HadoopSettings {
 
@@ -42,7 +43,7 @@ final class HadoopSettings {
     return all;
   }
 
-  /** What the files of the directory say, and nothing else. */
+  /** Reads the files of the Hadoop configuration directory, without Hadoop's defaults. */
   private static Configuration site(@Nullable String directory) throws IOException {
     Configuration site = new Configuration(false);
     if (directory == null || directory.isBlank()) {

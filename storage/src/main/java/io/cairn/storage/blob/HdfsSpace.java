@@ -8,25 +8,25 @@ import org.apache.hadoop.fs.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells disks that are full from DataNodes that are gone: the NameNode says the same of both, that
- * a block could be written to no node. Pure but for one question to the NameNode.
+ * Finds out whether an HDFS write failed because the disks are full. The NameNode reports the same
+ * error for full disks and for unreachable DataNodes, so this class asks it how much space is left.
  */
 final class HdfsSpace {
-  /** What the NameNode says when none of the DataNodes that it hears takes a block. */
+  /** Matches the NameNode's error when DataNodes are running but none of them accepts a block. */
   private static final Pattern NO_NODE =
       Pattern.compile(
           "could only be written to 0 of .*There are [1-9][0-9]* datanode\\(s\\) running");
 
   private HdfsSpace() {}
 
-  /** The refusal, if that is what the failure means; else null: then it may be tried again. */
+  /** Returns an exception to throw if the disks are full, or null if the write may be retried. */
   static @Nullable BlobRefusedException refusal(FileSystem files, Path file, IOException failure) {
     if (!NO_NODE.matcher(String.valueOf(failure.getMessage())).find()) {
       return null;
     }
     try {
       FsStatus status = files.getStatus(file);
-      // A NameNode that has just become active hears DataNodes before it knows their disks.
+      // A NameNode that has just become active knows its DataNodes before it knows their capacity.
       boolean known = status.getCapacity() > 0;
       if (known && status.getRemaining() < files.getDefaultBlockSize(file)) {
         IOException full =

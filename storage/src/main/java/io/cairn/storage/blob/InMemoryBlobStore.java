@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A blob store in memory, for tests and for runs that need not outlive the process. Any thread; one
- * lock, held for no longer than a copy takes.
+ * A blob store in memory, for tests and for runs whose data need not outlive the process. This
+ * class is thread-safe. It uses one lock, which is never held longer than it takes to copy a file.
  */
 public final class InMemoryBlobStore implements BlobStore {
 
@@ -98,7 +98,7 @@ public final class InMemoryBlobStore implements BlobStore {
     return List.copyOf(entries);
   }
 
-  /** A copy of a file's content, and a way for tests to look at it. */
+  /** Returns a copy of a file's content, for tests to inspect. */
   public synchronized byte[] read(String path) throws IOException {
     byte[] content = files.get(BlobPath.check(path));
     if (content == null) {
@@ -107,12 +107,12 @@ public final class InMemoryBlobStore implements BlobStore {
     return content.clone();
   }
 
-  /** Sets a file's content whether it exists or not: a way for tests to do damage. */
+  /** Creates or replaces a file. Tests use this to simulate corruption. */
   public synchronized void overwrite(String path, byte[] content) {
     files.put(BlobPath.check(path), content.clone());
   }
 
-  /** The paths of all files, sorted. */
+  /** Returns the paths of all files in sorted order. */
   public synchronized List<String> paths() {
     return List.copyOf(files.keySet());
   }

@@ -18,28 +18,33 @@ import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
 
 /**
- * Who a process is for Kerberos, and a way to try that without touching Hadoop's login. Any thread.
+ * The Kerberos identity of a process. It can obtain a ticket without changing Hadoop's login. This
+ * class is thread-safe.
  *
- * @param principal empty: whoever the ticket cache says
- * @param keytab empty: the ticket cache, which somebody else fills
+ * @param principal the principal, or empty to use the one in the ticket cache
+ * @param keytab the keytab file, or empty to use the ticket cache, which a tool such as {@code
+ *     kinit} must fill
  */
 record KerberosIdentity(String principal, String keytab) {
 
   private static final String MODULE = "com.sun.security.auth.module.Krb5LoginModule";
 
-  /** As in Hadoop's own settings. */
+  /** The placeholder for the local host name, as in Hadoop's own settings. */
   private static final String HOST = "_HOST";
 
-  /** From when to when a ticket counts. */
+  /** The validity period of a ticket. */
   record Ticket(Instant start, Instant end) {
 
-    /** When to ask for the next: late enough to spare the KDC, and with time for many attempts. */
+    /**
+     * Returns the time to renew the ticket, at four fifths of its lifetime. This keeps the load on
+     * the KDC low and leaves time for many retries.
+     */
     Instant renewal() {
       return start.plus(Duration.between(start, end).multipliedBy(4).dividedBy(5));
     }
   }
 
-  /** Reads the settings. */
+  /** Creates the identity from the two settings, which must both be set or both be empty. */
   static KerberosIdentity of(String principal, String keytab) throws IOException {
     if (principal.isEmpty() != keytab.isEmpty()) {
       throw new IOException("kerberosPrincipal and kerberosKeytab belong together; one is missing");
@@ -52,9 +57,9 @@ record KerberosIdentity(String principal, String keytab) {
   }
 
   /**
-   * Asks the KDC for a ticket, or looks at the one that is in the cache.
+   * Requests a ticket from the KDC, or reads the one in the ticket cache.
    *
-   * @throws IOException in words for a person, when there is none
+   * @throws IOException if there is no valid ticket. The message is meant for users.
    */
   Ticket ticket() throws IOException {
     Subject subject = new Subject();
@@ -77,7 +82,10 @@ record KerberosIdentity(String principal, String keytab) {
     return new Ticket(start, ticket.getEndTime().toInstant());
   }
 
-  /** Java would remember the {@code krb5.conf} that it read first, also when that was wrong. */
+  /**
+   * Returns the login configuration. It sets {@code refreshKrb5Config}, because Java would
+   * otherwise keep the first {@code krb5.conf} that it read, even a wrong one.
+   */
   private Configuration configuration() {
     Map<String, String> options =
         keytab.isEmpty()
@@ -101,7 +109,7 @@ record KerberosIdentity(String principal, String keytab) {
     };
   }
 
-  /** Java says the same of a file that is missing and of one without the key. */
+  /** Explains a failed login. Java gives the same error for a missing keytab and a missing key. */
   private String why(LoginException failure) {
     if (keytab.isEmpty()) {
       return "there is no ticket; run kinit, or set kerberosPrincipal and kerberosKeytab";

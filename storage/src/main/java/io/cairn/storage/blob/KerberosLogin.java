@@ -13,13 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The process's login at Hadoop, of which there is one: a second would break the clients that were
- * opened before it, for good, as soon as their ticket ends. Any thread.
+ * Logs the process in to Hadoop with Kerberos and keeps the login renewed. A process has only one
+ * login. A second login would permanently break the clients of the first once their ticket expired.
+ * This class is thread-safe.
  *
- * <p>It is renewed when four fifths of a ticket's life are over, and tried until that works. Hadoop
- * would do it on the thread of whoever comes first after the end, drop the old ticket before it
- * asks for the new one, and give up. So {@link KerberosIdentity} asks first; only with its answer
- * is Hadoop told to log in.
+ * <p>A background thread renews the login after four fifths of the ticket's lifetime, and retries
+ * until it succeeds. Hadoop's own renewal is not good enough: it runs on the first caller after the
+ * ticket has expired, drops the old ticket before it has a new one, and does not retry. This class
+ * therefore first checks through {@link KerberosIdentity} that a ticket is available, and only then
+ * lets Hadoop log in.
  */
 final class KerberosLogin {
 
@@ -27,12 +29,15 @@ final class KerberosLogin {
 
   private static final String AUTHENTICATION = "hadoop.security.authentication";
 
-  /** Java asks a KDC that is silent for a minute and a half; no process should start that late. */
+  /**
+   * How long opening a store waits for the first login. Java waits 90 s for a KDC that does not
+   * answer, which would delay the start of the process too much.
+   */
   private static final long FIRST_SECONDS = 10;
 
   private static final Duration RETRY = Duration.ofSeconds(5);
 
-  /** Hadoop's own shortest time between two logins, in seconds, would outlast short tickets. */
+  /** Hadoop's minimum pause between two logins. Its default is longer than a short ticket lasts. */
   private static final String LEAST_PAUSE = "hadoop.kerberos.min.seconds.before.relogin";
 
   private static final KerberosLogin PROCESS = new KerberosLogin();
@@ -41,23 +46,24 @@ final class KerberosLogin {
   private final CountDownLatch attempted = new CountDownLatch(1);
   private volatile boolean loggedIn;
 
-  /** When the newest ticket ends; of whoever attempts. */
+  /** The expiry time of the newest ticket. Only the login thread uses this field. */
   private Instant until = Instant.EPOCH;
 
-  /** Why there is no login, or no newer ticket; empty when all is well. */
+  /** The reason why the last login or renewal failed, or empty if it succeeded. */
   private volatile String trouble = "";
 
   private KerberosLogin() {}
 
-  /** What a person must know of the login; empty when all is well, or none is needed. */
+  /** Returns the problem with the login, or an empty string if it works or is not needed. */
   static String trouble() {
     return PROCESS.trouble;
   }
 
   /**
-   * Logs in, if the configuration asks for Kerberos and nobody has yet.
+   * Logs in if the configuration requires Kerberos and the process has not logged in yet.
    *
-   * @throws StoreNotReadyException when it does not work now; it is tried until it does
+   * @throws StoreNotReadyException if the login has not succeeded yet. It is retried in the
+   *     background.
    */
   static void ensure(Configuration configuration) throws IOException {
     String principal = configuration.get(BlobStores.KERBEROS_PRINCIPAL, "");
@@ -86,7 +92,7 @@ final class KerberosLogin {
     }
   }
 
-  /** Answers who this process is, for good. */
+  /** Starts the login thread on the first call. Returns the identity given to that first call. */
   private synchronized KerberosIdentity begin(
       Configuration configuration, KerberosIdentity wanted) {
     KerberosIdentity known = identity;
@@ -115,7 +121,7 @@ final class KerberosLogin {
     }
   }
 
-  /** Answers when to try again. */
+  /** Tries to log in or renew the login, and returns the time of the next attempt. */
   private Instant attempt(KerberosIdentity who) {
     Instant soon = Instant.now().plus(RETRY);
     try {
@@ -130,7 +136,8 @@ final class KerberosLogin {
       }
       trouble = "";
       return ticket.renewal().isBefore(soon) ? soon : ticket.renewal();
-    } catch (IOException | RuntimeException e) { // Java throws both for a bad name or krb5.conf
+      // Java throws either kind of exception for a bad principal or a bad krb5.conf.
+    } catch (IOException | RuntimeException e) {
       String why = e instanceof IOException ? String.valueOf(e.getMessage()) : who + ": " + e;
       if (!why.equals(trouble)) {
         LOG.warn("{}; it is tried every {} s", why, RETRY.toSeconds());

@@ -5,12 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store that could not be opened yet: each use tries again, and fails with the reason while it
- * cannot. So a process starts before its store's name is known or its key is there. Any thread.
+ * Stands in for a store that could not be opened yet. Every call tries to open the store again, and
+ * throws the reason if that still fails. A process can therefore start before the store's host name
+ * resolves or its Kerberos login works. This class is thread-safe.
  */
 final class LateBlobStore implements BlobStore {
 
-  /** Opens it. */
+  /** Tries to open the real store. */
   interface Opening {
     BlobStore open() throws IOException;
   }

@@ -23,11 +23,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A blob store in a directory of this machine. Any thread.
+ * A blob store in a local directory. This class is thread-safe.
  *
- * <p>Not through Hadoop: its local file system adds {@code .crc} files, does not sync directories
- * and replaces when it renames. Here a file is fsynced, then its directory; publishing is a hard
- * link, which the kernel refuses when the name exists, and then the removal of the old name.
+ * <p>It does not use Hadoop's local file system, which adds {@code .crc} files, does not sync
+ * directories and overwrites the target of a rename. This class syncs each file and then its
+ * directory. To publish a file, it creates a hard link and removes the old name. The kernel rejects
+ * the link if the new name exists.
  */
 final class LocalBlobStore implements BlobStore {
 
@@ -79,7 +80,7 @@ final class LocalBlobStore implements BlobStore {
     createParents(target);
     Files.createLink(target, source);
     syncDirectory(parentOf(target));
-    // A crash can leave both names: whoever repeats it is told that the target exists.
+    // A crash can leave both names. A repeated call then reports that the target exists.
     Files.deleteIfExists(source);
   }
 
@@ -123,7 +124,7 @@ final class LocalBlobStore implements BlobStore {
         try {
           attributes = Files.readAttributes(child, BasicFileAttributes.class);
         } catch (NoSuchFileException e) {
-          continue; // Deleted since the directory was read.
+          continue; // The file was deleted after the directory was read.
         }
         boolean isDirectory = attributes.isDirectory();
         String name = root.relativize(child).toString();
@@ -145,7 +146,7 @@ final class LocalBlobStore implements BlobStore {
     return root.resolve(BlobPath.check(path));
   }
 
-  /** Creates the missing directories above a file, each durably. */
+  /** Creates the missing parent directories of a file and makes each of them durable. */
   private void createParents(Path file) throws IOException {
     Path parent = parentOf(file);
     if (!Files.isDirectory(parent)) {
@@ -217,13 +218,13 @@ final class LocalBlobStore implements BlobStore {
         try (channel) {
           Files.deleteIfExists(file);
         } catch (IOException e) {
-          Discarded.failure("remove", file.toString(), e);
+          FailedCleanups.log("remove", file.toString(), e);
         }
       }
     }
   }
 
-  /** Reads an open file from a position, and leaves it open. */
+  /** Reads from a shared file channel, starting at a position. It never closes the channel. */
   private static final class SharedStream extends InputStream {
     private final FileChannel channel;
     private long position;
@@ -255,10 +256,11 @@ final class LocalBlobStore implements BlobStore {
   }
 
   /**
-   * An open file.
+   * A file that is open for reading.
    *
-   * @param foreign whether another program may rename, replace or delete it. Its streams then read
-   *     the file that was opened, not the one that has its name by now.
+   * @param foreign whether another program may rename, replace or delete the file. Streams then
+   *     read from the channel that is already open, because the name may refer to a different file
+   *     by now.
    */
   private record LocalInput(Path file, FileChannel channel, long length, boolean foreign)
       implements BlobInput {

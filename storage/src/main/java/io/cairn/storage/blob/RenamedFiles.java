@@ -11,14 +11,14 @@ import org.apache.hadoop.fs.Options.CreateOpts;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.permission.FsPermission;
 
-/** For file systems that rename at once, such as HDFS. */
+/** Creates and publishes files on a file system with atomic renames, such as HDFS. */
 final class RenamedFiles implements FileWriting {
 
   private static final int BUFFER_BYTES = 64 << 10;
 
   /**
-   * SYNC_BLOCK: a DataNode says that a block is complete when it is on its disk. An hsync before
-   * closing would do the same once more for the last block, and nothing for those before it.
+   * SYNC_BLOCK makes a DataNode sync each block before it reports the block as complete. Calling
+   * hsync before closing would not be enough, because it syncs only the last block.
    */
   private static final EnumSet<CreateFlag> FLAGS =
       EnumSet.of(CreateFlag.CREATE, CreateFlag.SYNC_BLOCK);
@@ -27,7 +27,10 @@ final class RenamedFiles implements FileWriting {
   private final FileContext context;
   private final FsPermission permission;
 
-  /** A mount table: its {@code FileSystem} forgets SYNC_BLOCK, its {@code FileContext} does not. */
+  /**
+   * Whether the file system is a ViewFs mount table. Its {@code FileSystem} ignores SYNC_BLOCK, so
+   * files are created through its {@code FileContext}.
+   */
   private final boolean mounted;
 
   RenamedFiles(FileSystem fileSystem, FileContext context) {
@@ -60,7 +63,7 @@ final class RenamedFiles implements FileWriting {
     if (!target.getParent().equals(source.getParent())) {
       fileSystem.mkdirs(target.getParent());
     }
-    // FileSystem.rename replaces on some file systems; this one refuses.
+    // Unlike FileSystem.rename, this call never overwrites the target on any file system.
     context.rename(source, target, Options.Rename.NONE);
   }
 }

@@ -25,25 +25,26 @@ import software.amazon.awssdk.services.s3.S3AsyncClient;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /**
- * Makes S3's clients as Hadoop does, but for three things that no property of Hadoop can say. Named
- * by {@code fs.s3a.s3.client.factory.impl}. Any thread.
+ * Creates S3 clients for Hadoop, which loads this class through the property {@code
+ * fs.s3a.s3.client.factory.impl}. This class is thread-safe. It differs from Hadoop's own factory
+ * in three ways that no Hadoop property can express:
  *
  * <ul>
- *   <li>Pauses between tries have a longest one, so that work goes on soon after an outage however
- *       long. Hadoop's double without a bound.
- *   <li>Uploads on a condition have the time of uploads. Hadoop forgets it with the condition, and
- *       a small file has to be there within the time of a question.
- *   <li>A server without a name for each bucket is asked for {@code HOST/BUCKET}, unless a setting
- *       says otherwise. Those of AWS and of some others have such names, and want to be asked by
- *       them.
+ *   <li>The pause between retries has an upper limit, so work resumes soon after even a long
+ *       outage. Hadoop doubles the pause without a limit.
+ *   <li>Conditional uploads get the upload timeout. Hadoop gives them only the much shorter timeout
+ *       of an ordinary request.
+ *   <li>If the server has no DNS name for the bucket, requests use the path style {@code
+ *       HOST/BUCKET}, unless a setting says otherwise. AWS and some other providers have such DNS
+ *       names and expect clients to use them.
  * </ul>
  */
 final class S3Clients extends DefaultS3ClientFactory {
 
   /**
-   * With 8 further tries they last 9 to 18 s; then Hadoop begins again, four times, after 0.5, 1, 2
-   * and 4 s, give or take a half. So a minute's outage fails nothing, and it takes no more than 6 s
-   * to notice that it is over. After that whoever writes tries again.
+   * The pauses between retries. Eight retries take 9 to 18 s. Hadoop then repeats the whole series
+   * four times, after pauses of about 0.5, 1, 2 and 4 s. An outage of one minute therefore fails no
+   * call, and work resumes at most 6 s after it ends. After a longer outage, the caller must retry.
    */
   static final BackoffStrategy PAUSES =
       BackoffStrategy.exponentialDelayHalfJitter(Duration.ofMillis(200), Duration.ofSeconds(4));
@@ -69,7 +70,11 @@ final class S3Clients extends DefaultS3ClientFactory {
         isPathStyle(getConf(), parameters.getEndpoint(), bucket.getHost(), S3Clients::isKnown));
   }
 
-  /** {@code known}: whether there is a host of this name. */
+  /**
+   * Returns whether requests should name the bucket in the path instead of in the host name.
+   *
+   * @param known tests whether a host name resolves
+   */
   static boolean isPathStyle(
       Configuration configuration,
       @Nullable String endpoint,
@@ -83,7 +88,8 @@ final class S3Clients extends DefaultS3ClientFactory {
       return false;
     }
     String host = URI.create(endpoint.contains("://") ? endpoint : "http://" + endpoint).getHost();
-    // "data.localhost" is this machine where that is so by rule, and no server expects it.
+    // Many systems resolve every name like "bucket.localhost", but local servers do not expect such
+    // names.
     return host == null || host.equals("localhost") || !known.test(bucket + "." + host);
   }
 
@@ -112,11 +118,12 @@ final class S3Clients extends DefaultS3ClientFactory {
                 .maxAttempts(1 + Math.max(0, further))
                 .backoffStrategy(PAUSES)
                 .throttlingBackoffStrategy(PAUSES)
-                .circuitBreakerEnabled(false) // it would end the tries early, for all at once
+                // The circuit breaker would stop the retries of all requests early.
+                .circuitBreakerEnabled(false)
                 .build());
   }
 
-  /** Gives it to uploads on a condition. */
+  /** Sets the upload timeout on conditional uploads. */
   record UploadTime(Duration timeout) implements ExecutionInterceptor {
     @Override
     public SdkRequest modifyRequest(Context.ModifyRequest context, ExecutionAttributes unused) {

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 
-/** The file that says which cluster the root of a blob store belongs to. */
+/** Reads the file that records which cluster owns the root of a blob store. */
 public final class StoreOwner {
-  /** Relative to the root; holds the cluster id in ASCII. */
+  /** The path of the file, relative to the root. The file holds the cluster id in ASCII. */
   public static final String PATH = "_owner";
 
   private static final int MAX_BYTES = 256;
@@ -14,9 +14,9 @@ public final class StoreOwner {
   private StoreOwner() {}
 
   /**
-   * The cluster's id; empty when there is no such file.
+   * Returns the id of the owning cluster, or an empty string if the file does not exist.
    *
-   * @throws IOException when that cannot be told now
+   * @throws IOException if the file cannot be read or is empty
    */
   public static String read(BlobStore store) throws IOException {
     try (BlobInput in = store.open(PATH)) {

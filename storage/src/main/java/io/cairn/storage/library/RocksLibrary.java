@@ -9,16 +9,18 @@ import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
 /**
- * Loads RocksDB's native code: from where the installation keeps it unpacked, if it has such a
- * place and may write there. Else RocksDB unpacks it into a file and deletes that when the JVM ends
- * in order; each process that is killed, or halts, would leave it in the temporary directory. So it
- * is deleted as soon as it is loaded: the system keeps what is mapped. Any thread.
+ * Loads RocksDB's native library. This class is thread-safe.
+ *
+ * <p>If the installation has a writable directory for the purpose, the library is extracted there
+ * once and reused. Otherwise it is extracted to a temporary file, which is deleted right after
+ * loading. The operating system keeps the loaded code mapped. RocksDB itself would delete the file
+ * only at a normal JVM exit, so every killed process would leave a copy behind.
  */
 public final class RocksLibrary {
-  /** System property: the directory in which an installation keeps what fits it alone. */
+  /** The system property that names the directory for the installation's generated files. */
   public static final String INSTALLATION = "cairn.installation";
 
-  /** RocksDB's own setting: a directory for one file that each process writes anew. */
+  /** RocksDB's own environment variable for the directory to which it extracts the library. */
   private static final String PLACE = "ROCKSDB_SHAREDLIB_DIR";
 
   private static boolean loaded;
@@ -26,9 +28,9 @@ public final class RocksLibrary {
   private RocksLibrary() {}
 
   /**
-   * Loads it, once; to be called before anything of RocksDB is used.
+   * Loads the library unless it is already loaded. Call this before using any RocksDB class.
    *
-   * @throws UncheckedIOException when the temporary directory cannot be written
+   * @throws UncheckedIOException if the temporary directory is not writable
    */
   public static synchronized void load() {
     if (loaded) {

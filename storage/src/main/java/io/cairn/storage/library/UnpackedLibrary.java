@@ -20,40 +20,43 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
 /**
- * RocksDB's native code, unpacked once for all processes of an installation: 15 MB, which took a
- * third of an agent's whole start. Its directory bears the checksum of what is in the jar, so that
- * another version is never taken for it.
+ * A copy of RocksDB's native library that all processes of an installation share. Extracting its 15
+ * MB at every start would take a third of an agent's start-up time. The name of its directory
+ * contains the checksum of the jar entry, so a copy of another version is never used by mistake.
  */
 final class UnpackedLibrary {
   private static final String PREFIX = "rocksdb-";
 
-  /** By other users too: who installs is often not who runs. */
+  /**
+   * All users may read the library, because the service often runs as another user than the
+   * installer.
+   */
   private static final FileAttribute<?> READABLE =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r--r--"));
 
   private final Path installation;
-  private final URL packed;
+  private final URL inJar;
   private final JarEntry entry;
 
-  private UnpackedLibrary(Path installation, URL packed, JarEntry entry) {
+  private UnpackedLibrary(Path installation, URL inJar, JarEntry entry) {
     this.installation = installation;
-    this.packed = packed;
+    this.inJar = inJar;
     this.entry = entry;
   }
 
-  /** Empty where RocksDB has to find its code by itself. */
+  /** Finds the library in RocksDB's jar. Returns empty if the library does not come from a jar. */
   private static Optional<UnpackedLibrary> in(Path installation) throws IOException {
-    URL packed =
+    URL inJar =
         RocksDB.class.getClassLoader().getResource(Environment.getJniLibraryFileName("rocksdb"));
-    return packed != null && packed.openConnection() instanceof JarURLConnection jar
-        ? Optional.of(new UnpackedLibrary(installation, packed, jar.getJarEntry()))
+    return inJar != null && inJar.openConnection() instanceof JarURLConnection jar
+        ? Optional.of(new UnpackedLibrary(installation, inJar, jar.getJarEntry()))
         : Optional.empty();
   }
 
   /**
-   * Loads it, and unpacks it before if need be.
+   * Loads the library, after extracting it if necessary.
    *
-   * @return false when this cannot be: the directory belongs to somebody else, for example
+   * @return false if that is impossible, for example because the directory belongs to another user
    */
   static boolean load(Path installation) {
     try {
@@ -64,13 +67,14 @@ final class UnpackedLibrary {
       RocksDB.loadLibrary(List.of(library.get().directory().toString()));
       return true;
     } catch (IOException | UnsatisfiedLinkError e) {
-      return false; // RocksDB's own way says what is wrong, if that fails too
+      // The caller falls back to RocksDB's loader, which reports any remaining problem.
+      return false;
     }
   }
 
   private Path directory() throws IOException {
     Path directory = installation.resolve(PREFIX + Long.toHexString(entry.getCrc()));
-    // The name that RocksDB.loadLibrary looks for is not that in the jar.
+    // RocksDB.loadLibrary looks for a different file name than the one in the jar.
     Path file = directory.resolve(Environment.getJniLibraryFileName("rocksdbjni"));
     if (!Files.exists(file) || Files.size(file) != entry.getSize()) {
       deleteOthersThan(directory);
@@ -80,20 +84,23 @@ final class UnpackedLibrary {
     return directory.toAbsolutePath();
   }
 
-  /** Durable before it has its name: half a library would end the process that loads it. */
+  /**
+   * Extracts the library and syncs it before giving it its final name. An incomplete library would
+   * crash the process that loads it.
+   */
   private void unpack(Path directory, Path file) throws IOException {
-    Path part = Files.createTempFile(directory, "", ".part", READABLE);
-    try (InputStream in = packed.openStream();
-        FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
+    Path temporary = Files.createTempFile(directory, "", ".part", READABLE);
+    try (InputStream in = inJar.openStream();
+        FileChannel written = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
       in.transferTo(Channels.newOutputStream(written));
       written.force(true);
-      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     } finally {
-      Files.deleteIfExists(part);
+      Files.deleteIfExists(temporary);
     }
   }
 
-  /** Of other versions; a process that runs keeps what it has mapped. */
+  /** Deletes the copies of other versions. Running processes keep the code they have mapped. */
   private void deleteOthersThan(Path current) throws IOException {
     try (DirectoryStream<Path> all = Files.newDirectoryStream(installation, PREFIX + "*")) {
       for (Path directory : all) {

@@ -1,5 +1,5 @@
 /**
- * How a process comes to RocksDB's native code. Knows nothing of what is kept with it. Begin
+ * Loads RocksDB's native library. This package does not know what is stored in RocksDB. Begin
  * reading at {@link io.cairn.storage.library.RocksLibrary}.
  */
 @NullMarked

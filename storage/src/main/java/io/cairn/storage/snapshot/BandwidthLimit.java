@@ -3,12 +3,15 @@ package io.cairn.storage.snapshot;
 import java.util.function.LongSupplier;
 
 /**
- * A token bucket, kept as the time at which it will be empty (the "generic cell rate algorithm",
- * ITU-T I.371). Any thread. It only computes; the caller waits, so that it can be cancelled.
+ * Limits the upload bandwidth with a token bucket. The bucket is stored as the time at which all
+ * reserved bytes will have been paid for (the "generic cell rate algorithm", ITU-T I.371).
+ *
+ * <p>This class only computes delays. The caller does the waiting, so that it can be cancelled.
+ * This class is thread-safe.
  */
 final class BandwidthLimit {
 
-  /** After a pause this much of the time unused may be made up for: a quarter of a second. */
+  /** After a pause, at most a quarter of a second of unused bandwidth can be used in a burst. */
   private static final long BURST_NANOS = 250_000_000L;
 
   private static final double NANOS_PER_SECOND = 1e9;
@@ -18,14 +21,14 @@ final class BandwidthLimit {
   private long freeAtNanos;
   private long taken;
 
-  /** Takes the limit (0: none) and a monotonic clock. */
+  /** Creates a limit. A rate of 0 means unlimited. The clock must be monotonic. */
   BandwidthLimit(long bytesPerSecond, LongSupplier nanoClock) {
     this.bytesPerSecond = bytesPerSecond;
     this.nanoClock = nanoClock;
     this.freeAtNanos = nanoClock.getAsLong() - BURST_NANOS;
   }
 
-  /** Changes the limit, and forgives what was reserved ahead under the old one. */
+  /** Changes the limit. Reservations made under the old limit no longer delay later ones. */
   synchronized void setBytesPerSecond(long newBytesPerSecond) {
     if (newBytesPerSecond < 0) {
       throw new IllegalArgumentException("bytes per second " + newBytesPerSecond);
@@ -37,12 +40,12 @@ final class BandwidthLimit {
     }
   }
 
-  /** All bytes that were taken so far. */
+  /** Returns the total number of bytes reserved so far. */
   synchronized long taken() {
     return taken;
   }
 
-  /** Takes bytes from the bucket and returns how long to wait before sending them. */
+  /** Reserves bytes, and returns how many nanoseconds the caller must wait before sending them. */
   synchronized long reserve(int bytes) {
     taken += bytes;
     if (bytesPerSecond == 0) {

@@ -9,20 +9,22 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which files of its base a snapshot refers to instead of writing them again. Any thread.
+ * Decides which files an incremental snapshot reuses from its base snapshot instead of uploading
+ * them again. This class is thread-safe.
  *
- * <p>A file can live for thousands of checkpoints, and a handle names each segment that it needs.
- * So of those that hold the fewest bytes of the snapshot, what is above a limit is written anew:
- * little at each checkpoint, and the old segments can be deleted.
+ * <p>A file can live for thousands of checkpoints, and a snapshot's handle must list every segment
+ * that the snapshot needs. If there are too many segments, the snapshot stops using those that hold
+ * the least of its data and uploads that data again. This costs little per checkpoint and lets the
+ * old segments be deleted.
  */
 final class BaseFiles {
 
-  /** Most segments of older checkpoints: half of what a handle can name. */
+  /** The maximum number of older segments to reuse. It is half of what a handle can list. */
   static final int MAX_SEGMENTS = 256;
 
   private BaseFiles() {}
 
-  /** The stored files by what they hold, for those of {@code local} that need not be written. */
+  /** Maps each local file that needs no upload to its stored copy in the base snapshot. */
   static Map<SnapshotFile, SnapshotIndex.StoredFile> reusable(
       @Nullable SnapshotIndex base, List<SnapshotFile> local) {
     Map<SnapshotFile, SnapshotIndex.StoredFile> reusable = new HashMap<>();
@@ -33,26 +35,26 @@ final class BaseFiles {
           reusable.put(stored.file(), stored);
         }
       }
-      Set<String> givenUp = givenUp(reusable);
-      Predicate<SnapshotIndex.Block> isLost = block -> givenUp.contains(block.segment());
-      reusable.values().removeIf(stored -> stored.blocks().stream().anyMatch(isLost));
+      Set<String> abandoned = abandoned(reusable);
+      Predicate<SnapshotIndex.Block> isAbandoned = block -> abandoned.contains(block.segment());
+      reusable.values().removeIf(stored -> stored.blocks().stream().anyMatch(isAbandoned));
     }
     return reusable;
   }
 
-  /** The segments that hold the fewest bytes of these files, as many as there are too many. */
-  private static Set<String> givenUp(Map<SnapshotFile, SnapshotIndex.StoredFile> files) {
+  /** Returns the segments beyond the limit, choosing those that hold the least of these files. */
+  private static Set<String> abandoned(Map<SnapshotFile, SnapshotIndex.StoredFile> files) {
     Map<String, Long> bytes = new HashMap<>();
     for (SnapshotIndex.StoredFile stored : files.values()) {
       for (SnapshotIndex.Block block : stored.blocks()) {
         bytes.merge(block.segment(), (long) block.length(), Long::sum);
       }
     }
-    Set<String> givenUp = new HashSet<>();
+    Set<String> abandoned = new HashSet<>();
     bytes.entrySet().stream()
         .sorted(Map.Entry.comparingByValue())
         .limit(Math.max(0, bytes.size() - MAX_SEGMENTS))
-        .forEach(entry -> givenUp.add(entry.getKey()));
-    return givenUp;
+        .forEach(entry -> abandoned.add(entry.getKey()));
+    return abandoned;
   }
 }

@@ -13,29 +13,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches files block by block, verifying each. Of one thread.
+ * Downloads the files of a snapshot block by block and verifies each block's checksum. Each thread
+ * needs its own instance.
  *
- * <p>Blocks that follow each other in a segment are read in one positioned read of up to {@link
- * #MAX_READ_BYTES}. Not from a stream: a blob store sends ahead of a stream's reader what may never
- * be read, for as much as an SST is long.
+ * <p>Consecutive blocks of a segment are fetched with one positioned read of up to {@link
+ * #MAX_READ_BYTES}. A stream would waste bandwidth, because the store sends ahead up to a whole SST
+ * file of data that may never be read.
  *
- * <p>The blob store compares no checksums of its own, which would take a fifth of a restore. When
- * ours do not agree it is asked again, with them: it then finds a sound replica, if there is one.
+ * <p>Reads normally skip the blob store's own checksums, which would take a fifth of the restore
+ * time. If Cairn's checksum does not match, the blocks are read again with the store's checksums
+ * enabled. The store then switches to an intact replica, if it has one.
  */
 final class BlockReader {
   private static final Logger LOG = LoggerFactory.getLogger(BlockReader.class);
 
   /**
-   * What a thread of a restore holds in memory: some blocks with what is between them. Each read is
-   * a request and a file opened at a DataNode: with reads of 1 MiB a restore took half as much
-   * processor time again as with those of 16 MiB, and with 2 MiB a sixth longer than with 4 or 8.
+   * The size of the largest read, which is also the memory needed per restore thread. Each read
+   * costs a request and makes a DataNode open a file. In measurements, reads of 1 MiB needed 50 %
+   * more processor time than reads of 16 MiB. Reads of 2 MiB took a sixth longer than reads of 4 or
+   * 8 MiB.
    */
   private static final int MAX_READ_BYTES = (4 << 20) + (64 << 10);
 
   private final OpenSegments segments;
   private final String task;
 
-  /** Outside the heap, where sockets and files are copied from and to; as large as was needed. */
+  /** The read buffer, which grows as needed. It is off-heap, which saves a copy for each I/O. */
   private ByteBuffer buffer = ByteBuffer.allocate(0);
 
   BlockReader(OpenSegments segments, String task) {
@@ -43,15 +46,15 @@ final class BlockReader {
     this.task = task;
   }
 
-  /** Is given the bytes of each block, in order. */
+  /** Receives the content of each block, in order. */
   @FunctionalInterface
   private interface Sink {
     void take(ByteBuffer block) throws IOException;
   }
 
   /**
-   * Writes a stored file to a new local one. Not synced: what a restored file holds is in the blob
-   * store, and whoever uses it again compares its checksum.
+   * Downloads a stored file to a new local file. The local file is not synced, because its content
+   * is safe in the blob store and its checksum is verified before any reuse.
    */
   void fetch(SnapshotIndex.StoredFile stored, Path target) throws IOException {
     try (FileChannel channel =
@@ -66,7 +69,7 @@ final class BlockReader {
     }
   }
 
-  /** Reads and checks a stored file without keeping it. */
+  /** Reads and verifies a stored file, and discards its content. */
   void check(SnapshotIndex.StoredFile stored) throws IOException {
     read(stored, block -> {});
   }
@@ -79,7 +82,7 @@ final class BlockReader {
       List<SnapshotIndex.Block> run = blocks.subList(first, end);
       readRun(run, false);
       for (SnapshotIndex.Block block : run) {
-        // One by one, so that it is written while the processor still has it at hand.
+        // Verify and write one block at a time, while the block is still in the processor's cache.
         if (Crc32c.of(bytes(run, block)) != block.crc32c()) {
           readAgain(run, block);
         }
@@ -91,7 +94,10 @@ final class BlockReader {
     checkWhole(stored, crc);
   }
 
-  /** With the checksums of the blob store; {@code wrong} must be sound then. */
+  /**
+   * Reads the blocks again with the store's checksums, and throws if {@code wrong} is still
+   * corrupt.
+   */
   private void readAgain(List<SnapshotIndex.Block> run, SnapshotIndex.Block wrong)
       throws IOException {
     LOG.warn(
@@ -109,7 +115,10 @@ final class BlockReader {
     return origin(block).corrupt(0, "block: " + Crc32c.mismatch(block.crc32c(), found));
   }
 
-  /** The blocks from {@code first} that one read gets: in order in one segment, close together. */
+  /**
+   * Returns the exclusive end of the run of blocks that begins at {@code first}. A run consists of
+   * blocks that lie in order in one segment and fit into one read.
+   */
   private static int endOfRun(List<SnapshotIndex.Block> blocks, int first) {
     SnapshotIndex.Block start = blocks.get(first);
     long position = start.offset();
@@ -156,7 +165,7 @@ final class BlockReader {
     segment.readFully(start.offset(), buffer.clear().limit(length));
   }
 
-  /** A block of the run that the buffer holds. */
+  /** Returns the content of one block of the run that is currently in the buffer. */
   private ByteBuffer bytes(List<SnapshotIndex.Block> run, SnapshotIndex.Block block) {
     int at = (int) (block.offset() - run.get(0).offset());
     return buffer.duplicate().clear().position(at).limit(at + block.length());

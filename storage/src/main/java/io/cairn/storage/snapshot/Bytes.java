@@ -3,10 +3,10 @@ package io.cairn.storage.snapshot;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** Bytes that do not change, compared by content. */
+/** An immutable byte array that is compared by content. */
 public final class Bytes {
 
-  /** No bytes. */
+  /** The empty byte array. */
   public static final Bytes EMPTY = new Bytes(new byte[0]);
 
   private final byte[] content;
@@ -15,12 +15,12 @@ public final class Bytes {
     this.content = content;
   }
 
-  /** A copy of the array. */
+  /** Returns an instance that holds a copy of the array. */
   public static Bytes copyOf(byte[] content) {
     return content.length == 0 ? EMPTY : new Bytes(content.clone());
   }
 
-  /** A copy of the bytes. */
+  /** Returns a copy of the content. */
   public byte[] toByteArray() {
     return content.clone();
   }

@@ -3,9 +3,10 @@ package io.cairn.storage.snapshot;
 import java.io.IOException;
 
 /**
- * What was read is surely not what was written: trying again will not help, another copy may.
+ * Thrown when snapshot data definitely differs from what was written. Retrying will not help, but
+ * another copy may be intact.
  *
- * <p>The message names the file, the offset in it and the task.
+ * <p>The message names the file, the offset and the task.
  */
 public final class CorruptSnapshotException extends IOException {
 
@@ -15,9 +16,11 @@ public final class CorruptSnapshotException extends IOException {
   private final long offset;
 
   /**
-   * @param file the damaged file: a path on this machine or in the blob store
-   * @param offset where in the file the damaged part begins, in bytes
-   * @param task whose snapshot it is; empty if not known
+   * Creates the exception.
+   *
+   * @param file the damaged file, as a local path or a path in the blob store
+   * @param offset the position in the file at which the damage begins, in bytes
+   * @param task the task that the snapshot belongs to, or empty if it is unknown
    * @param problem what was expected and what was found
    */
   public CorruptSnapshotException(String file, long offset, String task, String problem) {
@@ -34,12 +37,12 @@ public final class CorruptSnapshotException extends IOException {
     this.offset = offset;
   }
 
-  /** The damaged file. */
+  /** Returns the path of the damaged file. */
   public String file() {
     return file;
   }
 
-  /** Where the damaged part begins, in bytes. */
+  /** Returns the position in the file at which the damage begins, in bytes. */
   public long offset() {
     return offset;
   }

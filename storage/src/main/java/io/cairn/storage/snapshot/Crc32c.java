@@ -7,15 +7,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
-/** CRC-32C (RFC 3720, appendix B.4), as an int. */
+/** Computes and combines CRC-32C checksums (RFC 3720, appendix B.4), represented as ints. */
 final class Crc32c {
 
   private static final int BUFFER_BYTES = 256 << 10;
 
-  /** Without its highest power; the highest bit stands for 1, the lowest for x to the 31st. */
+  /**
+   * The generator polynomial in reflected form, without its x^32 term. The highest bit is the
+   * coefficient of x^0 and the lowest bit is that of x^31.
+   */
   private static final int POLYNOMIAL = 0x82f63b78;
 
-  /** x to the power of 8, 16, 32 and so on, modulo the polynomial. */
+  /** The values x^8, x^16, x^32 and so on, modulo the polynomial. */
   private static final int[] POWERS = powers();
 
   private Crc32c() {}
@@ -30,7 +33,7 @@ final class Crc32c {
     return (int) crc.getValue();
   }
 
-  /** Of what remains in the buffer, which is read then. */
+  /** Returns the checksum of the buffer's remaining bytes, and consumes them. */
   static int of(ByteBuffer bytes) {
     CRC32C crc = new CRC32C();
     crc.update(bytes);
@@ -39,7 +42,7 @@ final class Crc32c {
 
   static int of(Path file) throws IOException {
     CRC32C crc = new CRC32C();
-    // Outside the heap: the kernel copies straight into it, once.
+    // The buffer is off-heap, so the kernel copies the data directly into it.
     ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     try (FileChannel in = FileChannel.open(file, StandardOpenOption.READ)) {
       while (in.read(buffer) >= 0) {
@@ -51,8 +54,9 @@ final class Crc32c {
   }
 
   /**
-   * The checksum of two pieces one after the other, from theirs: a checksum is a remainder of
-   * polynomials, so the first one's is multiplied by x for each bit that follows.
+   * Returns the checksum of two concatenated byte sequences, given the checksum of each. A CRC is
+   * the remainder of a polynomial division, so the first checksum is multiplied by x once for each
+   * bit of the second sequence.
    */
   static int joined(int first, int second, long secondLength) {
     int moved = first;

@@ -8,13 +8,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** Writes to the local disk that survive a loss of power once they return. */
+/**
+ * Writes local files so that they survive a crash. Each method states what it guarantees after a
+ * power loss.
+ */
 public final class DurableFiles {
 
   private DurableFiles() {}
 
   /**
-   * Writes a file next to the target, fsyncs it, renames it to the target, fsyncs the directory.
+   * Creates or replaces a file atomically and durably. It writes and syncs a temporary file,
+   * renames that file to the target, and syncs the directory.
    */
   public static void write(Path target, byte[] content) throws IOException {
     Path directory = target.toAbsolutePath().getParent();
@@ -28,16 +32,17 @@ public final class DurableFiles {
   }
 
   /**
-   * Writes a file whose name becomes durable with {@link #syncDirectory} of its directory: for
-   * several files in a directory that nobody looks into before.
+   * Writes a file and syncs its content but not its name. The caller must call {@link
+   * #syncDirectory} afterwards. This saves syncs when several files are written to a directory that
+   * no reader uses yet.
    */
   public static void writeUnnamed(Path target, byte[] content) throws IOException {
     writeContent(target, content, true);
   }
 
   /**
-   * Replaces a file at once as a process sees it, so also after a kill. After a loss of power it
-   * may be the old one, the new one or a damaged one: the reader must be able to tell.
+   * Replaces a file atomically, without syncing it. This is safe if the process is killed. After a
+   * power loss, the file may be old, new or damaged, so the reader must be able to detect damage.
    */
   public static void replace(Path target, byte[] content) throws IOException {
     Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
@@ -62,7 +67,7 @@ public final class DurableFiles {
     }
   }
 
-  /** Makes the names in a directory durable. */
+  /** Makes the file names in a directory durable. */
   public static void syncDirectory(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);

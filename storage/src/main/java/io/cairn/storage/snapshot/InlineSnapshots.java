@@ -5,12 +5,17 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which snapshots travel in their handle: a small task state and nothing else. */
+/**
+ * Decides whether a snapshot is stored inside its handle instead of being uploaded. That is the
+ * case if the snapshot consists only of a small operator state file.
+ */
 final class InlineSnapshots {
 
   private InlineSnapshots() {}
 
-  /** The snapshot as its own handle, or null if it has to be uploaded. */
+  /**
+   * Returns a handle that contains the whole snapshot, or null if the snapshot must be uploaded.
+   */
   static @Nullable StoredSnapshot tryInline(UploadRequest request) throws IOException {
     LocalSnapshot local = request.local();
     if (local.files().size() != 1) {

@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A snapshot on this machine whose files may save a download. Trusted in nothing: a file is used
- * when it is listed as the wanted one and its content has the wanted length and CRC32C. Any thread.
+ * A snapshot on the local disk whose files can save a download during a restore. A file is used
+ * only if the copy lists exactly that file and its content has the expected length and CRC32C. This
+ * class is thread-safe.
  */
 final class LocalCopy {
 
@@ -25,7 +26,7 @@ final class LocalCopy {
     this.listed = listed;
   }
 
-  /** Opens a copy; one that cannot be read is as good as none. */
+  /** Opens the copy in a directory. A missing or unreadable copy is treated as having no files. */
   static LocalCopy open(@Nullable Path directory) {
     if (directory != null && Files.exists(directory.resolve(LocalSnapshot.LIST_FILE))) {
       try {
@@ -41,7 +42,10 @@ final class LocalCopy {
     return new LocalCopy(snapshot.directory(), new HashSet<>(snapshot.files()));
   }
 
-  /** Puts the file at the target, if this copy has it whole; otherwise leaves nothing there. */
+  /**
+   * Links or copies the file to the target. Returns false, and creates nothing, if this copy does
+   * not have the file intact.
+   */
   boolean place(SnapshotFile file, Path target) throws IOException {
     if (directory == null || !listed.contains(file)) {
       return false;

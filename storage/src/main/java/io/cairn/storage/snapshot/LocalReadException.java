@@ -2,7 +2,10 @@ package io.cairn.storage.snapshot;
 
 import java.io.IOException;
 
-/** A local file could not be read, so writing the segment again would not help this member. */
+/**
+ * Thrown during an upload when a local file of a snapshot cannot be read. Retrying would not help,
+ * so only that snapshot fails and the rest of its group is uploaded without it.
+ */
 final class LocalReadException extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -14,7 +17,7 @@ final class LocalReadException extends IOException {
     this.failure = failure;
   }
 
-  /** What the caller of the upload is told. */
+  /** Returns the exception with which the snapshot's upload fails. */
   IOException failure() {
     return failure;
   }

@@ -11,23 +11,25 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A snapshot on this machine's disk: a directory, and the list of the files that belong to it,
- * which the directory holds too (as {@value #LIST_FILE}). Or a small one in memory, which whoever
- * has it keeps in a place of its own.
+ * A task's snapshot on this machine. It is normally a directory of files, which also contains their
+ * list as {@value #LIST_FILE}. A small snapshot can instead be held in memory, and its owner is
+ * then responsible for persisting it.
  *
- * @param directory absolute or relative to the working directory; does not exist of one in memory
- * @param files in the order in which they were listed; names are unique
- * @param content of the only file, {@value #TASK_STATE_FILE}, of one in memory; else empty
+ * @param directory the snapshot's directory, absolute or relative to the working directory. It does
+ *     not exist for an in-memory snapshot.
+ * @param files the snapshot's files in list order, with unique names
+ * @param content for an in-memory snapshot, the content of its only file, {@value
+ *     #TASK_STATE_FILE}. It is empty for a snapshot on disk.
  */
 public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes content) {
 
-  /** The largest that is kept in memory: a small state with some room for its form. */
+  /** The maximum size of an in-memory snapshot. It fits a small state plus encoding overhead. */
   public static final int MAX_BYTES_IN_MEMORY = 64 << 10;
 
-  /** The file that holds the small named blobs of a task's state; every snapshot has it. */
+  /** The name of the file that holds the task's operator state. Every snapshot has this file. */
   public static final String TASK_STATE_FILE = "task-state";
 
-  /** The file that lists the others; not listed itself. */
+  /** The name of the file that lists all the other files. */
   public static final String LIST_FILE = "files.list";
 
   private static final String MAGIC = "CRNLIST1";
@@ -37,15 +39,15 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
     files = List.copyOf(files);
   }
 
-  /** One that is in files. */
+  /** Creates a snapshot whose files are on disk. */
   public LocalSnapshot(Path directory, List<SnapshotFile> files) {
     this(directory, files, Bytes.EMPTY);
   }
 
   /**
-   * One in memory.
+   * Creates an in-memory snapshot.
    *
-   * @param directory what errors call it
+   * @param directory a path that is used only in error messages
    */
   public static LocalSnapshot inMemory(Path directory, Bytes content) {
     byte[] bytes = content.toByteArray();
@@ -54,12 +56,12 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
     return new LocalSnapshot(directory, List.of(file), content);
   }
 
-  /** Whether it is in memory, and in no files. */
+  /** Returns whether this snapshot is held in memory instead of in files. */
   public boolean isInMemory() {
     return !content.isEmpty();
   }
 
-  /** Opens a file of it. */
+  /** Opens one of the snapshot's files for reading. */
   InputStream open(SnapshotFile file) throws IOException {
     return isInMemory()
         ? new ByteArrayInputStream(content.toByteArray())
@@ -67,7 +69,7 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
   }
 
   /**
-   * Describes a file of a snapshot as it is now; reads all of it for the checksum.
+   * Returns the description of a file, reading the whole file to compute its checksum.
    *
    * @param directory the snapshot's directory
    */
@@ -77,21 +79,21 @@ public record LocalSnapshot(Path directory, List<SnapshotFile> files, Bytes cont
     return new SnapshotFile(name, writer, Files.size(file), Crc32c.of(file), immutable);
   }
 
-  /** Sum of the files' lengths in bytes. */
+  /** Returns the total length of the files in bytes. */
   public long stateBytes() {
     return files.stream().mapToLong(SnapshotFile::length).sum();
   }
 
-  /** Writes the list into the directory and makes it durable; replaces an older one atomically. */
+  /** Writes the file list durably into the directory, and atomically replaces any older list. */
   public void writeList() throws IOException {
     DurableFiles.write(directory.resolve(LIST_FILE), SealedBytes.seal(MAGIC, this::writeBody));
   }
 
   /**
-   * Reads the list of a directory. The files themselves are not checked.
+   * Reads the file list of a directory. The files themselves are not checked.
    *
-   * @throws java.nio.file.NoSuchFileException if the directory has no list: no snapshot was
-   *     finished there
+   * @throws java.nio.file.NoSuchFileException if there is no list, which means that the directory
+   *     holds no finished snapshot
    * @throws CorruptSnapshotException if the list is damaged
    */
   public static LocalSnapshot readList(Path directory) throws IOException {

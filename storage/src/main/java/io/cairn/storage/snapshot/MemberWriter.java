@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the blocks of one snapshot that its base does not have. Of one thread. */
+/**
+ * Writes the files of one snapshot into segments, except for the files that it can reuse from its
+ * base snapshot. Only one thread may use an instance.
+ */
 final class MemberWriter {
 
   private final UploadRequest request;
@@ -18,7 +21,7 @@ final class MemberWriter {
   private final long totalBytes;
   private long writtenBytes;
 
-  /** The buffer for a block is the series', to be used in turn. */
+  /** Creates a writer. All writers of a series share one block buffer, so they must take turns. */
   MemberWriter(UploadRequest request, @Nullable SnapshotIndex base, SegmentSeries segments) {
     this.request = request;
     this.segments = segments;
@@ -31,12 +34,12 @@ final class MemberWriter {
             .sum();
   }
 
-  /** Bytes of files that have to be written. */
+  /** Returns the total size of the files that must be written. */
   long totalBytes() {
     return totalBytes;
   }
 
-  /** Bytes of files written so far. */
+  /** Returns how many bytes of those files have been written so far. */
   long writtenBytes() {
     return writtenBytes;
   }
@@ -44,7 +47,7 @@ final class MemberWriter {
   /**
    * Writes the blocks and returns the index of the whole snapshot.
    *
-   * @throws LocalReadException if a local file cannot be read or is not what was listed
+   * @throws LocalReadException if a local file cannot be read or differs from its entry in the list
    */
   SnapshotIndex writeBlocks() throws IOException {
     List<SnapshotIndex.StoredFile> files = new ArrayList<>();

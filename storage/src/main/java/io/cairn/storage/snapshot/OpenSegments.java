@@ -7,8 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The segments that one restore reads, each opened once. Any thread. Bounded by the segments of one
- * handle; an open segment holds no connection while nobody reads it.
+ * Keeps the segments open that one restore reads, so that each is opened only once. There are at
+ * most as many as one handle lists. An open segment holds a connection only while it is being read.
+ * This class is thread-safe.
  */
 final class OpenSegments implements AutoCloseable {
 
@@ -21,12 +22,15 @@ final class OpenSegments implements AutoCloseable {
     this.jobRoot = jobRoot;
   }
 
-  /** The segment's path in the blob store. */
+  /** Returns the segment's full path in the blob store. */
   String path(String segment) {
     return jobRoot + "/" + segment;
   }
 
-  /** As {@link BlobStore#openSealed}; closed with this. */
+  /**
+   * Returns the shared input of a segment, opened with {@link BlobStore#openSealed}. The caller
+   * must not close it.
+   */
   synchronized BlobInput get(String segment) throws IOException {
     BlobInput input = open.get(segment);
     if (input == null) {
@@ -36,7 +40,7 @@ final class OpenSegments implements AutoCloseable {
     return input;
   }
 
-  /** Once more, as {@link BlobStore#open}; the caller closes it. */
+  /** Opens a separate input that verifies the store's own checksums. The caller must close it. */
   BlobInput openChecked(String segment) throws IOException {
     return store.open(path(segment));
   }

@@ -5,24 +5,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 
 /**
- * Places only the small named state of a task: at another parallelism a new task may need that of
- * all older ones, but the keyed state of few. Any thread.
+ * Restores only the operator state of a snapshot, without its keyed state. After a rescale, a new
+ * task may need the operator state of all old tasks but the keyed state of only a few. This class
+ * is thread-safe.
  */
 public final class OperatorStateRestore {
 
   private final BlobStore store;
 
-  /** Takes the store to read from. */
+  /** Creates an instance that reads from the given store. */
   public OperatorStateRestore(BlobStore store) {
     this.store = store;
   }
 
   /**
-   * Restores the file {@link LocalSnapshot#TASK_STATE_FILE}, verified; not made durable.
+   * Downloads and verifies the file {@link LocalSnapshot#TASK_STATE_FILE}, without syncing it.
    *
-   * @param request its local copy is not used
-   * @throws CorruptSnapshotException if the stored snapshot is damaged or a part of it is missing
-   * @throws IOException if reading or writing failed
+   * @param request what to restore. Its local copy is ignored.
+   * @throws CorruptSnapshotException if the stored snapshot is damaged or incomplete
+   * @throws IOException if reading or writing fails
    */
   public void restore(RestoreRequest request) throws IOException {
     Files.createDirectories(request.target());

@@ -13,44 +13,45 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Does the same for many files of a snapshot on a few threads, which end with the call. Any thread.
+ * Processes the files of a snapshot on a few threads, which exist only during the call. This class
+ * is thread-safe.
  */
 final class ParallelFiles {
 
   /**
-   * Files at once: two, so that one is read while another is written, and on larger machines four.
-   * An agent restores several tasks at a time besides; more threads than processors only take them
-   * from each other.
+   * The maximum number of threads, from two to four depending on the machine. With two, one file is
+   * read while another is written. More would not help, because an agent also restores several
+   * tasks at the same time.
    */
   static final int MAX_THREADS =
       Math.max(2, Math.min(4, Runtime.getRuntime().availableProcessors()));
 
-  /** So many bytes are worth a thread of their own; less is done by the caller. */
+  /** The amount of data that justifies one thread. Small snapshots use the caller's thread. */
   private static final long BYTES_PER_THREAD = 4L << 20;
 
   private ParallelFiles() {}
 
-  /** What is done by one thread, with what it needs for itself. */
+  /** Processes files on one thread. A worker may own resources such as a buffer. */
   @FunctionalInterface
   interface Worker {
     void take(SnapshotIndex.StoredFile file) throws IOException;
   }
 
-  /** Makes a worker for a thread. */
+  /** Creates the worker of each thread. */
   @FunctionalInterface
   interface Workers {
     Worker open();
   }
 
   /**
-   * Gives each file to some worker.
+   * Passes each file to one of the workers, and waits until all have finished.
    *
-   * @throws IOException the first one that a worker threw; the rest of the files may be left out
+   * @throws IOException if a worker fails. The remaining files may then be skipped.
    */
   static void forEach(List<SnapshotIndex.StoredFile> files, Workers workers) throws IOException {
     long bytes = files.stream().mapToLong(file -> file.file().length()).sum();
     int threads = (int) Math.min(Math.min(MAX_THREADS, files.size()), bytes / BYTES_PER_THREAD);
-    // Else one thread may begin the longest when the others end.
+    // Start with the longest files, so that the threads finish at about the same time.
     List<SnapshotIndex.StoredFile> longestFirst = new ArrayList<>(files);
     longestFirst.sort(Comparator.comparingLong(file -> -file.file().length()));
     Queue<SnapshotIndex.StoredFile> left = new ConcurrentLinkedQueue<>(longestFirst);

@@ -5,19 +5,20 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for the files of a stored snapshot to be placed in a directory.
+ * A request to restore the files of a stored snapshot into a local directory.
  *
- * @param jobRoot the job's root, a path in the blob store
- * @param task shown to people in errors, such as {@code count/3}
- * @param snapshot what to restore
- * @param target a directory that does not exist or is empty
- * @param localCopy a directory of a snapshot on this machine whose files are used where their
- *     checksums agree; null: none. It is never changed, but files may be hard linked from it
+ * @param jobRoot the job's directory in the blob store
+ * @param task the task's name for error messages, such as {@code count/3}
+ * @param snapshot the handle of the snapshot to restore
+ * @param target the directory to restore into, which must be empty or not exist
+ * @param localCopy the directory of a local snapshot, or null if there is none. Its files replace
+ *     downloads when their checksums match. The restore may hard-link these files but never changes
+ *     them.
  */
 public record RestoreRequest(
     String jobRoot, String task, StoredSnapshot snapshot, Path target, @Nullable Path localCopy) {
 
-  /** Checks the root. */
+  /** Checks that the job's root is a valid path. */
   public RestoreRequest {
     BlobPath.check(jobRoot);
   }

@@ -13,12 +13,15 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * The envelope of every small binary file here: an 8-byte ASCII magic that ends in the version, the
- * body, and the CRC32C of both (4 bytes, big-endian).
+ * Writes and reads the envelope of all small binary files of this module. To <em>seal</em> a body
+ * is to wrap it in this envelope.
+ *
+ * <p>The envelope starts with a magic string of 8 ASCII bytes, which ends in the format version.
+ * The body follows. The last 4 bytes are the big-endian CRC32C of the magic string and the body.
  */
 public final class SealedBytes {
 
-  /** Bytes that the envelope adds. */
+  /** The number of bytes that the envelope adds to a body. */
   public static final int OVERHEAD = 12;
 
   private static final int MAGIC_LENGTH = 8;
@@ -28,27 +31,27 @@ public final class SealedBytes {
   /** Writes a body. */
   @FunctionalInterface
   public interface BodyWriter {
-    /** Writes to memory, so it only fails if the writer itself does. */
+    /** Writes the body. The stream is in memory and never fails by itself. */
     void write(DataOutputStream out) throws IOException;
   }
 
   /** Reads a body. */
   @FunctionalInterface
   public interface BodyReader<T> {
-    /** Reads the body; an exception of any kind means that it is corrupt. */
+    /** Reads the body. Any exception is reported as corruption. */
     T read(DataInputStream in) throws IOException;
   }
 
-  /** Where sealed bytes come from, for the error. */
+  /** The location from which sealed bytes were read, for use in error messages. */
   public record Origin(String file, long offset, String task) {
 
-    /** A corruption that begins {@code relative} bytes into the sealed bytes. */
+    /** Returns an exception for damage that begins {@code relative} bytes after this location. */
     public CorruptSnapshotException corrupt(long relative, String problem) {
       return new CorruptSnapshotException(file, offset + relative, task, problem);
     }
   }
 
-  /** Seals what the writer writes. */
+  /** Returns the body that the writer produces, wrapped in the envelope. */
   public static byte[] seal(String magic, BodyWriter body) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -63,9 +66,9 @@ public final class SealedBytes {
   }
 
   /**
-   * Checks the envelope and reads the body, which must be consumed to its end.
+   * Verifies the envelope and reads the body. The reader must consume the whole body.
    *
-   * @throws CorruptSnapshotException if anything is not as it was sealed
+   * @throws CorruptSnapshotException if the magic string, the checksum or the body is wrong
    */
   public static <T> T unseal(String magic, byte[] sealed, Origin origin, BodyReader<T> body)
       throws CorruptSnapshotException {
@@ -103,9 +106,10 @@ public final class SealedBytes {
   }
 
   /**
-   * Reads a count that was written as an int, refusing one that the rest of the body cannot hold.
+   * Reads an element count, and rejects it if that many elements cannot fit into the rest of the
+   * body.
    *
-   * @param minimumBytes the least number of bytes that each counted thing takes
+   * @param minimumBytes the minimum size of one element
    */
   public static int readCount(DataInputStream in, int minimumBytes) throws IOException {
     int count = in.readInt();

@@ -1,7 +1,8 @@
 package io.cairn.storage.snapshot;
 
 /**
- * How a segment looks, version 1; all numbers big-endian:
+ * Defines version 1 of the segment file format. A segment is a file in the blob store that holds
+ * blocks and indexes of snapshots. Sizes below are in bytes, and all numbers are big-endian.
  *
  * <pre>
  * "CRNSEG01"                                             8 bytes
@@ -11,12 +12,12 @@ package io.cairn.storage.snapshot;
  * trailer   footer offset (8), footer length (4), CRC32C of these 12 bytes (4), "CRNSEGND" (8)
  * </pre>
  *
- * <p>Restoring needs only the handles and the indexes; header, footer and trailer let a tool check
- * a segment alone.
+ * <p>A restore needs only the handles and the indexes. The header, footer and trailer allow a tool
+ * to verify a segment on its own.
  */
 final class SegmentFormat {
 
-  /** Longest block: 1 MiB, what a worker holds in memory. */
+  /** The maximum length of a block, 1 MiB. A worker holds a whole block in memory. */
   static final int MAX_BLOCK_BYTES = 1 << 20;
 
   static final String MAGIC = "CRNSEG01";
@@ -30,7 +31,7 @@ final class SegmentFormat {
 
   private SegmentFormat() {}
 
-  /** What an entry holds; the ordinal is not in the format, the code is. */
+  /** The kind of an entry. The format stores the code, not the ordinal. */
   enum Kind {
     BLOCK(0),
     INDEX(1);
@@ -56,9 +57,9 @@ final class SegmentFormat {
   }
 
   /**
-   * An entry as the footer lists it.
+   * The footer's description of one entry.
    *
-   * @param offset of the content, after the entry's header
+   * @param offset the position of the entry's content, which follows the entry's header
    */
   record Entry(Kind kind, long offset, int length, int crc32c) {
     Entry {

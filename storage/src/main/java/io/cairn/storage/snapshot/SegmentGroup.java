@@ -8,8 +8,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The snapshots that go into one segment. One worker writes it; any thread may cancel it. Exactly
- * one of {@link #cancel} and {@link #complete} takes effect.
+ * A group of snapshots that are uploaded together and share a segment. One worker writes the group,
+ * and any thread may cancel it. If both {@link #cancel} and {@link #complete} are called, only the
+ * first call takes effect.
  */
 final class SegmentGroup {
 
@@ -29,7 +30,7 @@ final class SegmentGroup {
     return key;
   }
 
-  /** The members in the order in which they joined; a copy. */
+  /** Returns a copy of the member list, in the order in which the members joined. */
   List<UploadMember> members() {
     lock.lock();
     try {
@@ -49,7 +50,7 @@ final class SegmentGroup {
     }
   }
 
-  /** Takes a member out; false if the group was cancelled, and the member with it. */
+  /** Removes a member. Returns false if the group has been cancelled, which includes the member. */
   boolean remove(UploadMember member) {
     lock.lock();
     try {
@@ -59,7 +60,10 @@ final class SegmentGroup {
     }
   }
 
-  /** Completes all members, in order; false if the group was cancelled first. */
+  /**
+   * Completes each member with the result at the same index. Returns false if the group has already
+   * been cancelled.
+   */
   boolean complete(List<StoredSnapshot> results) {
     List<UploadMember> winners;
     lock.lock();
@@ -78,7 +82,7 @@ final class SegmentGroup {
     return true;
   }
 
-  /** Fails all members; no more than {@link #complete} or {@link #cancel} if one came first. */
+  /** Fails all members that have not already been completed or cancelled. */
   void fail(Throwable failure) {
     members().forEach(member -> member.future().completeExceptionally(failure));
   }
@@ -86,7 +90,8 @@ final class SegmentGroup {
   /**
    * Cancels the group and wakes its worker.
    *
-   * @return the members, whose futures the caller has to cancel; none when the group is complete
+   * @return the members whose futures the caller must cancel. The list is empty if the group was
+   *     already completed or cancelled.
    */
   List<UploadMember> cancel() {
     lock.lock();
@@ -112,9 +117,9 @@ final class SegmentGroup {
   }
 
   /**
-   * Waits, unless the group is cancelled.
+   * Waits for the given time.
    *
-   * @throws CancellationException as soon as it is cancelled
+   * @throws CancellationException as soon as the group is cancelled
    */
   void pause(long nanos) {
     lock.lock();

@@ -2,16 +2,19 @@ package io.cairn.storage.snapshot;
 
 import java.util.UUID;
 
-/** What the snapshots in one segment have in common; a segment lives and dies with it. */
+/**
+ * Identifies the snapshots that may share a segment: those of the same job, checkpoint, attempt and
+ * agent.
+ */
 record SegmentKey(String jobRoot, long checkpointId, long attempt, String agentId) {
 
-  /** The job's number, as its root says it. */
+  /** Returns the job's number, taken from the path of its root. */
   String job() {
     String[] parts = jobRoot.split("/", -1);
     return parts.length > 1 ? parts[1] : jobRoot;
   }
 
-  /** A path, relative to the job's root, that was never used before. */
+  /** Returns a new, unique segment path, relative to the job's root. */
   String newSegmentPath() {
     return "segments/"
         + checkpointId

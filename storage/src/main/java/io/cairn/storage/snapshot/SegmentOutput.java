@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes one segment in {@link SegmentFormat}. Of one thread at a time. */
+/** Writes one segment in the {@link SegmentFormat}. Only one thread at a time may use it. */
 final class SegmentOutput {
 
-  /** Bytes given to the blob store at once, and the grain of bandwidth limit and cancelling. */
+  /** The size of each write to the blob store. Throttling and cancellation act between writes. */
   static final int CHUNK_BYTES = 64 << 10;
 
-  /** Called before each chunk is written: waits as the limit asks, throws to give up. */
+  /** A hook that runs before each write. It may wait to limit the bandwidth, or throw to cancel. */
   @FunctionalInterface
   interface Gate {
     void pass(int bytes);
@@ -25,7 +25,7 @@ final class SegmentOutput {
   private final List<SegmentFormat.Entry> entries = new ArrayList<>();
   private long position;
 
-  /** Takes where the segment lies, relative to the job's root, and the file to be written. */
+  /** Starts a segment by writing its header. The path is relative to the job's root. */
   SegmentOutput(String path, BlobOutput out, Gate gate) throws IOException {
     this.path = path;
     this.out = out;
@@ -33,17 +33,17 @@ final class SegmentOutput {
     write(SegmentFormat.MAGIC.getBytes(StandardCharsets.US_ASCII), SegmentFormat.HEADER_BYTES);
   }
 
-  /** Relative to the job's root. */
+  /** Returns the segment's path, relative to the job's root. */
   String path() {
     return path;
   }
 
-  /** Bytes written so far. */
+  /** Returns the number of bytes written so far. */
   long position() {
     return position;
   }
 
-  /** Writes an entry and says where its content lies. */
+  /** Writes an entry and returns the location of its content. */
   SegmentFormat.Entry append(SegmentFormat.Kind kind, byte[] content, int length)
       throws IOException {
     int crc = Crc32c.of(content, 0, length);
@@ -56,7 +56,7 @@ final class SegmentOutput {
     return entry;
   }
 
-  /** Writes footer and trailer; the segment is not closed. */
+  /** Writes the footer and the trailer, without closing the segment. */
   void finish() throws IOException {
     long footerOffset = position;
     byte[] footer =
@@ -79,12 +79,12 @@ final class SegmentOutput {
     write(trailer.array(), trailer.capacity());
   }
 
-  /** Makes the segment durable, once it is finished. */
+  /** Closes the finished segment, which makes it durable. */
   void close() throws IOException {
     out.close();
   }
 
-  /** As {@link BlobOutput#abort}. */
+  /** Discards the segment. See {@link BlobOutput#abort}. */
   void abort() {
     out.abort();
   }

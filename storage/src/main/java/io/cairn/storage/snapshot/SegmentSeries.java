@@ -12,24 +12,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The segments that a group is written to, one after the other. Of one thread, which ends it with
- * {@link #close} or {@link #remove}.
+ * Writes a group of snapshots to a sequence of segments. Only one thread may use an instance, and
+ * it must finish by calling {@link #close} or {@link #remove}.
  *
- * <p>While one segment is made durable the next is being written. A file of several blocks cannot
- * do that: HDFS begins a block when the one before is on the disks.
+ * <p>A full segment is made durable in the background while the next one is written. One large file
+ * would be slower, because HDFS starts a new block only after the previous block is on disk.
  */
 final class SegmentSeries {
 
   private static final Logger LOG = LoggerFactory.getLogger(SegmentSeries.class);
 
   /**
-   * What a block of a file has unless the file ends. It is read, summed up and copied to the
-   * store's client while a processor's own cache holds it; and a restore does the same the other
-   * way.
+   * The size of every block except the last of a file. A block of this size stays in the
+   * processor's cache while it is read, checksummed and copied. This also speeds up restores.
    */
   private static final int BLOCK_BYTES = 256 << 10;
 
-  /** Most segments of one upload: a handle can name 512, with those of older checkpoints. */
+  /**
+   * The maximum number of segments for one snapshot's upload. A handle can list 512 segments,
+   * including those of older checkpoints.
+   */
   static final int MAX_SEGMENTS = 64;
 
   private final BlobStore store;
@@ -37,7 +39,7 @@ final class SegmentSeries {
   private final SegmentOutput.Gate gate;
   private final Executor closers;
 
-  /** Those that were given to be closed, whatever came of it. */
+  /** The paths of the segments whose closing was started, whether or not it succeeded. */
   private final List<String> closed = new ArrayList<>();
 
   private final byte[] blockBuffer = new byte[BLOCK_BYTES];
@@ -47,7 +49,9 @@ final class SegmentSeries {
   private SegmentOutput current;
   private CompletableFuture<Void> closing = CompletableFuture.completedFuture(null);
 
-  /** Begins the first segment; one that has {@code segmentBytes} is followed by another. */
+  /**
+   * Starts the first segment. A new segment is started whenever one reaches {@code segmentBytes}.
+   */
   SegmentSeries(
       BlobStore store, SegmentKey key, long segmentBytes, SegmentOutput.Gate gate, Executor closers)
       throws IOException {
@@ -75,22 +79,25 @@ final class SegmentSeries {
     return key.jobRoot() + "/" + path;
   }
 
-  /** Room for one block, for those who fill the segments. */
+  /** Returns a buffer for one block, which the writers of this series share. */
   byte[] blockBuffer() {
     return blockBuffer;
   }
 
-  /** Bytes written so far. */
+  /** Returns the number of bytes written to all segments so far. */
   long position() {
     return writtenBefore + current.position();
   }
 
-  /** Says how much one member will write, so that it does not need too many segments. */
+  /**
+   * Announces the size of the next snapshot. If it would need too many segments, the segments are
+   * made larger.
+   */
   void expect(long bytes) {
     segmentBytes = Math.max(leastBytes, bytes / MAX_SEGMENTS);
   }
 
-  /** Writes a block, in another segment than the last one if that is long enough. */
+  /** Writes a block, after starting a new segment if the current one is full. */
   SnapshotIndex.Block appendBlock(byte[] content, int length) throws IOException {
     if (current.position() >= segmentBytes) {
       writtenBefore += current.position();
@@ -101,23 +108,26 @@ final class SegmentSeries {
     return new SnapshotIndex.Block(current.path(), entry.offset(), length, entry.crc32c());
   }
 
-  /** Writes an index, into {@link #lastSegment}. */
+  /** Writes an index into the {@link #lastSegment last segment}. */
   SegmentFormat.Entry appendIndex(byte[] content) throws IOException {
     return current.append(SegmentFormat.Kind.INDEX, content, content.length);
   }
 
-  /** The segment that was written to last; its path is relative to the job's root. */
+  /** Returns the path of the segment that was written last, relative to the job's root. */
   String lastSegment() {
     return current.path();
   }
 
-  /** When this returns, all segments are durable. */
+  /** Closes the last segment and waits until all segments are durable. */
   void close() throws IOException {
     closeInBackground();
     awaitClosing();
   }
 
-  /** Waits for the segment before, so that no more than two are open. */
+  /**
+   * Starts closing the current segment. It first waits for the previous segment, so that at most
+   * two are open.
+   */
   private void closeInBackground() throws IOException {
     SegmentOutput full = current;
     full.finish();
@@ -146,7 +156,7 @@ final class SegmentSeries {
     }
   }
 
-  /** Removes all segments, as well as it can; in any state. */
+  /** Tries to delete all segments of this series. It may be called at any time. */
   void remove() {
     closing.handle((done, failure) -> null).join();
     current.abort();

@@ -5,45 +5,51 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Uploads the local snapshots of an agent's tasks to the blob store. Any thread; see {@link
- * SegmentWriter} for how a segment is written.
+ * Uploads the local snapshots of an agent's tasks to the blob store. {@link SegmentWriter} does the
+ * actual writing. This class is thread-safe.
  *
- * <p>Snapshots of the same (job, checkpoint, attempt) that wait at the same time go into one
- * segment: the first begins it, and whatever has come by the time it is written joins it, up to
- * {@link #MAX_GROUP_BYTES}. Their futures complete together, when the segment is durable.
+ * <p>Snapshots of the same job, checkpoint and attempt share a segment. The first snapshot starts
+ * the segment. Others that arrive while it is being written join it, up to {@link
+ * #MAX_GROUP_BYTES}. Their futures complete together when the segment is durable.
  *
- * <p>A failed segment is written again, whole, under a new name, with growing pauses, until it
- * succeeds or is cancelled, or the file system refuses it several times in a row: a missing
- * permission or a quota, which only a person can change. A snapshot that cannot be read locally
- * fails alone.
+ * <p>After a failure, the whole segment is written again under a new name, with exponential
+ * backoff. Retries continue until the upload succeeds or is cancelled. The upload fails only if the
+ * file system refuses it several times in a row, for example because of a missing permission or a
+ * quota. If a snapshot cannot be read from the local disk, only that snapshot fails.
  */
 public final class SegmentUploader implements AutoCloseable {
 
-  /** No further snapshot joins a segment of this size, lest small ones wait for ever: 32 MiB. */
+  /**
+   * The size, 32 MiB, at which a segment accepts no more snapshots. The limit keeps small snapshots
+   * from waiting indefinitely.
+   */
   public static final long MAX_GROUP_BYTES = 32L << 20;
 
   private final UploadQueue queue;
   private final UploadWorkers workers;
 
-  /** Takes the store that is written to; nothing happens before {@link #start}. */
+  /**
+   * Creates an uploader for the given store. It uploads nothing before {@link #start} is called.
+   */
   public SegmentUploader(BlobStore store, UploadSettings settings) {
     this.queue = new UploadQueue();
     this.workers = new UploadWorkers(store, settings, queue);
   }
 
-  /** Starts the threads. */
+  /** Starts the upload threads. */
   public void start() {
     workers.start();
   }
 
   /**
-   * Uploads a snapshot. A small state without immutable files needs no upload: the future is
-   * complete at once.
+   * Uploads a snapshot. A snapshot with only a small operator state is stored in its handle, so its
+   * future is already complete.
    *
-   * @return completes when the snapshot is durable; exceptionally with {@link
-   *     java.util.concurrent.CancellationException} when cancelled or closed, with {@link
-   *     CorruptSnapshotException} or another {@link java.io.IOException} when the local files
-   *     cannot be read. Dependent actions without an executor run on the uploader's thread
+   * @return a future that completes when the snapshot is durable. It fails with {@link
+   *     java.util.concurrent.CancellationException} if the upload is cancelled or this uploader is
+   *     closed. It fails with {@link CorruptSnapshotException} or another {@link
+   *     java.io.IOException} if the local files cannot be read. Callbacks without their own
+   *     executor run on an upload thread.
    */
   public CompletableFuture<StoredSnapshot> upload(UploadRequest request) {
     try {
@@ -54,38 +60,38 @@ public final class SegmentUploader implements AutoCloseable {
     }
   }
 
-  /** How much of the processor's time it takes to upload so much, as was measured so far. */
+  /** Estimates the processor time needed to upload this many bytes, based on earlier uploads. */
   public long nanosFor(long bytes) {
     return workers.nanosFor(bytes);
   }
 
-  /** How many snapshots wait for their upload or are being uploaded. */
+  /** Returns the number of snapshots that are queued or being uploaded. */
   public int unfinished() {
     return queue.size();
   }
 
   /**
-   * Cancels the uploads of one checkpoint: their futures are completed when this returns, and a
-   * file that was begun is deleted soon, as well as it can be.
+   * Cancels the uploads of one checkpoint. Their futures are done when this method returns. Partly
+   * written files are deleted soon afterwards, if possible.
    */
   public void cancel(String jobRoot, long checkpointId) {
     queue.cancelIf(key -> key.jobRoot().equals(jobRoot) && key.checkpointId() == checkpointId);
   }
 
-  /** Cancels the uploads of a job's attempts up to this one; see {@link #cancel}. */
+  /** Works like {@link #cancel}, for all uploads of a job's attempts up to the given one. */
   public void cancelAttempts(String jobRoot, long lastAttempt) {
     queue.cancelIf(key -> key.jobRoot().equals(jobRoot) && key.attempt() <= lastAttempt);
   }
 
   /**
-   * Changes the bandwidth limit of all uploads in bytes per second; 0: unlimited. An upload that
-   * waits under the old limit goes on waiting for its present chunk of 64 KiB.
+   * Changes the bandwidth limit that all uploads share. A value of 0 means unlimited. An upload
+   * that is already waiting finishes the wait for its current chunk of 64 KiB.
    */
   public void setBytesPerSecond(long bytesPerSecond) {
     workers.setBytesPerSecond(bytesPerSecond);
   }
 
-  /** Cancels everything and waits for the threads to end, a few seconds at most. */
+  /** Cancels all uploads, and waits up to a few seconds for the threads to end. */
   @Override
   public void close() {
     queue.close();

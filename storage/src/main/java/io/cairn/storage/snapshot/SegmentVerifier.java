@@ -13,32 +13,35 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** Checks a whole segment, byte by byte, without any handle: for tools and tests. Any thread. */
+/**
+ * Verifies every byte of a segment, without needing the handle of any snapshot. Tools and tests use
+ * it. This class is thread-safe.
+ */
 public final class SegmentVerifier {
 
   private final BlobStore store;
 
-  /** Takes the store to read from. */
+  /** Creates a verifier that reads from the given store. */
   public SegmentVerifier(BlobStore store) {
     this.store = store;
   }
 
   /**
-   * Reads all of a segment.
+   * Reads and verifies a whole segment.
    *
-   * @param path in the blob store, the job's root included
-   * @return the number of blocks and indexes in it
-   * @throws CorruptSnapshotException if any byte is not as it was written, or one is missing
+   * @param path the segment's path in the blob store, including the job's root
+   * @return the number of blocks and indexes in the segment
+   * @throws CorruptSnapshotException if the segment is missing, truncated or changed
    */
   public int verify(String path) throws IOException {
     return verify(path, "", Set.of());
   }
 
   /**
-   * Checks all of a segment but the contents that were checked already.
+   * Verifies a segment, but skips the content of entries that were already verified.
    *
-   * @param task named in the error
-   * @param known where those contents begin
+   * @param task the task to name in an error
+   * @param known the content offsets of the entries to skip
    */
   void verifyRest(String path, String task, Set<Long> known) throws IOException {
     verify(path, task, known);

@@ -14,10 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tries once to write a group's segments. Any number of threads, one per group.
+ * Makes one attempt to write the segments of a {@link SegmentGroup}. Several threads may use this
+ * class at once, each for a different group.
  *
- * <p>Afterwards either the segments are durable and the group complete, or it failed and the files
- * are removed, as well as they can be.
+ * <p>If the attempt succeeds, the segments are durable and the group is completed. If it fails,
+ * this class tries to delete the files that it has written.
  */
 final class SegmentWriter {
 
@@ -30,7 +31,7 @@ final class SegmentWriter {
   private final Executor closers;
   private final StoredIndexes indexes;
 
-  /** Takes a thread of {@code closers} for each segment that is made durable. */
+  /** Creates a writer. Each full segment is closed on a thread of {@code closers}. */
   SegmentWriter(
       BlobStore store,
       UploadQueue queue,
@@ -45,13 +46,13 @@ final class SegmentWriter {
     this.indexes = new StoredIndexes(store);
   }
 
-  /** A member could not be read locally; the others are not to blame. */
+  /** The failure to read one member's local files. It does not affect the other members. */
   record MemberFailure(UploadMember member, IOException cause) {}
 
   /**
-   * Writes the segments under new names.
+   * Writes the group's segments under new names.
    *
-   * @return null if the group is complete; otherwise the member that failed alone
+   * @return null on success, or the failure of a member whose local files could not be read
    * @throws CancellationException if the group was cancelled
    * @throws IOException if the blob store failed
    */
@@ -123,7 +124,7 @@ final class SegmentWriter {
     for (MemberUpload upload : uploads) {
       indexes.remember(group.key().jobRoot(), upload.result(), upload.index());
     }
-    // COMMIT POINT: the segments are durable, their snapshots may be referred to from here on.
+    // COMMIT POINT: the segments are durable, so their snapshots may be referenced from now on.
     if (!group.complete(uploads.stream().map(MemberUpload::result).toList())) {
       segments.remove();
       throw new CancellationException("upload of " + group.key() + " was cancelled");
@@ -161,7 +162,7 @@ final class SegmentWriter {
     return new MemberUpload(result, index);
   }
 
-  /** The index of the base; none when there is no base or it turns out to be damaged. */
+  /** Returns the index of the base snapshot, or null if there is no base or it is damaged. */
   private @Nullable SnapshotIndex baseIndex(UploadRequest request) throws IOException {
     StoredSnapshot base = request.base();
     if (base == null || base.isInline()) {
@@ -170,7 +171,7 @@ final class SegmentWriter {
     try {
       return indexes.get(request.jobRoot(), base, request.task());
     } catch (CorruptSnapshotException e) {
-      // A full upload is right in any case, and does not depend on the damaged file.
+      // A full upload is always correct, and does not depend on the damaged file.
       LOG.atWarn()
           .addKeyValue("task", request.task())
           .log("checkpoint {} is uploaded in full: {}", request.checkpointId(), e.getMessage());

@@ -4,21 +4,21 @@ import io.cairn.storage.blob.BlobPath;
 import java.util.UUID;
 
 /**
- * A file of a snapshot and what it is known by.
+ * Identifies one file of a snapshot.
  *
- * <p>The name alone identifies nothing: a restored store counts its files on from the same number
- * as another one that was restored from the same snapshot.
+ * <p>The name alone is not unique. Two state stores that were restored from the same snapshot
+ * continue with the same file numbers, so they give different files the same name.
  *
- * @param name path relative to the snapshot's directory, {@code /}-separated
- * @param writer the run of the store that wrote the file
- * @param length in bytes
- * @param crc32c of the whole content
- * @param immutable whether writer and name never name another content; only such files are shared
- *     between snapshots
+ * @param name the path relative to the snapshot's directory, with {@code /} as the separator
+ * @param writer the id of the state store instance that wrote the file
+ * @param length the length in bytes
+ * @param crc32c the checksum of the whole content
+ * @param immutable whether this writer and name always refer to the same content. Only immutable
+ *     files are shared between snapshots.
  */
 public record SnapshotFile(String name, UUID writer, long length, int crc32c, boolean immutable) {
 
-  /** Checks the name, since files are placed by it. */
+  /** Checks the name, because a restore uses it as a path. */
   public SnapshotFile {
     BlobPath.check(name);
     if (length < 0) {

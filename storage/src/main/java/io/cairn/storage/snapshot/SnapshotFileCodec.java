@@ -5,10 +5,10 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.UUID;
 
-/** A {@link SnapshotFile} in bytes: name, writer, length, CRC32C, immutable. */
+/** Serializes a {@link SnapshotFile} as its name, writer, length, CRC32C and immutable flag. */
 final class SnapshotFileCodec {
 
-  /** The least that a file takes: an empty name's length, two longs, a long, an int, a byte. */
+  /** The minimum serialized size: the name's length field plus the four other fields. */
   static final int MINIMUM_BYTES = 2 + 16 + 8 + 4 + 1;
 
   private SnapshotFileCodec() {}

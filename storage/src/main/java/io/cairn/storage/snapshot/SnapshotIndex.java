@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Where the files of a stored snapshot are: each one's blocks in order, in this or older segments.
+ * The index of a stored snapshot. For each file, it lists the blocks in order. A block may be in
+ * the same segment as the index or in an older one.
  *
- * <p>In bytes, sealed with the magic {@value #MAGIC}: the table of segments, then the files, each
- * with its blocks as (number of the segment, offset, length, CRC32C).
+ * <p>The serialized form is {@link SealedBytes sealed} with the magic string {@value #MAGIC}. It
+ * starts with a table of segment paths, followed by the files. Each block of a file is stored as
+ * its segment's position in that table, its offset, its length and its CRC32C.
  */
 record SnapshotIndex(List<StoredFile> files) {
 
@@ -25,10 +27,10 @@ record SnapshotIndex(List<StoredFile> files) {
   private static final int MINIMUM_FILE_BYTES = SnapshotFileCodec.MINIMUM_BYTES + 4;
 
   /**
-   * A part of a file.
+   * A contiguous piece of a file, stored in a segment.
    *
-   * @param segment path relative to the job's root
-   * @param offset of the content in the segment
+   * @param segment the segment's path, relative to the job's root
+   * @param offset the position of the block's content in the segment
    */
   record Block(String segment, long offset, int length, int crc32c) {
     Block {
@@ -61,7 +63,7 @@ record SnapshotIndex(List<StoredFile> files) {
     }
   }
 
-  /** The segments that hold blocks, sorted. */
+  /** Returns the sorted paths of the segments that hold blocks of this snapshot. */
   TreeSet<String> segments() {
     TreeSet<String> segments = new TreeSet<>();
     files.forEach(file -> file.blocks().forEach(block -> segments.add(block.segment())));
@@ -96,7 +98,7 @@ record SnapshotIndex(List<StoredFile> files) {
     }
   }
 
-  /** Reads an index; the origin says where it was. */
+  /** Decodes an index. The origin is used in error messages. */
   static SnapshotIndex decode(byte[] bytes, SealedBytes.Origin origin)
       throws CorruptSnapshotException {
     return SealedBytes.unseal(MAGIC, bytes, origin, SnapshotIndex::read);

@@ -11,24 +11,25 @@ import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
-/** Places the files of a stored snapshot in a local directory. Any thread. */
+/** Restores the files of a stored snapshot into a local directory. This class is thread-safe. */
 public final class SnapshotRestore {
 
   private final BlobStore store;
 
-  /** Takes the store to read from. */
+  /** Creates an instance that reads from the given store. */
   public SnapshotRestore(BlobStore store) {
     this.store = store;
   }
 
   /**
-   * Restores a snapshot, verifying every block and every file, several at once. The result has its
-   * list, which is durable; the files are not synced, for each of them is compared with the list
-   * whenever it is uploaded or taken for a copy, and is in the blob store until then. A sync of the
-   * whole state would make a restore as slow as the disk.
+   * Restores a snapshot, several files at a time, and verifies every block and every file.
    *
-   * @throws CorruptSnapshotException if the stored snapshot is damaged or a part of it is missing
-   * @throws IOException if reading or writing failed; what is in the target is then worthless
+   * <p>The file list is written durably, but the files are not synced, because that would make the
+   * restore as slow as the disk. This is safe because the blob store still has the files, and each
+   * file is checked against the list before it is uploaded or reused.
+   *
+   * @throws CorruptSnapshotException if the stored snapshot is damaged or incomplete
+   * @throws IOException if reading or writing fails. The target directory must then be discarded.
    */
   public RestoreResult restore(RestoreRequest request) throws IOException {
     Path target = request.target();
@@ -80,7 +81,7 @@ public final class SnapshotRestore {
         new LocalSnapshot(request.target(), files), reused.sum(), fetched.sum(), true);
   }
 
-  /** Places a file: from the local copy, else from the blob store. */
+  /** Restores one file from the local copy if possible, and otherwise from the blob store. */
   private static void place(
       RestoreRequest request,
       LocalCopy copy,
@@ -100,9 +101,9 @@ public final class SnapshotRestore {
   }
 
   /**
-   * Restores a snapshot from a copy on this machine alone, for one that the blob store has lost.
+   * Restores a snapshot from a local copy only. This is used when the blob store has lost it.
    *
-   * @param target does not exist or is empty
+   * @param target the directory to restore into, which must be empty or not exist
    * @throws CorruptSnapshotException if the copy is damaged
    */
   public static RestoreResult restoreCopy(LocalSnapshot copy, Path target) throws IOException {

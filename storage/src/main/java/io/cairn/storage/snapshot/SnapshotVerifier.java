@@ -13,16 +13,20 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Says whether stored snapshots would restore, without placing anything. Of one thread; remembers
- * what it has checked, so one of these is for one checkpoint.
+ * Checks whether stored snapshots could be restored, without writing any files. An instance
+ * remembers what it has checked, so use a new one for each checkpoint. Only one thread may use an
+ * instance.
  */
 public final class SnapshotVerifier {
 
-  /** How closely to look. */
+  /** How thorough the check is. */
   public enum Depth {
-    /** The index whole; of each segment its presence and length. */
+    /** Verifies the index, and checks that each segment exists and is long enough. */
     SIZES,
-    /** Every block and every file of the snapshot; {@link #verifyRest} then looks at the rest. */
+    /**
+     * Also verifies every block and every file of the snapshot. Afterwards, {@link #verifyRest} can
+     * check the remaining bytes of the segments.
+     */
     BLOCKS
   }
 
@@ -30,22 +34,22 @@ public final class SnapshotVerifier {
   private final Depth depth;
   private final Map<String, Seen> seen = new TreeMap<>();
 
-  /** A segment: a task that refers to it, and where the contents begin that were found whole. */
+  /** For one segment: a task that uses it, and the offsets of the entries already verified. */
   private record Seen(String task, Set<Long> offsets) {}
 
-  /** Takes the store to read from. */
+  /** Creates a verifier that reads from the given store. */
   public SnapshotVerifier(BlobStore store, Depth depth) {
     this.store = store;
     this.depth = depth;
   }
 
   /**
-   * What was found to be whole.
+   * A summary of a snapshot that passed the check.
    *
-   * @param files of the snapshot
-   * @param blocks of those files; 0 when inline
-   * @param stateBytes sum of the files' lengths
-   * @param storedBytes bytes by segment that this snapshot refers to, its index included
+   * @param files the number of files
+   * @param blocks the number of blocks, which is 0 for an inline snapshot
+   * @param stateBytes the total length of the files
+   * @param storedBytes how many bytes the snapshot uses in each segment, including its index
    */
   public record Verified(int files, int blocks, long stateBytes, Map<String, Long> storedBytes) {
     /** Copies the map. */
@@ -57,10 +61,11 @@ public final class SnapshotVerifier {
   /**
    * Checks one snapshot.
    *
-   * @param jobRoot the job's root, to which the segments' paths are relative
-   * @param task for the error, such as {@code count/3}
-   * @throws CorruptSnapshotException naming file, offset and task, if it would not restore
-   * @throws IOException if the store cannot be read now: nothing may be concluded
+   * @param jobRoot the job's root, to which the segment paths are relative
+   * @param task the task's name for error messages, such as {@code count/3}
+   * @throws CorruptSnapshotException if the snapshot could not be restored. It names the file, the
+   *     offset and the task.
+   * @throws IOException if the store cannot be read right now. The snapshot may still be intact.
    */
   public Verified verify(String jobRoot, String task, StoredSnapshot snapshot) throws IOException {
     if (snapshot.isInline()) {
@@ -95,10 +100,11 @@ public final class SnapshotVerifier {
   }
 
   /**
-   * Looks at what no snapshot that was verified needs, in every segment that one of them refers to:
-   * contents of other snapshots, headers, footers. Damage there stops no restore of these.
+   * Checks the remaining bytes of all segments that the verified snapshots use: headers, footers
+   * and the data of other snapshots. Damage in those bytes does not prevent restoring the verified
+   * snapshots.
    *
-   * @return what is damaged; each names the segment and a task that refers to it
+   * @return one exception per damaged segment, naming the segment and a task that uses it
    */
   public List<CorruptSnapshotException> verifyRest() throws IOException {
     List<CorruptSnapshotException> damaged = new ArrayList<>();

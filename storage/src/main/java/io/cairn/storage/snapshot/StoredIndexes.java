@@ -9,10 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the indexes that handles point to, and remembers the last ones. Any thread. */
+/**
+ * Reads snapshot indexes from the blob store and caches the most recently used ones. This class is
+ * thread-safe.
+ */
 final class StoredIndexes {
 
-  /** Remembered indexes: the bases of as many tasks as an agent may host, at a few KiB each. */
+  /** The cache size: one base snapshot for each task that an agent can host, a few KiB each. */
   private static final int MAX_REMEMBERED = 256;
 
   private final BlobStore store;
@@ -28,7 +31,7 @@ final class StoredIndexes {
     this.store = store;
   }
 
-  /** The index of a stored snapshot that is not inline, verified. */
+  /** Returns the verified index of a stored snapshot, which must not be inline. */
   SnapshotIndex get(String jobRoot, StoredSnapshot snapshot, String task) throws IOException {
     SnapshotIndex index = recall(jobRoot, snapshot);
     if (index == null) {

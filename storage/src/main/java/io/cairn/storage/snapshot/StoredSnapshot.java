@@ -4,19 +4,22 @@ import io.cairn.storage.blob.BlobPath;
 import java.util.List;
 
 /**
- * A task's snapshot that is durable in the blob store, or travels inline: the handle of it.
+ * The handle of a task's snapshot. It either points to the snapshot's data in the blob store, or
+ * contains a small snapshot inline.
  *
- * <p>Paths are relative to the job's root in the blob store.
+ * <p>All paths are relative to the job's root in the blob store.
  *
- * @param segment the segment that holds the snapshot's index; empty when inline
- * @param indexOffset where the index begins in that segment, in bytes
- * @param indexLength length of the index in bytes
- * @param indexCrc32c CRC32C of the index
- * @param segments exactly the segments that hold blocks of this snapshot, and the index's own;
- *     sorted; empty when inline
- * @param stateBytes full size of the state in bytes
- * @param uploadedBytes bytes that had to be uploaded for it; the rest was there already
- * @param inline the whole state, at most {@value #MAX_INLINE_BYTES} bytes; empty when in segments
+ * @param segment the segment that holds the snapshot's index, or empty if the snapshot is inline
+ * @param indexOffset the position of the index in that segment, in bytes
+ * @param indexLength the length of the index in bytes
+ * @param indexCrc32c the CRC32C of the index
+ * @param segments the sorted paths of all segments that hold the index or blocks of this snapshot,
+ *     or empty if the snapshot is inline
+ * @param stateBytes the full size of the state in bytes
+ * @param uploadedBytes the number of bytes uploaded for this snapshot. The rest was reused from its
+ *     base.
+ * @param inline the whole state of an inline snapshot, at most {@value #MAX_INLINE_BYTES} bytes, or
+ *     empty if the snapshot is in segments
  */
 public record StoredSnapshot(
     String segment,
@@ -28,13 +31,13 @@ public record StoredSnapshot(
     long uploadedBytes,
     Bytes inline) {
 
-  /** The largest state that travels inside the handle. */
+  /** The maximum size of a state that is stored inside the handle. */
   public static final int MAX_INLINE_BYTES = 1024;
 
-  /** The longest index that is written or read: 64 MiB, which is room for 500,000 files. */
+  /** The maximum size of an index, 64 MiB. That is enough for 500,000 files. */
   public static final int MAX_INDEX_BYTES = 64 << 20;
 
-  /** Checks that exactly one of inline and segment is there, and the ranges. */
+  /** Checks that the snapshot is either inline or in segments, and that all sizes are valid. */
   public StoredSnapshot {
     segments = List.copyOf(segments);
     boolean isInline = !inline.isEmpty();
@@ -53,12 +56,12 @@ public record StoredSnapshot(
     require(uploadedBytes >= 0, "uploaded bytes", uploadedBytes);
   }
 
-  /** A snapshot that is its own handle. */
+  /** Returns a handle that contains the given state inline. */
   public static StoredSnapshot ofInline(Bytes state) {
     return new StoredSnapshot("", 0, 0, 0, List.of(), state.length(), 0, state);
   }
 
-  /** Whether the state is in {@link #inline}. */
+  /** Returns whether the state is stored in {@link #inline}. */
   public boolean isInline() {
     return !inline.isEmpty();
   }

@@ -2,22 +2,22 @@ package io.cairn.storage.snapshot;
 
 import java.io.IOException;
 
-/** Told of an upload's progress, on the uploader's thread: it must return at once. */
+/** Receives the progress of an upload. Its methods run on an upload thread and must not block. */
 @FunctionalInterface
 public interface UploadListener {
 
-  /** Listens to nothing. */
+  /** A listener that ignores all progress. */
   UploadListener NONE = (uploaded, total) -> {};
 
   /**
-   * Some bytes were given to the blob store; they are durable only when the upload completes. After
-   * a failed try the count begins again at 0.
+   * Reports how much has been passed to the blob store. The bytes are durable only when the upload
+   * completes. The count restarts at 0 after a failed attempt.
    *
-   * @param uploadedBytes of this snapshot in the present try
-   * @param totalBytes that have to be uploaded for this snapshot
+   * @param uploadedBytes the bytes of this snapshot that the current attempt has written
+   * @param totalBytes the bytes that must be uploaded for this snapshot
    */
   void uploaded(long uploadedBytes, long totalBytes);
 
-  /** A try failed, and there will be another. */
+  /** Reports that an attempt has failed and will be retried. */
   default void failed(IOException why) {}
 }

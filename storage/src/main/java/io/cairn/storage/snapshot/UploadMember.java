@@ -2,7 +2,7 @@ package io.cairn.storage.snapshot;
 
 import java.util.concurrent.CompletableFuture;
 
-/** A request that waits or is being uploaded, and what its caller waits for. */
+/** An upload request that is queued or running, with the future that its caller waits on. */
 record UploadMember(UploadRequest request, CompletableFuture<StoredSnapshot> future) {
 
   SegmentKey key() {

@@ -14,11 +14,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits to be uploaded, and the groups being written. Any thread; one lock, never held long.
+ * Holds the queued upload requests and assigns them to {@link SegmentGroup groups}, which the
+ * workers write. This class is thread-safe. It uses one lock, which is never held for long.
  */
 final class UploadQueue {
 
-  /** Most requests that wait: 1,000 tasks of 64 running checkpoints. */
+  /** The maximum number of queued requests: 1,000 tasks times 64 concurrent checkpoints. */
   static final int MAX_WAITING = 64_000;
 
   private final ArrayDeque<UploadMember> waiting = new ArrayDeque<>();
@@ -26,7 +27,11 @@ final class UploadQueue {
   private final Map<SegmentKey, SegmentGroup> accepting = new HashMap<>();
   private boolean closed;
 
-  /** Adds a request, or refuses it when closed or full. */
+  /**
+   * Queues a request. If the queue is closed, the returned future is cancelled.
+   *
+   * @throws RejectedExecutionException if the queue is full
+   */
   CompletableFuture<StoredSnapshot> submit(UploadRequest request) {
     UploadMember member = new UploadMember(request, new CompletableFuture<>());
     boolean refused;
@@ -46,7 +51,7 @@ final class UploadQueue {
     return member.future();
   }
 
-  /** How many requests wait or are being written. */
+  /** Returns the number of requests that are queued or being written. */
   synchronized int size() {
     int members = waiting.size();
     for (SegmentGroup group : writing) {
@@ -56,8 +61,8 @@ final class UploadQueue {
   }
 
   /**
-   * Waits for the oldest request that no group accepts, and begins a group with it; null when
-   * closed.
+   * Waits for a request that cannot join an existing group, and starts a new group with the oldest
+   * such request. Returns null once the queue is closed.
    */
   synchronized @Nullable SegmentGroup take() throws InterruptedException {
     while (!closed) {
@@ -76,12 +81,12 @@ final class UploadQueue {
     return null;
   }
 
-  /** Lets a group that is tried again accept members, unless another one does. */
+  /** Lets a retried group accept members again, unless another group with its key already does. */
   synchronized void accept(SegmentGroup group) {
     accepting.putIfAbsent(group.key(), group);
   }
 
-  /** From now on what comes for the same segment begins another group. */
+  /** Stops the group from accepting members. Later requests with its key start a new group. */
   synchronized void stopAccepting(SegmentGroup group) {
     if (accepting.remove(group.key(), group)) {
       notifyAll();
@@ -89,8 +94,8 @@ final class UploadQueue {
   }
 
   /**
-   * Lets the oldest request that fits into the group's segment join it, and returns it. When there
-   * is none, the group stops accepting.
+   * Adds the oldest queued request with the group's key to the group, and returns it. If there is
+   * none, returns null and stops the group from accepting members.
    */
   synchronized @Nullable UploadMember joinNext(SegmentGroup group) {
     if (accepting.get(group.key()) == group && !group.isCancelled()) {
@@ -107,23 +112,23 @@ final class UploadQueue {
     return null;
   }
 
-  /** Takes a member that turned out to be too large out of the group; it goes first next time. */
+  /** Moves a member that is too large for its group back to the head of the queue. */
   synchronized void putBack(SegmentGroup group, UploadMember member) {
     stopAccepting(group);
-    // If the group was cancelled meanwhile, so was the member.
+    // If the group has been cancelled in the meantime, the member is cancelled too.
     if (group.remove(member)) {
       waiting.addFirst(member);
       notifyAll();
     }
   }
 
-  /** Forgets a group that is complete, cancelled or has failed. */
+  /** Removes a group that has completed, failed or been cancelled. */
   synchronized void done(SegmentGroup group) {
     stopAccepting(group);
     writing.remove(group);
   }
 
-  /** Cancels what waits and what is being written. */
+  /** Cancels all queued and running uploads whose key matches the predicate. */
   void cancelIf(Predicate<SegmentKey> which) {
     List<UploadMember> cancelled = new ArrayList<>();
     synchronized (this) {
@@ -140,11 +145,11 @@ final class UploadQueue {
         }
       }
     }
-    // Outside the lock: callers' code may run here.
+    // Cancel the futures outside the lock, because their callbacks may run here.
     cancelled.forEach(UploadMember::cancel);
   }
 
-  /** Cancels everything, and refuses what comes later. */
+  /** Cancels all uploads, including any that are submitted later. */
   void close() {
     synchronized (this) {
       closed = true;

@@ -5,15 +5,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for one task's local snapshot to be uploaded.
+ * A request to upload the local snapshot of one task.
  *
- * @param jobRoot the job's root, a path in the blob store, such as {@code jobs/7}
- * @param checkpointId positive
- * @param attempt positive; the attempt of the job that took the snapshot
- * @param agentId {@code [a-z0-9][a-z0-9-]{0,31}}; part of the segment's name
- * @param task shown to people in errors, such as {@code count/3}
- * @param local the snapshot on this machine; it must stay untouched until the upload ends
- * @param base a snapshot of the same task whose blocks may be reused and are kept; null: none
+ * @param jobRoot the job's directory in the blob store, such as {@code jobs/7}
+ * @param checkpointId the id of the checkpoint, which must be positive
+ * @param attempt the job attempt that took the snapshot, which must be positive
+ * @param agentId the agent's id, which must match {@code [a-z0-9][a-z0-9-]{0,31}}
+ * @param task the task's name for error messages, such as {@code count/3}
+ * @param local the snapshot to upload. Its files must not change until the upload ends.
+ * @param base an earlier snapshot of the same task whose blocks may be reused, or null for a full
+ *     upload. The base must not be deleted while the upload runs.
  */
 public record UploadRequest(
     String jobRoot,
@@ -27,7 +28,7 @@ public record UploadRequest(
 
   private static final Pattern AGENT_ID = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
 
-  /** Checks the ids, since they become a file name. */
+  /** Checks the ids, because they become part of the segment's file name. */
   public UploadRequest {
     BlobPath.check(jobRoot);
     if (checkpointId <= 0 || attempt <= 0) {
@@ -39,7 +40,7 @@ public record UploadRequest(
     }
   }
 
-  /** What a segment holds snapshots of. */
+  /** Returns the key that decides which snapshots may share a segment with this one. */
   SegmentKey segmentKey() {
     return new SegmentKey(jobRoot, checkpointId, attempt, agentId);
   }

@@ -3,14 +3,15 @@ package io.cairn.storage.snapshot;
 import java.time.Duration;
 
 /**
- * How an agent uploads.
+ * The settings of an agent's snapshot uploads.
  *
- * @param bytesPerSecond shared by all uploads of the agent; 0: unlimited
- * @param workers segments written at the same time
- * @param segmentBytes a segment of this length is followed by another one, unless a snapshot would
- *     need more than {@value SegmentSeries#MAX_SEGMENTS}
- * @param firstBackoff pause after the first failed try; it doubles from try to try
- * @param maxBackoff longest pause between two tries
+ * @param bytesPerSecond the bandwidth limit that all uploads of the agent share, or 0 for no limit
+ * @param workers the number of threads that write segments
+ * @param segmentBytes the size at which a new segment is started. Segments grow beyond it if a
+ *     snapshot would otherwise need more than {@value SegmentSeries#MAX_SEGMENTS} of them.
+ * @param firstBackoff the pause after the first failed attempt. It doubles with each further
+ *     failure.
+ * @param maxBackoff the longest pause between two attempts
  */
 public record UploadSettings(
     long bytesPerSecond,
@@ -19,10 +20,10 @@ public record UploadSettings(
     Duration firstBackoff,
     Duration maxBackoff) {
 
-  /** Two workers: one reads while the other waits for the blob store. */
+  /** With two workers, one can read from disk while the other waits for the blob store. */
   public static final int DEFAULT_WORKERS = 2;
 
-  /** 127 MiB: with its index and footer a segment fits into one block of HDFS. */
+  /** A segment of 127 MiB, plus its index and footer, fits into one HDFS block. */
   public static final long DEFAULT_SEGMENT_BYTES = 127L << 20;
 
   /** Checks the ranges. */
@@ -44,7 +45,7 @@ public record UploadSettings(
     }
   }
 
-  /** The defaults with a bandwidth limit; 0: unlimited. */
+  /** Returns the default settings with the given bandwidth limit. A limit of 0 means unlimited. */
   public static UploadSettings ofBytesPerSecond(long bytesPerSecond) {
     return new UploadSettings(
         bytesPerSecond,

@@ -18,19 +18,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
-/** The threads that write segments, each one at a time, trying again until done or cancelled. */
+/**
+ * The threads that upload snapshots. Each thread takes one group at a time from the {@link
+ * UploadQueue} and retries it until it succeeds or is cancelled.
+ */
 final class UploadWorkers {
 
   private static final ThreadMXBean CLOCK = ManagementFactory.getThreadMXBean();
 
   private static final Logger LOG = LoggerFactory.getLogger(UploadWorkers.class);
 
-  /**
-   * Refused so often in a row, with pauses between, an upload fails with the file system's word.
-   */
+  /** After this many refusals in a row, the upload fails with the file system's error. */
   private static final int MAX_REFUSALS = 4;
 
-  /** How long closing waits for a thread that hangs in the blob store. */
+  /** How long {@link #close} waits for threads that are stuck in a call to the blob store. */
   private static final long CLOSE_MILLIS = 5_000;
 
   private final UploadSettings settings;
@@ -40,7 +41,7 @@ final class UploadWorkers {
   private final ExecutorService closers;
   private final List<Thread> threads = new ArrayList<>();
 
-  /** Of the processor, for all that was uploaded so far. */
+  /** The processor time spent on all uploads so far. */
   private final AtomicLong nanos = new AtomicLong();
 
   UploadWorkers(BlobStore store, UploadSettings settings, UploadQueue queue) {
@@ -68,7 +69,7 @@ final class UploadWorkers {
     }
   }
 
-  /** Waits for the threads after the queue was closed. */
+  /** Waits for the threads to end. The queue must be closed first. */
   synchronized void close() {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MILLIS);
     try {
@@ -82,7 +83,7 @@ final class UploadWorkers {
     closers.shutdown();
   }
 
-  /** On a thread of its own, whose lines say what the writer's say. */
+  /** Closes a segment on another thread, with the same logging context as the calling thread. */
   private void closeForWriter(Runnable closing) {
     Map<String, String> context = MDC.getCopyOfContextMap();
     closers.execute(
@@ -101,7 +102,7 @@ final class UploadWorkers {
   private void run() {
     try {
       for (SegmentGroup group = queue.take(); group != null; group = queue.take()) {
-        // For all lines that follow from it, those of the file system's client too.
+        // Add the job and checkpoint to every log line of this upload, including Hadoop's.
         MDC.put("job", group.key().job());
         MDC.put("checkpoint", Long.toString(group.key().checkpointId()));
         writeUntilDone(group);

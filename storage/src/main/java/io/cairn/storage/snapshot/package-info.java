@@ -1,9 +1,10 @@
 /**
- * Snapshots of one task's state: listed on the local disk, uploaded in segments, restored.
+ * Stores and restores the snapshot of one task's state. A snapshot is first a list of files on the
+ * local disk, and is then uploaded into segment files in the blob store.
  *
- * <p>Knows files, blocks and checksums; must not know RocksDB, tasks or checkpoints' states.
- * Nothing here trusts what it reads: each file format has a magic and a CRC32C over all of it.
- * Begin reading at {@link io.cairn.storage.snapshot.SegmentUploader}.
+ * <p>This package knows files, blocks and checksums. It must not know RocksDB, tasks or the states
+ * of a checkpoint. It verifies everything that it reads: each file format has a magic string and a
+ * CRC32C. Begin reading at {@link io.cairn.storage.snapshot.SegmentUploader}.
  */
 @NullMarked
 package io.cairn.storage.snapshot;

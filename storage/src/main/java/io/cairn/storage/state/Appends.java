@@ -8,21 +8,21 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was added to the lists of a state lately, gathered by row. RocksDB keeps each addition as an
- * entry of its own, and a read visits them all: so those that come close together go there as one.
- * Of the store's owner thread.
+ * Buffers the recent appends to the lists of one state, grouped by row. RocksDB stores every append
+ * as a separate merge entry, and a read has to visit them all. Combining several appends into one
+ * entry therefore makes reads faster. Only the store's owner thread may use this class.
  */
 final class Appends {
-  /** Four write buffers: a barrier waits a millisecond or two for them. */
-  private static final int MOST_BYTES = 4 * WriteBuffer.MAX_BYTES;
+  /** The capacity, equal to four write buffers. Flushing it delays a barrier by 1 to 2 ms. */
+  private static final int MAX_BYTES = 4 * WriteBuffer.MAX_BYTES;
 
-  /** Of the objects of a row. */
+  /** The estimated memory that the Java objects of one row need. */
   private static final int OVERHEAD_BYTES = 160;
 
   private final Map<ByteBuffer, ByteArrayOutputStream> rows = new HashMap<>();
   private int bytes;
 
-  /** Adds to a row; returns whether there is room for more. */
+  /** Buffers an append to a row. Returns false if the buffer is now full and should be drained. */
   boolean add(byte[] row, byte[] value) {
     ByteArrayOutputStream added = rows.get(ByteBuffer.wrap(row));
     if (added == null) {
@@ -32,11 +32,11 @@ final class Appends {
     }
     added.writeBytes(value);
     bytes += value.length;
-    return bytes < MOST_BYTES;
+    return bytes < MAX_BYTES;
   }
 
-  /** A row's value: what it had before, if anything, and what was added. */
-  byte @Nullable [] behind(byte[] row, byte @Nullable [] before) {
+  /** Returns a row's earlier value followed by its buffered appends, or null if it has neither. */
+  byte @Nullable [] appendedTo(byte[] row, byte @Nullable [] before) {
     ByteArrayOutputStream added = rows.isEmpty() ? null : rows.get(ByteBuffer.wrap(row));
     if (added == null) {
       return before;
@@ -49,7 +49,7 @@ final class Appends {
             .array();
   }
 
-  /** The row is deleted. */
+  /** Discards the buffered appends of a row that is being deleted. */
   void remove(byte[] row) {
     ByteArrayOutputStream added = rows.isEmpty() ? null : rows.remove(ByteBuffer.wrap(row));
     if (added != null) {
@@ -57,8 +57,8 @@ final class Appends {
     }
   }
 
-  /** Hands over each row with all that was added to it, and forgets them. */
-  @SuppressWarnings("ByteBufferBackingArray") // each wraps a whole array
+  /** Passes each row and its combined appends to the consumer, and empties this buffer. */
+  @SuppressWarnings("ByteBufferBackingArray") // Each buffer wraps a whole array.
   void drain(BiConsumer<byte[], byte[]> to) {
     rows.forEach((row, added) -> to.accept(row.array(), added.toByteArray()));
     rows.clear();

@@ -21,29 +21,36 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * What a RocksDB held at a barrier, on its way to files. The owner thread has frozen its memtables;
- * another thread waits until RocksDB has written them, and links the files. {@link WritePressure}
- * sees to it that nothing newer gets into a file before that.
+ * Turns the content that a RocksDB database had at a checkpoint barrier into a set of files. At the
+ * barrier, the store's owner thread freezes the memtables. Another thread then waits until RocksDB
+ * has flushed them, and hard-links the resulting files. Until then, {@link WritePressure} keeps
+ * newer writes from being flushed.
  *
- * <p>The files are those that RocksDB names in one moment, with the length that its manifest has
- * then: it only ever appends to a manifest, and deletes no file meanwhile. From that moment on, the
- * cut is <i>captured</i>, and writers go on.
+ * <p>The cut is <i>captured</i> once it has noted RocksDB's live files and the current length of
+ * the manifest. Newer writes may be flushed from then on. This is safe because RocksDB only appends
+ * to a manifest, and file deletion is disabled until the files are linked.
  *
- * <p>RocksDB's own checkpoint would not do: it flushes first, and so would hold what was written
- * since the barrier.
+ * <p>RocksDB's own checkpoint feature is not suitable. It flushes first, so it would include writes
+ * made after the barrier.
  *
- * <p>{@link #linkInto} is for one thread, once; the rest for any.
+ * <p>{@link #linkInto} may be called only once. The other methods are thread-safe.
  */
 final class BarrierCut {
 
-  /** RocksDB tells nobody that a flush has ended but by a call from a thread of its own. */
+  /**
+   * The interval for polling whether the flush has ended. The alternative would be a callback from
+   * one of RocksDB's native threads.
+   */
   private static final long POLL_MILLIS = 1;
 
-  /** Polls between two questions whether RocksDB has given up. */
+  /** The number of polls between two checks of whether RocksDB has failed. */
   private static final int POLLS_PER_PROBE = 64;
 
-  /** A compaction that ends between two questions makes the answers differ: ask again. */
-  private static final int MOST_CAPTURES = 16;
+  /**
+   * How often capturing is tried. It takes two calls to RocksDB, whose results disagree if a
+   * compaction ends between them.
+   */
+  private static final int MAX_CAPTURE_ATTEMPTS = 16;
 
   private static final String FROZEN = "rocksdb.num-immutable-mem-table";
   private static final String ERRORS = "rocksdb.background-errors";
@@ -56,18 +63,19 @@ final class BarrierCut {
   private final long lastSequence;
   private final long errorsBefore;
 
-  // Guarded by this.
+  // These fields are guarded by this object's lock.
   private boolean begun;
   private boolean cancelled;
   private boolean captured;
-  private boolean left;
+  private boolean released;
 
   private volatile long flushNanos;
 
   /**
-   * Of all that was written so far, which is frozen. On the owner thread.
+   * Starts a cut that includes all writes so far. The owner thread must call this right after it
+   * has frozen the memtables.
    *
-   * @param directory of the database
+   * @param directory the database's directory
    */
   BarrierCut(RocksDB db, Path directory) throws RocksDBException {
     this.db = db;
@@ -77,11 +85,11 @@ final class BarrierCut {
   }
 
   /**
-   * Links the files into a directory that does not exist, durably.
+   * Creates the target directory and durably links the cut's files into it.
    *
-   * @throws CancellationException if it was cancelled
-   * @throws CorruptStateException if RocksDB says that its files are damaged
-   * @throws IOException if it failed for another reason: the database is as it was
+   * @throws CancellationException if the cut was cancelled
+   * @throws CorruptStateException if RocksDB reports that its files are damaged
+   * @throws IOException on any other failure. The database is not affected.
    */
   void linkInto(Path target) throws IOException {
     begin();
@@ -100,11 +108,11 @@ final class BarrierCut {
     } catch (RocksDBException e) {
       throw failure("cannot take a snapshot into " + target, e);
     } finally {
-      leave();
+      release();
     }
   }
 
-  /** A failure of RocksDB in a snapshot, by whether its files are damaged. */
+  /** Converts a RocksDB error, into a {@link CorruptStateException} if it reports damaged files. */
   static IOException failure(String what, RocksDBException e) {
     String shown = what + ": " + e.getMessage();
     boolean damaged = e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption;
@@ -119,30 +127,30 @@ final class BarrierCut {
     return captured;
   }
 
-  /** Waits until what is written may go to files again: it is captured, has failed or is over. */
+  /** Waits until newer writes may be flushed, because the cut is captured, failed or cancelled. */
   synchronized void awaitCaptured() throws InterruptedException {
     while (!captured) {
       wait();
     }
   }
 
-  /** Gives it up, if it is not complete. */
+  /** Cancels the cut, unless it is already complete. */
   synchronized void cancel() {
     cancelled = true;
     if (!begun) {
       captured = true;
-      left = true;
+      released = true;
     }
     notifyAll();
   }
 
   /**
-   * Waits until nobody uses the database here any more; some milliseconds after {@link #cancel}. An
-   * interrupt does not shorten it, for the database is closed next.
+   * Waits until the cut no longer uses the database. After {@link #cancel}, this takes a few
+   * milliseconds. An interrupt does not end the wait, because the caller closes the database next.
    */
-  synchronized void awaitLeft() {
+  synchronized void awaitReleased() {
     boolean interrupted = false;
-    while (!left) {
+    while (!released) {
       try {
         wait();
       } catch (InterruptedException e) {
@@ -167,9 +175,9 @@ final class BarrierCut {
     notifyAll();
   }
 
-  private synchronized void leave() {
+  private synchronized void release() {
     captured = true;
-    left = true;
+    released = true;
     notifyAll();
   }
 
@@ -202,11 +210,11 @@ final class BarrierCut {
     checkNotCancelled();
   }
 
-  /** Throws what RocksDB would say to a writer; writes nothing, and does not wait as one would. */
+  /** Throws the error that a write would get, without writing anything and without stalling. */
   private void probe() throws RocksDBException {
-    try (WriteOptions hasty = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
+    try (WriteOptions noStall = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
         WriteBatch nothing = new WriteBatch()) {
-      db.write(hasty, nothing);
+      db.write(noStall, nothing);
     } catch (RocksDBException e) {
       boolean stalled = e.getStatus() != null && e.getStatus().getCode() == Status.Code.Incomplete;
       if (!stalled) {
@@ -215,9 +223,9 @@ final class BarrierCut {
     }
   }
 
-  /** The files of this moment; checks that they hold nothing that was written after the barrier. */
+  /** Returns the current live files, after checking that none has writes from after the barrier. */
   private RocksDB.LiveFiles capture() throws IOException, RocksDBException {
-    for (int i = 0; i < MOST_CAPTURES; i++) {
+    for (int i = 0; i < MAX_CAPTURE_ATTEMPTS; i++) {
       checkNotCancelled();
       List<LiveFileMetaData> described = db.getLiveFilesMetaData();
       RocksDB.LiveFiles live = db.getLiveFiles(false);
@@ -254,7 +262,7 @@ final class BarrierCut {
         Files.createLink(target.resolve(name), directory.resolve(name));
       } else if (name.startsWith(MANIFEST_PREFIX)) {
         copy(directory.resolve(name), target.resolve(name), live.manifestFileSize);
-        // Not the file itself, which may name a later manifest by now.
+        // Write a new CURRENT file. The database's own may already name a newer manifest.
         byte[] current = (name + "\n").getBytes(StandardCharsets.US_ASCII);
         DurableFiles.writeUnnamed(target.resolve(CURRENT), current);
       }
@@ -262,7 +270,7 @@ final class BarrierCut {
     DurableFiles.syncDirectory(target);
   }
 
-  /** The first bytes of a file that grows at its end only. */
+  /** Copies the first {@code length} bytes of an append-only file. */
   private static void copy(Path from, Path to, long length) throws IOException {
     try (FileChannel in = FileChannel.open(from, StandardOpenOption.READ);
         FileChannel out =
@@ -278,7 +286,7 @@ final class BarrierCut {
     }
   }
 
-  /** RocksDB's names begin with a slash. */
+  /** Removes the leading slash from a file name that RocksDB has returned. */
   private static String plain(String name) {
     return name.startsWith("/") ? name.substring(1) : name;
   }

@@ -13,18 +13,21 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The blocks of a task as rows of its database: like the value of a key that is the series and the
- * number (8 bytes, big-endian). All lie in the first key group that the task owned when it wrote
- * them, and go with it. Of the store's owner thread, but for {@link #get}.
+ * Stores a task's {@link TaskBlocks} as rows of its database. Each block is stored like a keyed
+ * value, whose key is the series name followed by the block number (8 bytes, big-endian). A series
+ * is placed in the first key group that the task owned when it wrote the series, and it moves with
+ * that key group in a rescale.
+ *
+ * <p>Any thread may call {@link #get}. Only the store's owner thread may call the other methods.
  */
 final class BlockRows implements TaskBlocks, AutoCloseable {
   private final StateFamily family;
   private final KeyGroupRange range;
 
-  /** Whoever reads holds it up that the database is closed. */
+  /** Readers hold the read lock, which keeps the database from being closed during a read. */
   private final ReadWriteLock open = new ReentrantReadWriteLock();
 
-  /** Where the blocks of a series are, which is not where new ones go after a rescale. */
+  /** The key group of each existing series. After a rescale, it may not be the task's first. */
   private final Map<String, Integer> groups = new TreeMap<>();
 
   private boolean closed;
@@ -56,8 +59,8 @@ final class BlockRows implements TaskBlocks, AutoCloseable {
 
   @Override
   public void put(String series, long number, byte[] block) {
-    family.putUnseen(rowOf(series, number), block);
-    family.flush(); // another thread reads it in the database
+    family.putUncached(rowOf(series, number), block);
+    family.flush(); // Other threads read blocks directly from RocksDB.
   }
 
   @Override
@@ -89,7 +92,7 @@ final class BlockRows implements TaskBlocks, AutoCloseable {
     return CurrentKey.prefixOf(key, key.length, group);
   }
 
-  /** From now on nothing is read; waits for whoever is reading. */
+  /** Waits for reads in progress, and rejects all later reads. */
   @Override
   public void close() {
     open.writeLock().lock();

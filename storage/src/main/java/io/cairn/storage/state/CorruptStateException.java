@@ -2,7 +2,10 @@ package io.cairn.storage.state;
 
 import java.io.IOException;
 
-/** Keyed state on this disk is damaged: go on from a checkpoint, not from here. */
+/**
+ * Thrown when the keyed state on the local disk is damaged. The task must be restored from a
+ * checkpoint.
+ */
 public final class CorruptStateException extends IOException {
 
   private static final long serialVersionUID = 1L;

@@ -7,12 +7,13 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key that the states of one store are about, as the prefix that all its rows have: key group
- * (2 bytes), length of the key (4 bytes), key; all big-endian. Of the store's owner thread.
+ * Holds the key to which all keyed states of a store currently refer. The key is kept as the prefix
+ * that all its rows share: the key group (2 bytes), the key's length (4 bytes) and the serialized
+ * key. Numbers are big-endian. Only the store's owner thread may use this class.
  */
 final class CurrentKey {
 
-  /** Bytes before the key. */
+  /** The number of prefix bytes before the serialized key. */
   static final int HEADER_BYTES = Short.BYTES + Integer.BYTES;
 
   private static final VarHandle GROUP =
@@ -31,7 +32,7 @@ final class CurrentKey {
     set(key, key.length, keyGroup);
   }
 
-  /** The key is the first so many bytes of an array; they are copied. */
+  /** Sets the current key to a copy of the first {@code length} bytes of the array. */
   void set(byte[] bytes, int length, int keyGroup) {
     if (!range.contains(keyGroup)) {
       throw new IllegalArgumentException(
@@ -40,7 +41,7 @@ final class CurrentKey {
     prefix = prefixOf(bytes, length, keyGroup);
   }
 
-  /** What the rows of a key begin with. */
+  /** Returns the prefix that all rows of a key share. */
   static byte[] prefixOf(byte[] bytes, int length, int keyGroup) {
     byte[] prefix = new byte[HEADER_BYTES + length];
     GROUP.set(prefix, 0, (short) keyGroup);

@@ -8,7 +8,10 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.RocksDBException;
 
-/** Removes key groups from a database. Of the database's owner thread. */
+/**
+ * Removes unwanted key groups from the column families of a database during a rescale. Only the
+ * database's owner thread may use this class.
+ */
 final class FamilyCut {
 
   private final StateDatabase database;
@@ -18,8 +21,9 @@ final class FamilyCut {
   }
 
   /**
-   * Deletes all rows outside a range: whole files at once, the rest by a tombstone, so the cost
-   * does not depend on the number of rows. Their bytes go with later compactions.
+   * Deletes all rows outside a range of key groups. Whole files are dropped and the rest is covered
+   * by a range tombstone, so the cost does not depend on the number of rows. Later compactions free
+   * the disk space.
    */
   void keepOnly(KeyGroupRange range) throws RocksDBException {
     byte[] begin = StateFamily.groupPrefix(0);
@@ -43,7 +47,9 @@ final class FamilyCut {
     database.db().deleteRange(handle, database.writeOptions(), from, until);
   }
 
-  /** Removes for good what goes beyond a range, tombstones too, if anything does. */
+  /**
+   * Physically removes all rows and tombstones outside the range, if any file extends beyond it.
+   */
   void clipIfBeyond(String state, ColumnFamilyHandle handle, KeyGroupRange range)
       throws RocksDBException {
     byte[] first = StateFamily.groupPrefix(range.first());

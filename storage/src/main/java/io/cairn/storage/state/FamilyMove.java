@@ -16,33 +16,40 @@ import org.rocksdb.ExportImportFilesMetaData;
 import org.rocksdb.ImportColumnFamilyOptions;
 import org.rocksdb.RocksDBException;
 
-/** A way to bring the states of several older tasks into the new task's database. */
+/**
+ * A strategy for moving the keyed state of several old tasks into a new task's database during a
+ * rescale.
+ */
 @FunctionalInterface
 interface FamilyMove {
 
   /**
-   * Brings the wanted rows over and closes all databases.
+   * Moves the rows of the new task's key groups into its database, and closes all databases.
    *
-   * @param parts disjoint, in the order of their key groups
+   * @param parts the states of the old tasks, with disjoint key groups and in key group order
    */
   void move(List<StatePart> parts, RescaleRequest request) throws IOException, RocksDBException;
 
   /**
-   * Links the files: each state's are exported from the old databases and imported into the new one
-   * with their levels. Files of the parts must not overlap, so one whose files go beyond its key
-   * groups, for leftovers of an earlier change of parallelism, is clipped first.
+   * Moves the state by linking files. It exports each column family from the old databases and
+   * imports the files, with their levels, into the new one.
+   *
+   * <p>RocksDB requires that the files of different old tasks do not overlap. An earlier rescale
+   * can leave rows outside a task's key groups, so such rows are clipped first.
    */
   static void byImport(List<StatePart> parts, RescaleRequest request)
       throws IOException, RocksDBException {
     SortedMap<String, List<ExportImportFilesMetaData>> exported = new TreeMap<>();
     try {
       try (StateDatabase target =
-          StateDatabase.openAtRest(StateRescale.database(request.target()), request.settings())) {
+          StateDatabase.openWithoutCompaction(
+              StateRescale.database(request.target()), request.settings())) {
         PartSchemas schemas = new PartSchemas(target.schemas());
         for (StatePart part : parts) {
           StateSettings settings = request.settings().withRange(part.range());
           try (StateDatabase old =
-              StateDatabase.openAtRest(StateRescale.database(part.directory()), settings)) {
+              StateDatabase.openWithoutCompaction(
+                  StateRescale.database(part.directory()), settings)) {
             schemas.take(old.schemas());
             export(old, part, exported);
           }

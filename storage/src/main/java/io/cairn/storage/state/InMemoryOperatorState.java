@@ -16,33 +16,36 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The task state of one store, read from and written to one file. Of the store's owner thread. */
+/**
+ * Holds the operator state of one task in memory, and reads and writes it as a single file. Only
+ * the store's owner thread may use this class.
+ */
 final class InMemoryOperatorState implements OperatorStateStore {
 
-  /** Of a file of blobs alone: it is what files were before there were lists. */
+  /** Marks a file that contains only blobs. This is the original format, which has no lists. */
   private static final String BLOBS_MAGIC = "CRNTASK1";
 
   private static final String LISTS_MAGIC = "CRNTASK2";
 
-  /** Behind the entries are the rows of a small keyed state. */
+  /** Marks a file in which the entries are followed by the rows of a small keyed state. */
   private static final String ROWS_MAGIC = "CRNTASK3";
 
   private static final int MAGIC_BYTES = 8;
 
-  /** The least that an entry takes in the file: two lengths. */
+  /** The minimum size of an entry in the file, which is that of two length fields. */
   private static final int MINIMUM_ENTRY_BYTES = Short.BYTES + Integer.BYTES;
 
   private final TreeMap<String, OperatorStateEntry> entries = new TreeMap<>();
 
-  /** Of the entries that count. */
+  /** The size of the entries that count towards {@link #MAX_BYTES}. */
   private int totalBytes;
 
   private long otherBytes;
 
-  /** That were in the file; the state of a store goes on without them. */
+  /** The keyed rows that the file contained, until they have been moved into a database. */
   private Optional<SmallRows> rows = Optional.empty();
 
-  /** Reads the file if it exists. */
+  /** Reads the operator state from a file. Returns an empty state if the file does not exist. */
   static InMemoryOperatorState read(Path file) throws IOException {
     InMemoryOperatorState state = new InMemoryOperatorState();
     if (Files.exists(file)) {
@@ -59,7 +62,8 @@ final class InMemoryOperatorState implements OperatorStateStore {
                     content,
                     origin,
                     in -> readEntries(in, InMemoryOperatorState::readBlob));
-            // It is none that is known; the newest says best what is wrong.
+            // An unknown magic string also ends up here, because the newest format gives the best
+            // error message.
             default -> SealedBytes.unseal(ROWS_MAGIC, content, origin, state::readEntriesAndRows);
           };
       entries.forEach(state::put);
@@ -79,17 +83,17 @@ final class InMemoryOperatorState implements OperatorStateStore {
     return read;
   }
 
-  /** The rows of keyed state that the file held. */
+  /** Returns the rows of keyed state that the file contained. */
   Optional<SmallRows> rows() {
     return rows;
   }
 
-  /** They are in a database now. */
+  /** Drops the keyed rows after they have been moved into a database. */
   void forgetRows() {
     rows = Optional.empty();
   }
 
-  /** About what {@link #seal} gives, in bytes. */
+  /** Returns the approximate size of the result of {@link #seal}, in bytes. */
   int bytes() {
     return (int) Math.min(Integer.MAX_VALUE, totalBytes + otherBytes);
   }
@@ -114,19 +118,19 @@ final class InMemoryOperatorState implements OperatorStateStore {
     return OperatorStateEntry.blob(bytes);
   }
 
-  /** Writes the file; its name is durable once its directory is synced. */
+  /** Writes the file. The caller must sync its directory to make the file's name durable. */
   void write(Path file) throws IOException {
     DurableFiles.writeUnnamed(file, seal());
   }
 
-  /** What the file would hold now. */
+  /** Returns the current state serialized as the content of a file. */
   byte[] seal() throws IOException {
     boolean blobsOnly = entries.values().stream().allMatch(OperatorStateEntry::isBlob);
     return SealedBytes.seal(
         blobsOnly ? BLOBS_MAGIC : LISTS_MAGIC, out -> writeEntries(out, blobsOnly));
   }
 
-  /** What the file would hold now, with these rows behind. */
+  /** Returns the current state and the given keyed rows, serialized as the content of a file. */
   byte[] seal(SmallRows beside) throws IOException {
     return SealedBytes.seal(
         ROWS_MAGIC,
@@ -150,7 +154,7 @@ final class InMemoryOperatorState implements OperatorStateStore {
     }
   }
 
-  /** The entries by name; a view that must not be changed. */
+  /** Returns the entries by name. The caller must not change the map. */
   Map<String, OperatorStateEntry> entries() {
     return entries;
   }
@@ -159,7 +163,7 @@ final class InMemoryOperatorState implements OperatorStateStore {
   public byte @Nullable [] get(String name) {
     OperatorStateEntry entry = entries.get(name);
     if (entry != null && !entry.isBlob()) {
-      throw new IllegalStateException("task state " + name + " is a list");
+      throw new IllegalStateException("operator state " + name + " is a list");
     }
     return entry == null ? null : entry.elements().get(0).clone();
   }
@@ -173,7 +177,7 @@ final class InMemoryOperatorState implements OperatorStateStore {
   public @Nullable List<byte[]> getList(String name) {
     OperatorStateEntry entry = entries.get(name);
     if (entry != null && entry.isBlob()) {
-      throw new IllegalStateException("task state " + name + " is not a list");
+      throw new IllegalStateException("operator state " + name + " is not a list");
     }
     return entry == null ? null : entry.copyOfElements();
   }
@@ -193,7 +197,7 @@ final class InMemoryOperatorState implements OperatorStateStore {
     long newTotal = totalBytes + size(name, entry) - (old == null ? 0 : size(name, old));
     if (newTotal > MAX_BYTES) {
       throw new IllegalArgumentException(
-          "task state "
+          "operator state "
               + name
               + ": all entries together would have "
               + newTotal

@@ -1,21 +1,23 @@
 package io.cairn.storage.state;
 
 /**
- * What is stored does not go with the code that is to use it, however often it is tried: above all,
- * state was written under another schema than the one that it is opened under.
+ * Thrown when stored state does not match the code that tries to use it. Usually the state was
+ * written with a schema that is incompatible with the requested one. Retrying does not help.
  */
 public final class IncompatibleStateException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Longer texts are shortened in the message: what to do is behind them. */
+  /** Longer schemas and differences are shortened, so that the advice after them stays visible. */
   private static final int SHOWN_CHARS = 160;
 
   /**
-   * @param state what was to be opened, such as a state's name
-   * @param stored the schema in the store
-   * @param requested the schema of the code
-   * @param difference what stands in the way; empty if the schemas say all
+   * Creates an exception for two incompatible schemas.
+   *
+   * @param state what was being opened, such as the name of a state
+   * @param stored the schema with which the state was written
+   * @param requested the schema that the code requests
+   * @param difference a description of the incompatibility, or empty to show both schemas instead
    */
   public IncompatibleStateException(
       String state, String stored, String requested, String difference) {
@@ -30,15 +32,15 @@ public final class IncompatibleStateException extends RuntimeException {
   }
 
   /**
-   * For any other reason.
+   * Creates an exception for any other incompatibility.
    *
-   * @param message for people, in one line
+   * @param message a one-line explanation for the user
    */
   public IncompatibleStateException(String message) {
     super(message);
   }
 
-  /** The same, and what a person can do about it. */
+  /** Returns a copy of this exception whose message ends with advice for the user. */
   public IncompatibleStateException advising(String remedy) {
     IncompatibleStateException advising =
         new IncompatibleStateException(getMessage() + "; " + remedy);

@@ -6,13 +6,13 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Which key group a key is in, and which task owns a key group.
+ * Maps keys to key groups, and key groups to tasks.
  *
- * <p>These functions are part of the format of stored state: they never change.
+ * <p>These functions are part of the format of stored state, so they must never change.
  */
 public final class KeyGroups {
 
-  /** Most key groups of an operator: two bytes hold the number. */
+  /** The maximum number of key groups per operator. A key group's number is stored in two bytes. */
   public static final int MAX = 1 << 15;
 
   private static final VarHandle INTS =
@@ -20,23 +20,23 @@ public final class KeyGroups {
 
   private KeyGroups() {}
 
-  /** The key group of a serialized key, from 0 to {@code keyGroups - 1}. */
+  /** Returns the key group of a serialized key, from 0 to {@code keyGroups - 1}. */
   public static int ofKey(byte[] key, int keyGroups) {
     return ofKey(key, key.length, keyGroups);
   }
 
-  /** The same of a key that is the first so many bytes of an array. */
+  /** Returns the key group of the key in the first {@code length} bytes of an array. */
   public static int ofKey(byte[] bytes, int length, int keyGroups) {
     return Math.floorMod(murmur3(bytes, length), checkCount(keyGroups));
   }
 
-  /** The task, from 0 to {@code parallelism - 1}, that owns a key group. */
+  /** Returns the task that owns a key group, from 0 to {@code parallelism - 1}. */
   public static int ownerOf(int keyGroup, int keyGroups, int parallelism) {
     checkParallelism(keyGroups, parallelism);
     return (int) ((long) keyGroup * parallelism / keyGroups);
   }
 
-  /** The key groups that a task owns: those for which {@link #ownerOf} names it. */
+  /** Returns the key groups that a task owns. This is the inverse of {@link #ownerOf}. */
   public static KeyGroupRange rangeOf(int instance, int keyGroups, int parallelism) {
     checkParallelism(keyGroups, parallelism);
     long first = ((long) instance * keyGroups + parallelism - 1) / parallelism;
@@ -44,12 +44,12 @@ public final class KeyGroups {
     return new KeyGroupRange((int) first, (int) end - 1);
   }
 
-  /** Whether a group is in both ranges. */
+  /** Returns whether the two ranges have a key group in common. */
   public static boolean overlap(KeyGroupRange one, KeyGroupRange other) {
     return one.first() <= other.last() && other.first() <= one.last();
   }
 
-  /** The groups in both ranges, which must overlap. */
+  /** Returns the intersection of two ranges, which must overlap. */
   static KeyGroupRange common(KeyGroupRange one, KeyGroupRange other) {
     return new KeyGroupRange(
         Math.max(one.first(), other.first()), Math.min(one.last(), other.last()));
@@ -69,7 +69,7 @@ public final class KeyGroups {
     }
   }
 
-  /** MurmurHash3 x86_32 with seed 0 (A. Appleby, public domain). */
+  /** Computes MurmurHash3 x86_32 with seed 0 (A. Appleby, public domain). */
   static int murmur3(byte[] bytes, int length) {
     int hash = 0;
     int whole = length & ~3;

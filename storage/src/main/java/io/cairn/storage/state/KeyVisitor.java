@@ -1,11 +1,11 @@
 package io.cairn.storage.state;
 
-/** Visits keys; see {@link KeyedStateStore#forEachKey}. */
+/** A callback for {@link KeyedStateStore#forEachKey}. */
 @FunctionalInterface
 public interface KeyVisitor {
 
   /**
-   * Called with the current key set to this one.
+   * Visits one key, which is the store's current key during the call.
    *
    * @param key the serialized key
    */

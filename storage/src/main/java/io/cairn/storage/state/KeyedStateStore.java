@@ -21,19 +21,22 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * The state of one task: keyed states by name, and its {@link OperatorStateStore}.
+ * Holds all state of one task: its named keyed states in RocksDB, and its {@link
+ * OperatorStateStore}.
  *
- * <p>Thread rule: of one owner thread, the task's; only {@link #close} may come from another one,
- * after the owner has stopped.
+ * <p>Only one thread may use a store. This is the task's thread, which the other classes of this
+ * package call the store's <em>owner thread</em>. Another thread may call {@link #close} after the
+ * owner thread has stopped.
  *
- * <p>Durability: none but by snapshots. There is no write-ahead log, so after a crash the directory
- * is worthless and the task is restored into a new one.
+ * <p>Only snapshots are durable. There is no write-ahead log, so after a crash the directory is
+ * discarded and the task is restored into a new one.
  *
- * <p>RocksDB is opened with the first keyed state, so a task without keys costs no files.
+ * <p>RocksDB is opened together with the first keyed state, so a task without keyed state creates
+ * no database files.
  */
 public final class KeyedStateStore implements AutoCloseable {
 
-  /** The directory of RocksDB's files, within the store's and within a snapshot's directory. */
+  /** The name of the subdirectory for RocksDB's files, both in a store and in a snapshot. */
   static final String DATABASE_DIRECTORY = "db";
 
   private final Path directory;
@@ -58,7 +61,7 @@ public final class KeyedStateStore implements AutoCloseable {
     this.operatorState =
         InMemoryOperatorState.read(directory.resolve(LocalSnapshot.TASK_STATE_FILE));
     if (operatorState.rows().isPresent()) {
-      // A database beside the rows is of a process that opened this directory and has ended.
+      // If there is also a database, an earlier process created it from these rows. Discard it.
       StateRescale.deleteAll(databaseDirectory());
       database = StateDatabase.open(databaseDirectory(), settings, operatorState.rows());
       operatorState.forgetRows();
@@ -68,10 +71,10 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /**
-   * Opens the store in a directory that is new or holds what was restored into it.
+   * Opens a store in a directory that is either new or contains a restored snapshot.
    *
-   * @throws IncompatibleStateException if the state there has another number of key groups
-   * @throws IOException if the directory cannot be read or holds damaged files
+   * @throws IncompatibleStateException if the restored state has a different number of key groups
+   * @throws IOException if the directory cannot be read or contains damaged files
    */
   public static KeyedStateStore open(Path directory, StateSettings settings) throws IOException {
     Files.createDirectories(directory);
@@ -85,13 +88,13 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /**
-   * Opens a store on the state of older tasks, of another parallelism, in a new directory. The
-   * older tasks' directories are used up.
+   * Opens a store in a new directory after a rescale, built from the state of the old tasks. Their
+   * directories are changed and cannot be used afterwards.
    *
-   * @throws IncompatibleStateException if the older tasks' states do not go together, or a blob of
-   *     theirs cannot be shared out
-   * @throws IllegalArgumentException if the parts do not cover each key group exactly once
-   * @throws IOException if something cannot be read or written; the target is worthless then
+   * @throws IncompatibleStateException if the old tasks' states are incompatible with each other,
+   *     or an operator state blob cannot be redistributed
+   * @throws IllegalArgumentException if the old tasks do not cover each key group exactly once
+   * @throws IOException if reading or writing fails. The target directory must then be discarded.
    */
   public static KeyedStateStore openRescaled(RescaleRequest request) throws IOException {
     StateRescale.assemble(request);
@@ -101,27 +104,31 @@ public final class KeyedStateStore implements AutoCloseable {
   /**
    * Opens a state with one value per key.
    *
-   * @param name {@code [a-z0-9][a-z0-9._-]{0,63}}
-   * @throws IncompatibleStateException if the stored state has another kind or schema
+   * @param name the state's name, which must match {@code [a-z0-9][a-z0-9._-]{0,63}}
+   * @throws IncompatibleStateException if the stored state has another kind or an incompatible
+   *     schema
    */
   public <T> ValueState<T> value(String name, Serializer<T> serializer) {
     String schema = "value<" + serializer.schema() + ">";
     return new RocksValueState<>(openDatabase().family(name, schema), currentKey, serializer);
   }
 
-  /** Opens a state with a list per key; see {@link #value}. */
+  /** Opens a state with one list per key. The rules of {@link #value} apply. */
   public <T> ListState<T> list(String name, Serializer<T> serializer) {
     String schema = "list<" + serializer.schema() + ">";
     return new RocksListState<>(openDatabase().family(name, schema), currentKey, serializer);
   }
 
-  /** Opens a state with a map per key; see {@link #value}. */
+  /** Opens a state with one map per key. The rules of {@link #value} apply. */
   public <K, V> MapState<K, V> map(String name, Serializer<K> keys, Serializer<V> values) {
     String schema = "map<" + keys.schema() + "," + values.schema() + ">";
     return new RocksMapState<>(openDatabase().family(name, schema), currentKey, keys, values);
   }
 
-  /** Opens a state with a map per key and span of time; see {@link #value}. To be opened once. */
+  /**
+   * Opens a state with one map per key and time span. The rules of {@link #value} apply, and the
+   * state may be opened only once.
+   */
   public <K, V> SpanState<K, V> spans(String name, Serializer<K> keys, Serializer<V> values) {
     StateFamily family = openDatabase().family(name, SpanRows.schema(keys, values));
     SpanRows<K, V> rows = new SpanRows<>(family, currentKey, keys, values);
@@ -129,7 +136,10 @@ public final class KeyedStateStore implements AutoCloseable {
     return rows;
   }
 
-  /** Opens a state of times that keys have; see {@link #value}. To be opened once. */
+  /**
+   * Opens a state that holds the timers of all keys. The rules of {@link #value} apply, and the
+   * state may be opened only once.
+   */
   public TimedRows timed(String name) {
     TimedRows rows = new TimedRows(openDatabase().family(name, TimedRows.SCHEMA), currentKey);
     timed.add(rows);
@@ -137,10 +147,11 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /**
-   * The same, with the times that are stored as the map keys of another state, which is not open.
-   * Afterwards no key is current.
+   * Opens a timer state like {@link #timed}, and fills it from an older state that stored its
+   * timers as map keys. Afterwards there is no current key.
    *
-   * @param older of type {@code map<long,…>}; it stays as it is
+   * @param older the name of a state of type {@code map<long,…>} that is not open. That state is
+   *     not changed.
    */
   public TimedRows timedFrom(String older, String name) {
     TimedRows rows = timed(name);
@@ -149,9 +160,10 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /**
-   * Opens blocks without a key; see {@link #value}. To be opened once.
+   * Opens a state that holds blocks of bytes without a key. The rules of {@link #value} apply, and
+   * the state may be opened only once.
    *
-   * @param schema of what is in them
+   * @param schema the schema of the blocks' content
    */
   public TaskBlocks blocks(String name, String schema) {
     BlockRows rows =
@@ -161,12 +173,12 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /**
-   * Says how the keys of this store are written. The schema is recorded with the first keyed state,
-   * and compared with the recorded one from then on.
+   * Declares the schema of this store's keys. It is recorded when the first keyed state is created.
+   * From then on, the declared schema must equal the recorded one.
    *
-   * @param schema of the keys' serializer
-   * @throws IncompatibleStateException if the stored keys have another schema
-   * @throws IllegalArgumentException if equal values of the schema can have different bytes
+   * @param schema the schema of the key serializer
+   * @throws IncompatibleStateException if the stored keys have a different schema
+   * @throws IllegalArgumentException if the schema allows equal keys to have different bytes
    */
   public void declareKeys(String schema) {
     checkOpen();
@@ -176,7 +188,7 @@ public final class KeyedStateStore implements AutoCloseable {
     }
   }
 
-  /** The names of all keyed states that are stored, whether they are open or not. */
+  /** Returns the names of all stored keyed states, whether or not they are open. */
   public Set<String> storedStates() {
     checkOpen();
     try {
@@ -187,37 +199,37 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /**
-   * Deletes a keyed state that is not open: later snapshots have nothing of it.
+   * Deletes a keyed state that is not open. Later snapshots do not contain it.
    *
-   * @return false if none is stored by this name
+   * @return false if there is no state with this name
    */
   public boolean drop(String name) {
     checkOpen();
     return database != null && database.drop(name);
   }
 
-  /** The small blobs without a key. */
+  /** Returns the task's operator state. */
   public OperatorStateStore operatorState() {
     return operatorState;
   }
 
   /**
-   * Sets the key that all keyed states are about from now on.
+   * Sets the key to which all keyed states refer from now on.
    *
-   * @param key the serialized key; not changed by the caller afterwards
-   * @param keyGroup {@link KeyGroups#ofKey} of it
+   * @param key the serialized key, which the caller must not change afterwards
+   * @param keyGroup the key's group, as computed by {@link KeyGroups#ofKey}
    * @throws IllegalArgumentException if this task does not own the key group
    */
   public void setCurrentKey(byte[] key, int keyGroup) {
     currentKey.set(key, keyGroup);
   }
 
-  /** The same with a key that is the first so many bytes of an array, which are copied. */
+  /** Sets the current key to a copy of the first {@code length} bytes of an array. */
   public void setCurrentKey(byte[] bytes, int length, int keyGroup) {
     currentKey.set(bytes, length, keyGroup);
   }
 
-  /** No key is current any more: what asks for one fails. */
+  /** Unsets the current key. Access to keyed state fails until a key is set again. */
   public void clearCurrentKey() {
     currentKey.clear();
   }
@@ -228,10 +240,10 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /**
-   * Visits the keys that have something in a state, in the order of key groups; the visitor sees
-   * the keys as they were at the beginning and may change the state. Afterwards no key is current.
+   * Visits every key that has data in a state, in key group order. The visitor may change the
+   * state, but the set of visited keys is fixed at the start. Afterwards there is no current key.
    *
-   * @param name of a state that is open
+   * @param name the name of an open state
    */
   public void forEachKey(String name, KeyVisitor visitor) {
     SpanRows<?, ?> ofSpans = spans.get(name);
@@ -242,44 +254,43 @@ public final class KeyedStateStore implements AutoCloseable {
     }
   }
 
-  /** The number of keys in a state that is open, by visiting them all: for tests and tools. */
+  /** Counts the keys of an open state by visiting them all. This is meant for tests and tools. */
   public long countKeys(String name) {
     long[] count = {0};
     forEachKey(name, (key, keyGroup) -> count[0]++);
     return count[0];
   }
 
-  /**
-   * How long writes have waited for snapshots that were under way, in all, in nanoseconds. Owner
-   * thread.
-   */
+  /** Returns the total time that writes have waited for running snapshots, in nanoseconds. */
   public long waitedForSnapshotsNanos() {
     return database == null ? 0 : database.waitedNanos();
   }
 
-  /** What RocksDB says it holds in write buffers for this store, in bytes. Owner thread. */
+  /** Returns the size of this store's RocksDB memtables, in bytes. */
   public long writeBufferBytes() {
     return database == null ? 0 : database.writeBufferBytes();
   }
 
   /**
-   * Takes a snapshot into a new directory, durably, and waits for it; see {@link #beginSnapshot}.
+   * Takes a durable snapshot into a new directory and waits until it is complete. See {@link
+   * #beginSnapshot}.
    *
-   * @throws IOException if it failed
+   * @throws IOException if the snapshot fails
    */
   public LocalSnapshot snapshotLocal(Path snapshotDirectory) throws IOException {
     return beginSnapshot(snapshotDirectory).finish();
   }
 
   /**
-   * Begins a snapshot of the state as it is now, into a new directory. The parent directory must
-   * exist, and on the same file system. {@link PendingSnapshot#finish} does the rest, on another
-   * thread while this one goes on reading and writing, or on this one.
+   * Begins a snapshot of the current state. The snapshot's directory must not exist yet. Its parent
+   * must exist and be on the same file system as the store.
    *
-   * <p>One snapshot of a store is under way at a time: this waits until the one before is finished
-   * or has failed.
+   * <p>{@link PendingSnapshot#finish} completes the snapshot. It may run on another thread while
+   * the owner thread continues to read and write. A store takes one snapshot at a time, so this
+   * method first waits until the previous one has ended.
    *
-   * @throws IOException if it failed, or this thread was interrupted, which stays set
+   * @throws IOException if the snapshot cannot be started or the thread is interrupted. The
+   *     interrupt flag stays set.
    */
   public PendingSnapshot beginSnapshot(Path snapshotDirectory) throws IOException {
     checkOpen();
@@ -302,15 +313,15 @@ public final class KeyedStateStore implements AutoCloseable {
     return newestSnapshot;
   }
 
-  /** What its RocksDB says now; some microseconds. */
+  /** Returns the current metrics of this store's RocksDB. This takes a few microseconds. */
   public StateMetrics figures() {
     checkOpen();
     return database == null ? StateMetrics.NONE : database.figures();
   }
 
   /**
-   * Closes all of it, and cancels a snapshot that is under way; the files stay. Does nothing when
-   * closed already.
+   * Closes the store and cancels any running snapshot. The files are not deleted. Closing a closed
+   * store has no effect.
    */
   @Override
   public void close() {

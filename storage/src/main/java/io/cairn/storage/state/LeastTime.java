@@ -3,18 +3,24 @@ package io.cairn.storage.state;
 import java.util.Arrays;
 
 /**
- * The least of some times, which change one at a time: a tournament, in which a change is played
- * again up to the winner only. (D. E. Knuth, The Art of Computer Programming, volume 3, 5.4.1.)
+ * Tracks the minimum of a fixed number of timestamps, which are updated one at a time. {@link
+ * TimedRows} uses it to find the key group with the earliest timer.
+ *
+ * <p>It is a tournament tree, so an update only recomputes the path to the root (D. E. Knuth, The
+ * Art of Computer Programming, volume 3, section 5.4.1).
  */
 final class LeastTime {
 
-  /** A power of two. */
+  /** The number of leaves, which is a power of two. */
   private final int leaves;
 
-  /** The root is 1, the children of n are 2 n and 2 n + 1; the last ones are the times. */
+  /**
+   * The tree. The root has index 1, and the children of node n are 2n and 2n + 1. The leaves hold
+   * the timestamps, and every other node holds the minimum of its children.
+   */
   private final long[] least;
 
-  /** So many times, all of them {@link Long#MAX_VALUE}. */
+  /** Creates a tree for {@code count} timestamps, which all start as {@link Long#MAX_VALUE}. */
   LeastTime(int count) {
     leaves = Integer.highestOneBit(Math.max(1, 2 * count - 1));
     least = new long[2 * leaves];
@@ -41,7 +47,7 @@ final class LeastTime {
     return least[1];
   }
 
-  /** Where the least time is; the first place of several. */
+  /** Returns the index of the smallest timestamp, or the lowest such index if several are equal. */
   int place() {
     int node = 1;
     while (node < leaves) {

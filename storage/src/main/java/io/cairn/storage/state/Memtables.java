@@ -8,12 +8,13 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /**
- * The memtables of one RocksDB, which are its write buffers: each column family has one that is
- * written to, and perhaps some that are frozen, which RocksDB writes to files in the background. Of
- * the store's owner thread.
+ * Measures, freezes and flushes the memtables of one RocksDB database. Memtables are RocksDB's
+ * in-memory write buffers. Each column family has one active memtable, which receives the writes.
+ * It may also have frozen ones, which RocksDB flushes to files in the background.
  *
- * <p>Only what is called here freezes a memtable: RocksDB's own limits are set beyond ours, so that
- * what is written after a barrier stays out of files until the {@link BarrierCut} has its own.
+ * <p>Only this class freezes memtables, because RocksDB's own limits are set higher than Cairn's.
+ * This keeps writes made after a barrier out of the files until the {@link BarrierCut} is captured.
+ * Only the store's owner thread may use this class.
  */
 final class Memtables implements AutoCloseable {
 
@@ -23,15 +24,15 @@ final class Memtables implements AutoCloseable {
   private final RocksDB db;
   private final List<ColumnFamilyHandle> families;
 
-  // That too many frozen ones hold up writers is left to RocksDB, as if it had frozen them itself.
+  // Let RocksDB stall writers when too many memtables are frozen, as it does for its own flushes.
   private final FlushOptions freezing =
       new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true);
   private final FlushOptions flushing = new FlushOptions();
 
   /**
-   * Borrows both.
+   * Creates an instance. The caller remains responsible for closing the database and handles.
    *
-   * @param families grows with the database
+   * @param families the database's live list of column families, which may grow later
    */
   Memtables(RocksDB db, List<ColumnFamilyHandle> families) {
     this.db = db;
@@ -42,27 +43,30 @@ final class Memtables implements AutoCloseable {
     return families;
   }
 
-  /** What a family's memtable holds that is written to, in bytes. */
+  /** Returns the size of a column family's active memtable, in bytes. */
   long activeBytes(ColumnFamilyHandle family) throws RocksDBException {
     return db.getLongProperty(family, ACTIVE_BYTES);
   }
 
-  /** How many writes are in it, the older ones of a row too. */
+  /** Returns the number of entries in the active memtable, including overwritten versions. */
   long activeRows(ColumnFamilyHandle family) throws RocksDBException {
     return db.getLongProperty(family, ACTIVE_ROWS);
   }
 
-  /** What is written from now on goes to another memtable than what was written. */
+  /** Freezes a column family's active memtable, so that later writes go to a new one. */
   void freeze(ColumnFamilyHandle family) throws RocksDBException {
     freeze(List.of(family));
   }
 
-  /** The same for all families. */
+  /** Freezes the active memtables of all column families. */
   void freeze() throws RocksDBException {
     freeze(families);
   }
 
-  /** While RocksDB holds up writers it refuses to freeze more: then they wait, as a writer does. */
+  /**
+   * Freezes memtables without waiting for their flush. During a write stall RocksDB rejects that,
+   * and this method then waits for the flush instead.
+   */
   private void freeze(List<ColumnFamilyHandle> which) throws RocksDBException {
     try {
       db.flush(freezing, which);
@@ -74,7 +78,7 @@ final class Memtables implements AutoCloseable {
     }
   }
 
-  /** Freezes all and waits until they are in files. */
+  /** Freezes all memtables and waits until they have been flushed to files. */
   void flush() throws RocksDBException {
     db.flush(flushing, families);
   }

@@ -10,9 +10,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of a task's state. Immutable.
+ * One immutable entry of a task's operator state, which is either a list or a blob.
  *
- * @param redistribution of a list; null: a blob, which has exactly one element
+ * @param redistribution how a list is redistributed in a rescale, or null for a blob. A blob has
+ *     exactly one element.
  */
 record OperatorStateEntry(
     OperatorStateStore.@Nullable Redistribution redistribution, List<byte[]> elements) {
@@ -37,7 +38,7 @@ record OperatorStateEntry(
     return elements.stream().map(byte[]::clone).toList();
   }
 
-  /** Whether kind and bytes are the same. */
+  /** Returns whether the other entry has the same kind and content. */
   boolean sameAs(OperatorStateEntry other) {
     if (redistribution != other.redistribution || elements.size() != other.elements.size()) {
       return false;
@@ -73,11 +74,11 @@ record OperatorStateEntry(
           case BLOB -> null;
           case SPLIT -> OperatorStateStore.Redistribution.SPLIT;
           case UNION -> OperatorStateStore.Redistribution.UNION;
-          default -> throw new IOException("unknown kind of task state " + kind);
+          default -> throw new IOException("unknown kind of operator state " + kind);
         };
     int count = SealedBytes.readCount(in, Integer.BYTES);
     if (kind == BLOB && count != 1) {
-      throw new IOException("a blob of task state in " + count + " pieces");
+      throw new IOException("a blob of operator state in " + count + " pieces");
     }
     List<byte[]> elements = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Shares out the task state of older tasks among another number of tasks. Pure but for files. */
+/**
+ * Redistributes the operator state of the old tasks among the new tasks in a rescale. Apart from
+ * reading files, this class has no side effects.
+ */
 final class OperatorStateRedistribution {
 
   private final int instance;
@@ -21,7 +24,7 @@ final class OperatorStateRedistribution {
     this.old = old;
   }
 
-  /** Reads the task state of all parts and makes that of the new task. */
+  /** Reads the operator state of all old tasks and returns the new task's share. */
   static InMemoryOperatorState of(RescaleRequest request) throws IOException {
     List<InMemoryOperatorState> old = new ArrayList<>();
     for (StatePart part : request.parts()) {
@@ -31,9 +34,9 @@ final class OperatorStateRedistribution {
   }
 
   /**
-   * Makes the task state of one new task.
+   * Returns the operator state of one new task.
    *
-   * @param old that of the older tasks, in the order of their instances
+   * @param old the operator states of the old tasks, in instance order
    */
   static InMemoryOperatorState of(int instance, int parallelism, List<InMemoryOperatorState> old) {
     OperatorStateRedistribution redistribution =
@@ -63,7 +66,7 @@ final class OperatorStateRedistribution {
       all.addAll(entry.elements());
     }
     if (first == null) {
-      throw new IllegalStateException("no older task has the task state " + name);
+      throw new IllegalStateException("no older task has the operator state " + name);
     }
     if (how == null) {
       return sameBlob(name, first);
@@ -92,6 +95,9 @@ final class OperatorStateRedistribution {
 
   private IncompatibleStateException refused(String name, String why) {
     return new IncompatibleStateException(
-        "task state " + name, "that of " + old.size() + " tasks", "that of " + parallelism, why);
+        "operator state " + name,
+        "that of " + old.size() + " tasks",
+        "that of " + parallelism,
+        why);
   }
 }

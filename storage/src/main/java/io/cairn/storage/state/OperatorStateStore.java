@@ -5,50 +5,55 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Small named entries of a task, without a key: a source's position, a sink's list of transactions.
- * Of the store's owner thread; kept in memory, and part of each snapshot.
+ * A task's operator state: small named entries that do not belong to a key, such as a source's
+ * position or a sink's pending transactions. The entries are kept in memory and included in every
+ * snapshot. Only the store's owner thread may use them.
  *
- * <p>An entry is a blob or a list. Lists can be shared out among another number of tasks; a blob is
- * taken over only if it is the same in all of them.
+ * <p>An entry is either a blob or a list. In a rescale, lists are redistributed among the new
+ * tasks. A blob survives a rescale only if it is the same in all old tasks.
  */
 public interface OperatorStateStore {
 
-  /** Longest entry, and longest sum of all, in bytes: 16 MiB. */
+  /** The maximum total size of all entries, 16 MiB. */
   int MAX_BYTES = 16 << 20;
 
-  /** Entries whose names begin so do not count: the runtime bounds them itself. */
+  /**
+   * The name prefix of the runtime's own entries. They do not count towards {@link #MAX_BYTES},
+   * because the runtime limits them itself.
+   */
   String OF_THE_RUNTIME = "cairn.";
 
-  /** What becomes of a list when the number of tasks changes. */
+  /** How a list is redistributed when the number of tasks changes. */
   enum Redistribution {
     /**
-     * Each element goes to one task: those of all older tasks, in their order, are dealt out in
-     * turn. For what only one task may own, such as the rest of a file.
+     * The lists of all old tasks are concatenated and dealt out round-robin, so each element goes
+     * to exactly one task. Use this for things that only one task may own, such as the unread rest
+     * of a file.
      */
     SPLIT,
     /**
-     * Every task gets the elements of all older tasks, in their order. For what the tasks divide
-     * among themselves by a rule of their own.
+     * Every new task gets the concatenated lists of all old tasks. Use this if the tasks divide the
+     * elements among themselves by their own rule.
      */
     UNION
   }
 
   /**
-   * A copy of a blob, or null.
+   * Returns a copy of a blob, or null if there is no entry with this name.
    *
    * @throws IllegalStateException if the entry is a list
    */
   byte @Nullable [] get(String name);
 
   /**
-   * Sets a blob; the bytes are copied.
+   * Stores a copy of the bytes as a blob.
    *
    * @throws IllegalArgumentException if all entries together would exceed {@link #MAX_BYTES}
    */
   void put(String name, byte[] bytes);
 
   /**
-   * A copy of a list, or null if there is none. An empty list is one too.
+   * Returns a copy of a list, which may be empty, or null if there is no entry with this name.
    *
    * @throws IllegalStateException if the entry is a blob
    */
@@ -57,18 +62,19 @@ public interface OperatorStateStore {
   }
 
   /**
-   * Sets a list; the elements are copied.
+   * Stores a copy of the elements as a list.
    *
    * @throws IllegalArgumentException if all entries together would exceed {@link #MAX_BYTES}
-   * @throws UnsupportedOperationException if this state keeps no lists, as a test's may not
+   * @throws UnsupportedOperationException if the implementation does not support lists, as may be
+   *     the case in tests
    */
   default void putList(String name, Redistribution redistribution, List<byte[]> elements) {
     throw new UnsupportedOperationException("no lists are kept, so not " + name + " either");
   }
 
-  /** Removes an entry, if it is there. */
+  /** Removes an entry if it exists. */
   void remove(String name);
 
-  /** The names, sorted; a copy. */
+  /** Returns a sorted copy of the names of all entries. */
   Set<String> names();
 }

@@ -5,8 +5,9 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
 /**
- * Records the schemas of several older tasks in one database. All ran the same code, but one of
- * them may not have opened a state yet under the newest schema. Of the database's owner thread.
+ * Merges the schemas of several old tasks into a new task's database during a rescale. All old
+ * tasks ran the same code, but their schemas can differ: a task keeps a state's older schema until
+ * it opens that state. Only the database's owner thread may use this class.
  */
 final class PartSchemas {
 
@@ -16,7 +17,10 @@ final class PartSchemas {
     this.target = target;
   }
 
-  /** Adds an older task's; refuses what does not go together, in either order. */
+  /**
+   * Adds the schemas of one old task. Two schemas of a state are rejected only if neither can
+   * evolve into the other.
+   */
   void take(StoredSchemas part) throws RocksDBException {
     @Nullable String key = part.key();
     if (key != null) {

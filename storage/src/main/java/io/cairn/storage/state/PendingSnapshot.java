@@ -17,11 +17,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of a {@link KeyedStateStore} that has begun: it holds the state as it was then,
- * whatever is written since. Until it is finished or cancelled, the store's owner can write only so
- * much: then it waits. So whoever begins one must see to it that it comes to an end.
+ * A snapshot of a {@link KeyedStateStore} that has begun but is not complete. It contains the state
+ * as it was at the beginning, regardless of later writes.
  *
- * <p>{@link #finish} is called once, on one thread; {@link #cancel} by any.
+ * <p>The caller must eventually finish or cancel the snapshot. Until then, the store accepts only a
+ * limited amount of writes before it blocks its owner thread.
+ *
+ * <p>{@link #finish} may be called only once. Any thread may call {@link #cancel}.
  */
 public final class PendingSnapshot {
 
@@ -31,7 +33,7 @@ public final class PendingSnapshot {
   private final SstCatalog ssts;
   private final UUID writer;
 
-  // Guarded by this.
+  // These fields are guarded by this object's lock.
   private boolean begun;
   private boolean cancelled;
   private boolean over;
@@ -50,14 +52,14 @@ public final class PendingSnapshot {
   }
 
   /**
-   * Waits until what was in memory is in files, links the files, reads the new ones for their
-   * checksums, and makes the list of all durable. That the directory is in its parent becomes
-   * durable when the caller syncs that, as it does with what names the snapshot there.
+   * Completes the snapshot. It waits for the memtables to be flushed, links the files, computes the
+   * checksums of the new files, and durably writes the file list. The caller must sync the parent
+   * directory to make the snapshot directory's name durable. On any failure, this method tries to
+   * delete the snapshot directory.
    *
-   * @throws CancellationException if it was cancelled, or the store closed
-   * @throws CorruptStateException if RocksDB says that its files are damaged
-   * @throws IOException if it failed for another reason. The store has lost nothing, and goes on.
-   *     Whatever is thrown, the directory has been deleted as far as that was possible
+   * @throws CancellationException if the snapshot was cancelled or the store was closed
+   * @throws CorruptStateException if RocksDB reports that its files are damaged
+   * @throws IOException on any other failure. The store loses no data and remains usable.
    */
   public LocalSnapshot finish() throws IOException {
     begin();
@@ -80,8 +82,8 @@ public final class PendingSnapshot {
   }
 
   /**
-   * As {@link #finish}, but what is small stays in memory, and is durable only when the caller has
-   * made it so.
+   * Works like {@link #finish}, but returns a small snapshot in memory. The caller is responsible
+   * for making such a snapshot durable.
    */
   public LocalSnapshot finishSmallInMemory() throws IOException {
     if (cut != null || operatorState.length > LocalSnapshot.MAX_BYTES_IN_MEMORY) {
@@ -94,14 +96,14 @@ public final class PendingSnapshot {
   }
 
   /**
-   * How long RocksDB has written what was in memory, on threads of its own; 0 before {@link
-   * #finish} and where nothing was.
+   * Returns how long {@link #finish} waited for RocksDB to flush the memtables. The result is 0
+   * before that call and for a snapshot without RocksDB files.
    */
   public long flushNanos() {
     return cut == null ? 0 : cut.flushNanos();
   }
 
-  /** Gives it up, unless it is complete: {@link #finish} throws soon. */
+  /** Cancels the snapshot unless it is complete. A running {@link #finish} throws soon. */
   public void cancel() {
     synchronized (this) {
       cancelled = true;
@@ -115,7 +117,7 @@ public final class PendingSnapshot {
     }
   }
 
-  /** Waits until it is finished, has failed or was cancelled. */
+  /** Waits until the snapshot has finished, failed or been cancelled. */
   synchronized void awaitOver() throws InterruptedIOException {
     try {
       while (!over) {
@@ -162,14 +164,17 @@ public final class PendingSnapshot {
     notifyAll();
   }
 
-  /** What is left keeps files from being freed; whoever owns the parent finds it by its lack. */
+  /**
+   * Tries to delete the incomplete snapshot, whose links would keep disk space in use. If that
+   * fails, the owner of the parent directory recognizes the leftovers by their missing file list.
+   */
   private void discard() {
     try (Stream<Path> found = Files.walk(directory)) {
       for (Path path : found.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(path);
       }
     } catch (IOException | java.io.UncheckedIOException e) {
-      // The failure that led here is the one to tell.
+      // Ignored, so that the caller sees the original failure.
     }
   }
 }

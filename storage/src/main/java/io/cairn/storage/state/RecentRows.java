@@ -5,55 +5,57 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the {@link RowCache} has no place for, of the last thousand rows or so of a state: those
- * that are larger, and those that are not there at all. A join asks for the same few again and
- * again, such as an auction for each of its bids. Each row has one place, by its hash. Of the
- * store's owner thread.
+ * Caches about a thousand recent lookups of a state that the {@link RowCache} cannot hold: larger
+ * rows, and rows that do not exist. This helps joins, which look up the same few rows repeatedly,
+ * such as an auction for each of its bids.
+ *
+ * <p>The cache is direct-mapped: a row's hash determines its only slot. Only the store's owner
+ * thread may use this class.
  */
 final class RecentRows {
-  private static final int PLACES = 1_024;
+  private static final int SLOTS = 1_024;
 
-  /** So a state takes 2 MiB at most. */
-  private static final int MOST_ROW_BYTES = 2_048;
+  /** The maximum size of a cached row, which limits the cache to 2 MiB per state. */
+  private static final int MAX_ROW_BYTES = 2_048;
 
-  /** Of three objects. */
+  /** The estimated overhead of the three Java objects of a cached row. */
   private static final int OVERHEAD_BYTES = 64;
 
-  /** The budget is of all threads, so it is asked seldom. */
+  /** Memory is reserved in steps of this size, because all threads contend for the budget. */
   private static final int STEP_BYTES = 16 << 10;
 
-  /** A row, and its value; null: it is not there. Nobody changes the arrays. */
-  @SuppressWarnings("ArrayRecordComponent") // never compared
+  /** A cached row. The value is null if the row does not exist. The arrays must not be changed. */
+  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
   record Known(int hash, byte[] row, byte @Nullable [] value) {}
 
   private final AtomicLong budget;
-  private final @Nullable Known[] places = new Known[PLACES];
+  private final @Nullable Known[] slots = new Known[SLOTS];
   private int usedBytes;
   private int takenBytes;
 
-  /** Shares the budget of the row caches. */
+  /** Creates an empty cache that takes its memory from the shared budget of the row caches. */
   RecentRows(AtomicLong budget) {
     this.budget = budget;
   }
 
-  /** Null if nothing is known of the row here. */
+  /** Returns the cached entry of a row, or null if the row is not cached. */
   @Nullable Known get(byte[] row, int hash) {
-    Known known = places[hash & (PLACES - 1)];
+    Known known = slots[hash & (SLOTS - 1)];
     return known != null && known.hash == hash && Arrays.equals(known.row, row) ? known : null;
   }
 
-  /** The row has this value now, or none. */
+  /** Caches the current value of a row. A null value records that the row does not exist. */
   void put(byte[] row, int hash, byte @Nullable [] value) {
     free(hash);
     int bytes = bytes(row, value);
-    if (bytes <= MOST_ROW_BYTES && (usedBytes + bytes <= takenBytes || takeMore())) {
+    if (bytes <= MAX_ROW_BYTES && (usedBytes + bytes <= takenBytes || takeMore())) {
       usedBytes += bytes;
-      places[hash & (PLACES - 1)] =
+      slots[hash & (SLOTS - 1)] =
           new Known(hash, row.clone(), value == null ? null : value.clone());
     }
   }
 
-  /** The row has a value that is not known here. */
+  /** Removes a row from the cache. */
   void remove(byte[] row, int hash) {
     if (usedBytes > 0 && get(row, hash) != null) {
       free(hash);
@@ -61,10 +63,10 @@ final class RecentRows {
   }
 
   private void free(int hash) {
-    Known before = places[hash & (PLACES - 1)];
+    Known before = slots[hash & (SLOTS - 1)];
     if (before != null) {
       usedBytes -= bytes(before.row, before.value);
-      places[hash & (PLACES - 1)] = null;
+      slots[hash & (SLOTS - 1)] = null;
     }
   }
 
@@ -81,9 +83,9 @@ final class RecentRows {
     return true;
   }
 
-  /** Forgets all, and gives the memory back. */
+  /** Empties the cache and returns its memory to the budget. */
   void close() {
-    Arrays.fill(places, null);
+    Arrays.fill(slots, null);
     budget.addAndGet(takenBytes);
     takenBytes = 0;
     usedBytes = 0;

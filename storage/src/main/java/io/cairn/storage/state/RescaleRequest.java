@@ -4,19 +4,18 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Asks for the state of one task, to be put together from that of older tasks at another
- * parallelism.
+ * A request to build the state of one new task from the state of the old tasks after a rescale.
  *
- * @param target a directory that does not exist or is empty
- * @param settings of the new task
- * @param instance the new task's place among its operator's, from 0
- * @param parallelism how many tasks its operator has now
- * @param parts all older tasks of the operator, in the order of their instances
+ * @param target the directory for the new state, which must be empty or not exist
+ * @param settings the settings of the new task
+ * @param instance the index of the new task within its operator, starting at 0
+ * @param parallelism the operator's new number of tasks
+ * @param parts the states of all old tasks of the operator, in instance order
  */
 public record RescaleRequest(
     Path target, StateSettings settings, int instance, int parallelism, List<StatePart> parts) {
 
-  /** Checks the instance and copies the parts. */
+  /** Checks the arguments and copies the list. */
   public RescaleRequest {
     if (instance < 0 || instance >= parallelism || parts.isEmpty()) {
       throw new IllegalArgumentException(

@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One row per key: the values one after the other, each after its length (4 bytes, big-endian), so
- * that RocksDB can append by a merge.
+ * Implements list state with one RocksDB row per key. The row holds the elements in order, each
+ * preceded by its length (4 bytes, big-endian). This layout lets RocksDB append an element with a
+ * merge operation, without reading the row.
  */
 final class RocksListState<T> implements ListState<T> {
 
@@ -33,9 +34,9 @@ final class RocksListState<T> implements ListState<T> {
   }
 
   /**
-   * The values of a row.
+   * Deserializes the elements of a row.
    *
-   * @throws StateAccessException if it is not what was written
+   * @throws StateAccessException if the row is corrupt
    */
   static <T> List<T> read(byte[] row, Serializer<T> serializer) {
     List<T> values = new ArrayList<>();

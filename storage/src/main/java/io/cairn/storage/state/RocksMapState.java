@@ -6,7 +6,10 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** One row per entry: the prefix of the current key and the entry's key, and the value. */
+/**
+ * Implements map state with one RocksDB row per map entry. The row's key is the {@link CurrentKey}
+ * prefix followed by the serialized map key.
+ */
 final class RocksMapState<K, V> implements MapState<K, V> {
 
   private static final byte[] NOTHING = new byte[0];

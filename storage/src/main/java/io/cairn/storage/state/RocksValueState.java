@@ -4,7 +4,10 @@ import io.cairn.api.Serializer;
 import io.cairn.api.ValueState;
 import org.jspecify.annotations.Nullable;
 
-/** One row per key: the prefix of the key, and the value. */
+/**
+ * Implements value state with one RocksDB row per key. The row's key is the {@link CurrentKey}
+ * prefix.
+ */
 final class RocksValueState<T> implements ValueState<T> {
 
   private static final byte[] NOTHING = new byte[0];

@@ -8,18 +8,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies of the small rows of one state that were read or written last. Every row has a bucket of
- * {@value #WAYS} places by its hash; when it is full, the next row takes the place of one of them
- * in turn. The places are in one array: a million rows are no million objects.
+ * Caches the recently read or written small rows of one state. A row's hash selects a bucket of
+ * {@value #WAYS} slots. When a bucket is full, new rows replace its slots round-robin. All slots
+ * are in one byte array, so a million rows do not create a million objects.
  *
- * <p>A second array has a byte of each place's hash, so that a row is looked for in two words that
- * the processor has at hand, and then fetched from memory once. With sixteen places, of a cache
- * that is half full next to no bucket overflows; with four, one row of seven is in a bucket that
- * does, and a row that is not here costs as much as fifty that are.
+ * <p>A second array holds one tag byte of each slot's hash. A lookup compares the 16 tags of a
+ * bucket as two longs, and then usually reads only one slot. With 16 slots per bucket, almost no
+ * bucket of a half-full cache overflows. With four, one row in seven would be in an overflowing
+ * bucket, and a miss costs as much as fifty hits.
  *
- * <p>It only ever holds what RocksDB holds, or what waits in the {@link WriteBuffer}. It grows
- * while there is something left of the budget that all states of the process share. Of the store's
- * owner thread.
+ * <p>Every cached value is also in RocksDB or in the {@link WriteBuffer}, so rows can be evicted at
+ * any time. The cache grows as long as the memory budget allows, which all states of the process
+ * share. Only the store's owner thread may use this class.
  */
 final class RowCache {
 
@@ -27,20 +27,23 @@ final class RowCache {
   private static final int HEADER_BYTES = 2;
   private static final int FIRST_SLOT_BYTES = 32;
 
-  /** Both lengths have a byte each. A larger row is not worth its place. */
+  /**
+   * The maximum size of a slot. The lengths of the row key and the value must each fit into one
+   * byte, and larger rows are not worth caching here.
+   */
   private static final int MAX_SLOT_BYTES = 256;
 
   private static final int FIRST_SLOTS = 256;
 
-  /** A Java array has at most so many bytes. */
+  /** The maximum number of slots, chosen so that they all fit into one Java array. */
   private static final int MAX_SLOTS = 1 << 22;
 
-  private static final VarHandle WORDS =
+  private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
   private static final long EACH_LOW_BIT = 0x0101010101010101L;
   private static final long EACH_HIGH_BIT = 0x8080808080808080L;
 
-  /** The tag of a place without a row. */
+  /** The tag of an empty slot. */
   private static final byte FREE = 0;
 
   private final AtomicLong budget;
@@ -48,24 +51,24 @@ final class RowCache {
   private int slots;
   private int used;
   private int turn;
-  private byte[] octets = new byte[0];
+  private byte[] data = new byte[0];
   private byte[] tags = new byte[0];
 
   /**
-   * Begins empty.
+   * Creates an empty cache.
    *
-   * @param budget how many bytes all caches of this process may still take
+   * @param budget the number of bytes that all caches of this process together may still allocate
    */
   RowCache(AtomicLong budget) {
     this.budget = budget;
   }
 
-  /** Whether such a row is small enough to be kept here. */
+  /** Returns whether a row is small enough for this cache. */
   static boolean fits(byte[] row, byte[] value) {
     return HEADER_BYTES + row.length + value.length <= MAX_SLOT_BYTES;
   }
 
-  /** The value of a row; null if it is not known here. */
+  /** Returns the value of a row, or null if the row is not cached. */
   byte @Nullable [] get(byte[] row, int hash) {
     int slot = find(row, hash);
     if (slot < 0) {
@@ -73,13 +76,13 @@ final class RowCache {
     }
     int at = slot * slotBytes;
     int from = at + HEADER_BYTES + row.length;
-    return Arrays.copyOfRange(octets, from, from + (octets[at + 1] & 0xff));
+    return Arrays.copyOfRange(data, from, from + (data[at + 1] & 0xff));
   }
 
   /**
-   * The row has this value now.
+   * Caches the current value of a row.
    *
-   * @return false if it is known to have had it before
+   * @return false if the row was already cached with the same value
    */
   boolean put(byte[] row, int hash, byte[] value) {
     int bytes = HEADER_BYTES + row.length + value.length;
@@ -97,11 +100,11 @@ final class RowCache {
     }
     if (bytes > slotBytes) {
       widen(bytes);
-    } else if (used >= slots / 8 * 5) { // fuller, buckets overflow before it is said to be full
+    } else if (used >= slots / 8 * 5) { // Above 5/8 full, buckets begin to overflow.
       grow();
     }
     if (slots > 0) {
-      slot = place(hash);
+      slot = claimSlot(hash);
       write(slot, row, value);
       tags[slot] = tag(hash);
     }
@@ -110,11 +113,11 @@ final class RowCache {
 
   private boolean hasValue(int slot, int rowLength, byte[] value) {
     int from = slot * slotBytes + HEADER_BYTES + rowLength;
-    return (octets[slot * slotBytes + 1] & 0xff) == value.length
-        && Arrays.equals(octets, from, from + value.length, value, 0, value.length);
+    return (data[slot * slotBytes + 1] & 0xff) == value.length
+        && Arrays.equals(data, from, from + value.length, value, 0, value.length);
   }
 
-  /** The row has a value that is not known here. */
+  /** Removes a row from the cache. */
   void remove(byte[] row, int hash) {
     int slot = find(row, hash);
     if (slot >= 0) {
@@ -123,10 +126,10 @@ final class RowCache {
     }
   }
 
-  /** Gives the memory back. */
+  /** Empties the cache and returns its memory to the budget. */
   void close() {
-    budget.addAndGet(octets.length + tags.length);
-    octets = new byte[0];
+    budget.addAndGet(data.length + tags.length);
+    data = new byte[0];
     tags = new byte[0];
     slots = 0;
     used = 0;
@@ -134,23 +137,23 @@ final class RowCache {
 
   private void write(int slot, byte[] row, byte[] value) {
     int at = slot * slotBytes;
-    octets[at] = (byte) row.length;
-    octets[at + 1] = (byte) value.length;
-    System.arraycopy(row, 0, octets, at + HEADER_BYTES, row.length);
-    System.arraycopy(value, 0, octets, at + HEADER_BYTES + row.length, value.length);
+    data[at] = (byte) row.length;
+    data[at + 1] = (byte) value.length;
+    System.arraycopy(row, 0, data, at + HEADER_BYTES, row.length);
+    System.arraycopy(value, 0, data, at + HEADER_BYTES + row.length, value.length);
   }
 
-  /** The place that the row is in, or -1. */
+  /** Returns the slot of a row, or -1 if the row is not cached. */
   private int find(byte[] row, int hash) {
     if (slots == 0) {
       return -1;
     }
     int first = bucket(hash);
     long wanted = (tag(hash) & 0xff) * EACH_LOW_BIT;
-    for (int word = first; word < first + WAYS; word += Long.BYTES) {
-      long marks = zeros((long) WORDS.get(tags, word) ^ wanted);
+    for (int offset = first; offset < first + WAYS; offset += Long.BYTES) {
+      long marks = zeros((long) LONGS.get(tags, offset) ^ wanted);
       for (; marks != 0; marks &= marks - 1) {
-        int slot = word + Long.numberOfTrailingZeros(marks) / Byte.SIZE;
+        int slot = offset + Long.numberOfTrailingZeros(marks) / Byte.SIZE;
         if (tags[slot] != FREE && holds(slot, row)) {
           return slot;
         }
@@ -162,12 +165,12 @@ final class RowCache {
   private boolean holds(int slot, byte[] row) {
     int at = slot * slotBytes;
     int from = at + HEADER_BYTES;
-    return (octets[at] & 0xff) == row.length
-        && Arrays.equals(octets, from, from + row.length, row, 0, row.length);
+    return (data[at] & 0xff) == row.length
+        && Arrays.equals(data, from, from + row.length, row, 0, row.length);
   }
 
-  /** A place for a row that is not here: a free one, or that of another row. Counts it. */
-  private int place(int hash) {
+  /** Claims a slot for a new row. If the bucket has no free slot, another row is evicted. */
+  private int claimSlot(int hash) {
     int first = bucket(hash);
     for (int slot = first; slot < first + WAYS; slot++) {
       if (tags[slot] == FREE) {
@@ -179,25 +182,28 @@ final class RowCache {
     return first + turn;
   }
 
-  /** The first place of the row's bucket. */
+  /** Returns the first slot of the bucket for this hash. */
   private int bucket(int hash) {
     return (hash & (slots / WAYS - 1)) * WAYS;
   }
 
-  /** Of other bits of the hash than {@link #bucket}; never {@link #FREE}. */
+  /**
+   * Returns the tag for a hash. It uses other bits than {@link #bucket}, and is never {@link
+   * #FREE}.
+   */
   private static byte tag(int hash) {
     return (byte) (hash >>> 24 | 1);
   }
 
   /**
-   * Marks each byte that is zero, and perhaps some above one that is. (H. S. Warren, Hacker's
-   * Delight, 6-1.)
+   * Sets the high bit of each byte that is zero. Bytes above a zero byte may be marked falsely (H.
+   * S. Warren, Hacker's Delight, section 6-1).
    */
-  private static long zeros(long word) {
-    return (word - EACH_LOW_BIT) & ~word & EACH_HIGH_BIT;
+  private static long zeros(long bytes) {
+    return (bytes - EACH_LOW_BIT) & ~bytes & EACH_HIGH_BIT;
   }
 
-  /** Begins again with larger places; what was known is forgotten. */
+  /** Empties the cache and switches to slots that are large enough for this many bytes. */
   private void widen(int bytes) {
     close();
     while (slotBytes < bytes) {
@@ -207,7 +213,7 @@ final class RowCache {
   }
 
   private void grow() {
-    byte[] before = octets;
+    byte[] before = data;
     byte[] beforeTags = tags;
     if (!allocate(slots == 0 ? FIRST_SLOTS : 2 * slots)) {
       return;
@@ -216,17 +222,20 @@ final class RowCache {
       if (beforeTags[slot] != FREE) {
         int at = slot * slotBytes;
         int hash = RowHash.of(before, at + HEADER_BYTES, before[at] & 0xff);
-        int to = place(hash);
-        System.arraycopy(before, at, octets, to * slotBytes, slotBytes);
+        int to = claimSlot(hash);
+        System.arraycopy(before, at, data, to * slotBytes, slotBytes);
         tags[to] = tag(hash);
       }
     }
   }
 
-  /** Takes empty arrays of so many places instead of these; false if it may not. */
+  /**
+   * Replaces the arrays with empty ones of {@code count} slots. Returns false if the budget or the
+   * size limit does not allow it.
+   */
   private boolean allocate(int count) {
     long bytes = (long) count * slotBytes;
-    long more = bytes + count - octets.length - tags.length;
+    long more = bytes + count - data.length - tags.length;
     if (count > MAX_SLOTS || bytes > Integer.MAX_VALUE - 8 || budget.get() < more) {
       return false;
     }
@@ -234,7 +243,7 @@ final class RowCache {
       budget.addAndGet(more);
       return false;
     }
-    octets = new byte[(int) bytes];
+    data = new byte[(int) bytes];
     tags = new byte[count];
     slots = count;
     used = 0;

@@ -20,12 +20,13 @@ import org.rocksdb.Slice;
 import org.rocksdb.SstFileWriter;
 
 /**
- * The slower way to bring rows over: reads them in order from the older databases, writes them into
- * files and lets the new database take these in. Of one thread.
+ * The slow fallback for moving keyed state in a rescale. It reads the rows from the old databases
+ * in order, writes them to SST files, and ingests those files into the new database. It runs on a
+ * single thread.
  */
 final class RowCopy {
 
-  /** One file is written at a time; so large, few are needed. */
+  /** The size of the SST files. They are large so that few are needed. */
   private static final long FILE_BYTES = 64L << 20;
 
   private static final long READ_AHEAD_BYTES = 2L << 20;
@@ -46,18 +47,19 @@ final class RowCopy {
     this.request = request;
   }
 
-  /** See {@link FamilyMove#move}. */
+  /** Implements {@link FamilyMove#move}. */
   static void move(List<StatePart> parts, RescaleRequest request)
       throws IOException, RocksDBException {
     List<StateDatabase> old = new ArrayList<>();
     try (StateDatabase target =
-        StateDatabase.openAtRest(StateRescale.database(request.target()), request.settings())) {
+        StateDatabase.openWithoutCompaction(
+            StateRescale.database(request.target()), request.settings())) {
       PartSchemas schemas = new PartSchemas(target.schemas());
       SortedSet<String> states = new TreeSet<>();
       for (StatePart part : parts) {
         StateSettings settings = request.settings().withRange(part.range());
         StateDatabase database =
-            StateDatabase.openAtRest(StateRescale.database(part.directory()), settings);
+            StateDatabase.openWithoutCompaction(StateRescale.database(part.directory()), settings);
         old.add(database);
         schemas.take(database.schemas());
         states.addAll(database.stateHandles().keySet());
@@ -109,7 +111,7 @@ final class RowCopy {
     }
   }
 
-  /** Files of rows in ascending order. */
+  /** Writes rows, which must arrive in ascending order, to a sequence of SST files. */
   private final class FileSequence implements AutoCloseable {
     private final Path prefix;
     private final List<String> written;

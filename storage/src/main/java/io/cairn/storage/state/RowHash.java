@@ -4,7 +4,10 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** Spreads the keys of rows over tables in memory; never stored, so it may change. Pure. */
+/**
+ * Hashes row keys for in-memory tables. The hashes are never stored, so the function may change
+ * between releases.
+ */
 final class RowHash {
 
   private static final VarHandle LONGS =

@@ -3,17 +3,17 @@ package io.cairn.storage.state;
 import java.util.Arrays;
 
 /**
- * Puts the writes of a batch about into the order of their rows: RocksDB begins to look for the
- * place of a row at that of the one before, and rows by chance are far from each other in its
- * memory. Writes of the same row keep their order. Of the store's owner thread.
+ * Sorts the writes of a batch approximately by row key. RocksDB starts each memtable insert at the
+ * position of the previous one, so sorted writes are much faster than random ones. Writes to the
+ * same row keep their order. Only the store's owner thread may use this class.
  *
- * <p>What is sorted are numbers: the row's first two bytes, which are its key group, then four from
- * where the rows of the batch begin to differ, then the number of the write. That is their order
- * but for rows that are equal in all of these, which only costs time.
+ * <p>Each write is represented by one long. It consists of the row's key group (2 bytes), the four
+ * bytes from the position where the batch's row keys begin to differ, and the write's index (2
+ * bytes). Rows that agree in those six key bytes stay unsorted, which only costs time.
  */
 final class RowOrder {
 
-  /** The number of a write takes two bytes. */
+  /** The maximum number of writes, because a write's index must fit into two bytes. */
   static final int MAX_WRITES = 1 << Short.SIZE;
 
   private static final int GROUP_BYTES = Short.BYTES;
@@ -36,42 +36,37 @@ final class RowOrder {
     count = 0;
   }
 
-  /** The next write is to the row that lies there. */
+  /** Adds a write, given the position and length of its row key in the batch's buffer. */
   void add(int from, int length) {
     rowFrom[count] = from;
     rowLength[count] = length;
     count++;
   }
 
-  /** Sorts the writes; then {@link #write} gives them. */
-  void sort(byte[] octets) {
-    int differ = firstDifference(octets);
+  /** Sorts the writes. Afterwards, {@link #write} returns them in sorted order. */
+  void sort(byte[] data) {
+    int differ = firstDifference(data);
     for (int i = 0; i < count; i++) {
-      long group = part(octets, i, 0, GROUP_BYTES);
-      long rest = part(octets, i, differ, Integer.BYTES);
+      long group = bytesAsNumber(data, i, 0, GROUP_BYTES);
+      long rest = bytesAsNumber(data, i, differ, Integer.BYTES);
       numbers[i] = group << 48 | rest << Short.SIZE | i;
     }
-    // Key groups are below 0x8000, so that no number is negative.
+    // Key groups are below 0x8000, so none of the longs is negative.
     Arrays.sort(numbers, 0, count);
   }
 
-  /** The number, in the order of {@link #add}, of the write that is this one in order. */
+  /** Returns the original index of the write at the given position of the sorted order. */
   int write(int place) {
     return (int) (numbers[place] & 0xffff);
   }
 
-  /** Where in the rows, after their key groups. */
-  private int firstDifference(byte[] octets) {
+  /** Returns the first offset after the key group at which any two row keys differ. */
+  private int firstDifference(byte[] data) {
     int differ = Integer.MAX_VALUE;
     for (int i = 1; i < count; i++) {
       int mismatch =
           Arrays.mismatch(
-              octets,
-              rest(i),
-              rowFrom[i] + rowLength[i],
-              octets,
-              rest(0),
-              rowFrom[0] + rowLength[0]);
+              data, rest(i), rowFrom[i] + rowLength[i], data, rest(0), rowFrom[0] + rowLength[0]);
       if (mismatch >= 0) {
         differ = Math.min(differ, mismatch);
       }
@@ -83,11 +78,11 @@ final class RowOrder {
     return rowFrom[write] + Math.min(GROUP_BYTES, rowLength[write]);
   }
 
-  /** Some bytes of a row as a number; those beyond its end are zero. */
-  private long part(byte[] octets, int write, int offset, int bytes) {
+  /** Returns some bytes of a row key as a number. Bytes beyond the key's end count as zero. */
+  private long bytesAsNumber(byte[] data, int write, int offset, int bytes) {
     long number = 0;
     for (int i = offset; i < offset + bytes; i++) {
-      number = number << 8 | (i < rowLength[write] ? octets[rowFrom[write] + i] & 0xff : 0);
+      number = number << 8 | (i < rowLength[write] ? data[rowFrom[write] + i] & 0xff : 0);
     }
     return number;
   }

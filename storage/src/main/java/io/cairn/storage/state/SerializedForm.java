@@ -5,12 +5,15 @@ import io.cairn.encoding.bytes.ByteReader;
 import io.cairn.encoding.bytes.ByteWriter;
 import java.io.IOException;
 
-/** A reusable buffer for one store's serializers; of the store's owner thread. */
+/**
+ * Serializes and deserializes the values of a state, reusing one buffer. Only the store's owner
+ * thread may use an instance.
+ */
 final class SerializedForm {
 
   private final ByteWriter out = new ByteWriter();
 
-  /** The bytes of a value, after a prefix. */
+  /** Returns the prefix followed by the serialized value. */
   <T> byte[] of(byte[] prefix, T value, Serializer<T> serializer) {
     out.clear();
     out.write(prefix);
@@ -22,7 +25,7 @@ final class SerializedForm {
     return out.copy();
   }
 
-  /** Reads a value that takes all bytes from an offset on. */
+  /** Deserializes a value that must fill the array from the offset to the end. */
   static <T> T read(byte[] bytes, int offset, Serializer<T> serializer) {
     ByteReader in = new ByteReader(bytes, offset, bytes.length);
     try {
@@ -32,7 +35,7 @@ final class SerializedForm {
       }
       return value;
     } catch (IOException | RuntimeException e) {
-      // A record's own constructor may refuse what damaged bytes say, in whatever way it likes.
+      // With damaged bytes, a record's constructor may throw any kind of exception.
       throw new StateAccessException("cannot read a " + serializer.schema(), e);
     }
   }

@@ -29,27 +29,30 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * All rows of a RocksDB that holds little: they go into a snapshot themselves, in place of files
- * that RocksDB would have to write and sync first. Immutable.
+ * An immutable copy of all rows of a small RocksDB database. A snapshot of a small state contains
+ * these rows directly, instead of files that RocksDB would first have to write and sync.
  *
- * <p>RocksDB's files of twenty rows take some ten syncs for each task, and with their 8 KiB do not
- * fit into an ack, as the rows do. The price is that the task's thread reads the rows at the
- * barrier, and that each checkpoint holds all of them.
+ * <p>Even for twenty rows, RocksDB's files need about ten syncs per task and 8 KiB, which is too
+ * large to send inline in an ack. The drawback of this form is that the task's thread reads all
+ * rows at the barrier, and that every checkpoint contains all of them.
  *
- * @param families all column families, the default one too; rows in the order of their keys
+ * @param families all column families, including the default one, each with its rows in key order
  */
 record SmallRows(List<Family> families) {
 
   /**
-   * The most that a small state has, in bytes of rows and of task state. They are read on the
-   * task's thread, at the barrier: some milliseconds then.
+   * The maximum size of a small state, counting both rows and operator state. Reading this much at
+   * a barrier blocks the task's thread for a few milliseconds.
    */
   static final int MAX_BYTES = 16 << 10;
 
-  /** Versions and deletions in memtables that are passed over to find a row; then it is too far. */
-  private static final int MOST_PASSED_OVER = 16_384;
+  /**
+   * The maximum number of old versions and tombstones to skip when looking for the next row. If
+   * there are more, the state is not treated as small.
+   */
+  private static final int MAX_SKIPPED_ENTRIES = 16_384;
 
-  /** What is added for a row, so that empty ones are bounded too. */
+  /** The size that is added for each row, so that the number of empty rows is limited too. */
   private static final int ROW_OVERHEAD_BYTES = 2;
 
   private static final String FILE_BYTES = "rocksdb.live-sst-files-size";
@@ -61,7 +64,7 @@ record SmallRows(List<Family> families) {
     }
   }
 
-  /** A row as RocksDB gives it: what was merged is one value. */
+  /** A row as read from RocksDB, with all merge operations applied. */
   record Row(Bytes key, Bytes value) {}
 
   SmallRows {
@@ -69,9 +72,10 @@ record SmallRows(List<Family> families) {
   }
 
   /**
-   * Reads all rows as they are now, unless they are more than that. Of the database's owner thread.
+   * Reads all rows of a database, or returns empty if they are too large. Only the database's owner
+   * thread may call this method.
    *
-   * @param room in bytes
+   * @param room the maximum total size of the rows, in bytes
    */
   static Optional<SmallRows> gather(RocksDB db, List<ColumnFamilyHandle> handles, int room)
       throws RocksDBException {
@@ -80,7 +84,7 @@ record SmallRows(List<Family> families) {
     }
     List<Family> families = new ArrayList<>();
     int left = room;
-    try (ReadOptions options = new ReadOptions().setMaxSkippableInternalKeys(MOST_PASSED_OVER)) {
+    try (ReadOptions options = new ReadOptions().setMaxSkippableInternalKeys(MAX_SKIPPED_ENTRIES)) {
       for (ColumnFamilyHandle handle : handles) {
         List<Row> rows = new ArrayList<>();
         try (RocksIterator at = db.newIterator(handle, options)) {
@@ -106,8 +110,9 @@ record SmallRows(List<Family> families) {
   }
 
   /**
-   * Makes the database of the rows in a restored directory, in files, if it has rows: for those who
-   * work on files. Of one thread.
+   * Converts a restored small state into a RocksDB database in the same directory, for callers that
+   * need database files. It does nothing if the state has no such rows or the database exists.
+   * Calls for the same directory must not overlap.
    */
   static void toFiles(Path directory) throws IOException {
     Path database = StateRescale.database(directory);
@@ -137,11 +142,11 @@ record SmallRows(List<Family> families) {
   }
 
   /**
-   * What several tasks have of some key groups, as the rows of one. Empty if they do not say the
-   * same of their states, or have another number of key groups: what holds then is decided in a
-   * database.
+   * Combines the rows of several old tasks, keeping only the wanted key groups. Returns empty if
+   * the tasks' schemas differ or the number of key groups is not the wanted one. The caller must
+   * then merge real databases, which resolves or reports the difference.
    *
-   * @param parts in the order of their key groups
+   * @param parts the rows of the old tasks, in key group order
    */
   static Optional<SmallRows> join(List<SmallRows> parts, StateSettings wanted) {
     List<Family> schemas =
@@ -174,15 +179,15 @@ record SmallRows(List<Family> families) {
     return Short.toUnsignedInt(ByteBuffer.wrap(row.key().toByteArray()).getShort());
   }
 
-  /** The names of the families but for the default one. */
+  /** Returns the names of all column families except the default one. */
   List<byte[]> stateNames() {
     return families.stream().filter(f -> !isDefault(f)).map(f -> utf8(f.name())).toList();
   }
 
   /**
-   * Writes all rows into a database that has the families.
+   * Writes all rows into a database that already has the column families.
    *
-   * @param handles in the order of the families, or in any other
+   * @param handles the handles of the column families, in any order
    */
   void putInto(RocksDB db, List<ColumnFamilyHandle> handles, WriteOptions writing)
       throws RocksDBException {
@@ -263,13 +268,13 @@ record SmallRows(List<Family> families) {
     out.writeByte(rest);
   }
 
-  /** At most 28 bits: four bytes. */
+  /** Reads a variable-length integer of at most four bytes, which hold 28 bits. */
   private static int readNumber(DataInputStream in) throws IOException {
     int number = 0;
     for (int shift = 0; shift < 28; shift += 7) {
-      int octet = in.readUnsignedByte();
-      number |= (octet & 0x7f) << shift;
-      if (octet < 0x80) {
+      int next = in.readUnsignedByte();
+      number |= (next & 0x7f) << shift;
+      if (next < 0x80) {
         return number;
       }
     }

@@ -11,13 +11,14 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values of keys by spans of time, as rows in the order of key group, then span: so the spans that
- * are of no use any more lie together, and go by one deletion for each key group, before a
- * snapshot. What is written and forgotten between two snapshots costs no place in files. Of the
- * store's owner thread.
+ * Implements {@link SpanState}, which holds one map per key and time span. Rows are sorted by key
+ * group and then by span. Obsolete spans are therefore contiguous, and one range deletion per key
+ * group removes them before a snapshot. A span that is written and dropped between two snapshots
+ * takes no space in files.
  *
- * <p>A row is key group (2 bytes), span (8, with its sign turned), length of the key (4), key, and
- * the map key.
+ * <p>A row key consists of the key group (2 bytes), the span (8 bytes, with the sign bit flipped),
+ * the key's length (4 bytes), the key and the map key. Only the store's owner thread may use this
+ * class.
  */
 final class SpanRows<M, V> implements SpanState<M, V> {
   private static final byte[] NOTHING = new byte[0];
@@ -30,10 +31,13 @@ final class SpanRows<M, V> implements SpanState<M, V> {
   private final int firstGroup;
   private final WrittenSpans written;
 
-  /** By key group: spans before this one are not there, whatever the rows say. */
+  /**
+   * For each key group, the first live span. Earlier spans count as deleted, even if their rows
+   * still exist.
+   */
   private final long[] forgotten;
 
-  /** By key group: before this one there are no rows. */
+  /** For each key group, the span before which the rows have actually been deleted. */
   private final long[] swept;
 
   SpanRows(StateFamily family, CurrentKey currentKey, Serializer<M> keys, Serializer<V> values) {
@@ -49,7 +53,7 @@ final class SpanRows<M, V> implements SpanState<M, V> {
     this.written = family.writtenSpans(newestSpan(family, range));
   }
 
-  /** Of all rows; it takes one look for each key group that has some. */
+  /** Returns the latest span that has a row. This needs one seek per non-empty key group. */
   private static long newestSpan(StateFamily family, KeyGroupRange range) {
     long newest = Long.MIN_VALUE;
     int end = range.last() + 1;
@@ -92,7 +96,7 @@ final class SpanRows<M, V> implements SpanState<M, V> {
   @Override
   public void remove(long span, M mapKey) {
     byte[] row = row(span, mapKey);
-    if (written.mayHave(span, RowHash.of(row))) { // else it needs no tombstone
+    if (written.mayHave(span, RowHash.of(row))) { // A missing row needs no tombstone.
       family.delete(row);
     }
   }
@@ -120,9 +124,9 @@ final class SpanRows<M, V> implements SpanState<M, V> {
     }
   }
 
-  /** Visits each key once that has something in any span, as {@link StateFamily#forEachKey}. */
+  /** Visits each key that has data in any span once, like {@link StateFamily#forEachKey}. */
   void forEachKey(KeyVisitor visitor) {
-    Set<ByteBuffer> seen = new HashSet<>(); // of one group: that of the last row
+    Set<ByteBuffer> seen = new HashSet<>(); // Holds the keys of the current key group only.
     int[] last = {-1};
     try {
       family.forEachRow(
@@ -148,11 +152,11 @@ final class SpanRows<M, V> implements SpanState<M, V> {
     }
   }
 
-  /** Before a snapshot: deletes the rows of spans that are forgotten. */
+  /** Deletes the rows of obsolete spans. The store calls this before each snapshot. */
   void sweep() {
     for (int group = 0; group < forgotten.length; group++) {
       if (forgotten[group] > swept[group]) {
-        // No span is asked for again, so the cache may go on having its rows.
+        // An obsolete span is never read again, so its rows may stay in the caches.
         family.deleteUnread(
             StateFamily.groupPrefix(firstGroup + group),
             ByteBuffer.allocate(Short.BYTES + Long.BYTES)

@@ -13,11 +13,11 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Who wrote each SST of a store, so that it need be read for its checksum once, and uploaded once.
- * One snapshot of a store at a time describes its files here, on any thread.
+ * Remembers the writer and checksum of each SST file of a store, so that each file is checksummed
+ * only once and uploaded only once. Any thread may use this class, but only one snapshot at a time.
  *
- * <p>SSTs that were restored keep the writer they had. RocksDB numbers its files upwards and never
- * reuses a number within one lineage, so writer and name never name two contents.
+ * <p>Restored SST files keep their original writer. A store never reuses a file number, so a writer
+ * and a file name together identify one content.
  */
 final class SstCatalog {
 
@@ -31,7 +31,7 @@ final class SstCatalog {
     this.known = known;
   }
 
-  /** Begins with what the directory's list of restored files says, if it has one. */
+  /** Creates a catalog that knows the restored files of a directory, if it has a file list. */
   static SstCatalog open(Path directory, UUID writer) throws IOException {
     Map<String, SnapshotFile> known = new HashMap<>();
     if (Files.exists(directory.resolve(LocalSnapshot.LIST_FILE))) {
@@ -45,9 +45,10 @@ final class SstCatalog {
   }
 
   /**
-   * Describes the files in a directory of a snapshot, sorted by name; reads the new ones.
+   * Describes the database files of a snapshot, sorted by name. It reads new files to compute their
+   * checksums.
    *
-   * @param beforeEach throws if it is not wanted any more
+   * @param beforeEach runs before each file, and throws if the snapshot has been cancelled
    */
   List<SnapshotFile> describeAll(Path snapshot, String databaseDirectory, Runnable beforeEach)
       throws IOException {
@@ -60,7 +61,7 @@ final class SstCatalog {
     for (String name : names) {
       beforeEach.run();
       if (name.startsWith(databaseDirectory + "/OPTIONS")) {
-        continue; // Only a record of the options that the code gives anyway.
+        continue; // This file only records the options, which the code sets anyway.
       }
       if (name.endsWith(SST_SUFFIX)) {
         SnapshotFile file = known.get(name);

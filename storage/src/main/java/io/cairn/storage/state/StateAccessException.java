@@ -4,22 +4,22 @@ import java.io.IOException;
 import org.rocksdb.RocksDBException;
 
 /**
- * The local state could not be read or written: the disk failed, or a serializer did. The task has
- * to be restored; nothing of what it did since its last snapshot may be relied on.
+ * Thrown when local state cannot be read or written, because the disk or a serializer has failed.
+ * The task must be restored, and all its changes since the last snapshot are unreliable.
  */
 public final class StateAccessException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Takes what was tried, and why it failed. */
+  /** Creates an exception from a description of the failed operation and its cause. */
   public StateAccessException(String message, Throwable cause) {
     super(message + reason(cause), cause);
   }
 
   /**
-   * Of the database: a full disk is what a person has to know. It says {@code While appending to
-   * file: PATH: No space left on device}, and the end is what counts. What else is thrown may be
-   * code of a job, which is not asked here.
+   * Returns the message of a RocksDB error with its most important part first. RocksDB puts that
+   * part last, as in {@code While appending to file: PATH: No space left on device}. Other causes
+   * are not asked for their message, because they may come from a job's code.
    */
   private static String reason(Throwable cause) {
     if (cause instanceof IOException && cause.getCause() instanceof RocksDBException inner) {

@@ -26,8 +26,9 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
 
 /**
- * One RocksDB: a column family per state, named as the state is, and in the default one the schema
- * of each state and the number of key groups. Of the store's owner thread.
+ * Wraps the RocksDB database of one task. Each keyed state has a column family of the same name.
+ * The default column family holds the schemas and the number of key groups. Only the store's owner
+ * thread may use this class.
  */
 final class StateDatabase implements AutoCloseable {
 
@@ -64,19 +65,20 @@ final class StateDatabase implements AutoCloseable {
     this.pressure = new WritePressure(resources, memtables);
   }
 
-  /** Opens a database, made if need be. */
+  /** Opens a database, and creates it if necessary. */
   static StateDatabase open(Path directory, StateSettings settings) throws IOException {
     return open(directory, settings, Optional.empty());
   }
 
-  /** Opens a new database that holds these rows, in memory. */
+  /** Opens a database. If rows are given, the database must be new and is filled with them. */
   static StateDatabase open(Path directory, StateSettings settings, Optional<SmallRows> rows)
       throws IOException {
     return open(directory, settings, settings.resources().newFamilyOptions(), rows);
   }
 
-  /** Opens a database that compacts only when it is asked to: it is closed again soon. */
-  static StateDatabase openAtRest(Path directory, StateSettings settings) throws IOException {
+  /** Opens a database without automatic compactions, for callers that will close it again soon. */
+  static StateDatabase openWithoutCompaction(Path directory, StateSettings settings)
+      throws IOException {
     return open(
         directory,
         settings,
@@ -135,7 +137,10 @@ final class StateDatabase implements AutoCloseable {
     return names;
   }
 
-  /** The family of a state, made if need be; refuses another schema than the stored one. */
+  /**
+   * Opens a state's column family, and creates it if necessary. It rejects a schema that is
+   * incompatible with the stored one.
+   */
   StateFamily family(String name, String schema) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException("state name \"" + name + "\" must match " + NAME);
@@ -154,7 +159,9 @@ final class StateDatabase implements AutoCloseable {
     }
   }
 
-  /** Deletes a state with all its rows and its schema, if it is there and not open. */
+  /**
+   * Deletes the rows and schema of a state that is not open. Returns false if it does not exist.
+   */
   boolean drop(String name) {
     if (families.containsKey(name)) {
       throw new IllegalStateException("state " + name + " is open, and cannot be dropped");
@@ -175,7 +182,7 @@ final class StateDatabase implements AutoCloseable {
     }
   }
 
-  /** Reads a state that is stored and not open, and leaves it so. */
+  /** Gives the reader temporary access to a stored state that is not open. */
   void read(String name, Consumer<StateFamily> reader) {
     try {
       StateFamily family =
@@ -187,7 +194,7 @@ final class StateDatabase implements AutoCloseable {
     }
   }
 
-  /** The family of a state that was opened before. */
+  /** Returns the column family of a state that is already open. */
   StateFamily openFamily(String name) {
     StateFamily family = families.get(name);
     if (family == null) {
@@ -196,7 +203,7 @@ final class StateDatabase implements AutoCloseable {
     return family;
   }
 
-  /** Records the schema of the keys, or compares it with the recorded one. */
+  /** Records the schema of the keys, or checks it against the recorded one. */
   void key(String schema) {
     pressure.awaitCut();
     try {
@@ -226,7 +233,7 @@ final class StateDatabase implements AutoCloseable {
     return schemas;
   }
 
-  /** The column families of the states by name, all that are stored. */
+  /** Returns the column families of all stored states, by name. */
   SortedMap<String, ColumnFamilyHandle> stateHandles() throws RocksDBException {
     SortedMap<String, ColumnFamilyHandle> byName = new TreeMap<>();
     for (ColumnFamilyHandle handle : handles.subList(1, handles.size())) {
@@ -235,7 +242,7 @@ final class StateDatabase implements AutoCloseable {
     return byName;
   }
 
-  /** Takes over a column family that was made by an import; closes it in the end. */
+  /** Takes ownership of an imported column family, which is then closed with this database. */
   void adopt(ColumnFamilyHandle handle) {
     handles.add(handle);
   }
@@ -260,11 +267,11 @@ final class StateDatabase implements AutoCloseable {
           db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes"),
           db.getLongProperty("rocksdb.num-running-compactions"));
     } catch (RocksDBException e) {
-      return StateMetrics.NONE; // only shown: a task must not fail for it
+      return StateMetrics.NONE; // A task must not fail because of its metrics.
     }
   }
 
-  /** Writes what is in memory to files. */
+  /** Flushes all memtables to files. */
   void flush() throws RocksDBException {
     memtables.flush();
   }
@@ -282,7 +289,7 @@ final class StateDatabase implements AutoCloseable {
     return created;
   }
 
-  /** All rows as they are now, unless they have more than so many bytes. */
+  /** Returns a copy of all rows, or empty if they have more than {@code room} bytes. */
   Optional<SmallRows> smallRows(int room) throws IOException {
     families.values().forEach(StateFamily::flush);
     try {
@@ -293,8 +300,8 @@ final class StateDatabase implements AutoCloseable {
   }
 
   /**
-   * Begins a snapshot of what is written now. Writes after it are not in it, and hardly wait for
-   * it. The cut before must be over.
+   * Begins a snapshot of all writes so far. Later writes are not included and rarely have to wait
+   * for it. The previous cut must have ended.
    */
   BarrierCut cut() throws IOException {
     pressure.awaitCut();
@@ -310,14 +317,14 @@ final class StateDatabase implements AutoCloseable {
   }
 
   /**
-   * Closes in the order that RocksDB asks for: families, database, options. A cut that is under way
-   * is cancelled.
+   * Cancels any running cut. It then closes the column families, the database and the options, in
+   * the order that RocksDB requires.
    */
   @Override
   public void close() {
     if (newestCut != null) {
       newestCut.cancel();
-      newestCut.awaitLeft();
+      newestCut.awaitReleased();
     }
     pressure.close();
     memtables.close();

@@ -18,13 +18,14 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The rows of one state, read through a cache and written in batches. Of the store's owner thread.
+ * Reads and writes the rows of one state, which are one RocksDB column family. Only the store's
+ * owner thread may use this class.
  *
- * <p>Each record of a keyed operator reads and writes a row, and a call of RocksDB costs more than
- * the rest. What the {@link RowCache} or {@link RecentRows} know of a row is the newest there is.
- * The {@link WriteBuffer} holds the last few hundred writes and is emptied before a snapshot or a
- * scan. It does not hold them back for longer: then each barrier would have to wait for all writes
- * since the one before.
+ * <p>A keyed operator reads and writes a row for every record, and a call into RocksDB costs more
+ * than all its other work. Reads therefore go through the {@link RowCache} and {@link RecentRows},
+ * which are updated on every write. Writes are batched in the {@link WriteBuffer}, which is flushed
+ * before each snapshot or scan. The buffer holds only a few hundred writes, so that flushing it
+ * does not delay a barrier for long.
  */
 final class StateFamily {
 
@@ -40,13 +41,14 @@ final class StateFamily {
   private final AtomicLong cacheBudget;
   private @Nullable WrittenSpans spans;
 
-  /** Newer than all that the others know of a row. */
+  /** Buffered appends. They are newer than a row's value in the caches and the write buffer. */
   private final Appends appends = new Appends();
 
   /**
-   * Borrows the first four from the database, which closes them.
+   * Creates an instance. The database owns the first four arguments and closes them.
    *
-   * @param cacheBudget how many bytes the caches of this process may still take
+   * @param cacheBudget the number of bytes that all caches of this process together may still
+   *     allocate
    */
   StateFamily(
       RocksDB db,
@@ -65,9 +67,10 @@ final class StateFamily {
   }
 
   /**
-   * For a state by spans of time: which rows the new spans have. It is closed with the caches.
+   * Returns the index of recently written rows that a span state uses. It is closed together with
+   * the caches.
    *
-   * @param newestStored no later span has a row
+   * @param newestStored the latest span that already has a row
    */
   WrittenSpans writtenSpans(long newestStored) {
     if (spans == null) {
@@ -81,9 +84,9 @@ final class StateFamily {
     void visit(byte[] key, byte[] value) throws RocksDBException;
   }
 
-  /** The value of a row, which the caller does not change. */
+  /** Returns the value of a row, or null if there is none. The caller must not change the array. */
   byte @Nullable [] get(byte[] key) {
-    return appends.behind(key, written(key));
+    return appends.appendedTo(key, written(key));
   }
 
   private byte @Nullable [] written(byte[] key) {
@@ -92,9 +95,9 @@ final class StateFamily {
     if (cached != null) {
       return cached;
     }
-    RecentRows.Known lately = recent.get(key, hash);
-    if (lately != null) {
-      return lately.value();
+    RecentRows.Known recentRow = recent.get(key, hash);
+    if (recentRow != null) {
+      return recentRow.value();
     }
     switch (pending.kindOf(key, hash)) {
       case VALUE -> {
@@ -131,14 +134,14 @@ final class StateFamily {
     }
   }
 
-  /** The same for a row that is not read by itself: it takes no place in the cache. */
-  void putUnseen(byte[] key, byte[] value) {
+  /** Writes a row without caching it. Use this for rows that are never read with {@link #get}. */
+  void putUncached(byte[] key, byte[] value) {
     int hash = RowHash.of(key);
     forget(key, hash);
     write(WriteBuffer.Kind.VALUE, key, hash, value);
   }
 
-  /** Appends to the row, without reading it. Such a row is never {@link #put}. */
+  /** Appends to a row without reading it. Such a row must never be written with {@link #put}. */
   void append(byte[] key, byte[] value) {
     if (!appends.add(key, value)) {
       appends.drain(this::merge);
@@ -159,21 +162,23 @@ final class StateFamily {
   void delete(byte[] key) {
     appends.remove(key);
     int hash = RowHash.of(key);
-    RecentRows.Known lately = recent.get(key, hash);
-    if (lately != null && lately.value() == null) {
-      return; // it is not there, and needs no tombstone
+    RecentRows.Known recentRow = recent.get(key, hash);
+    if (recentRow != null && recentRow.value() == null) {
+      return; // The row does not exist, so it needs no tombstone.
     }
     forget(key, hash);
     write(WriteBuffer.Kind.DELETION, key, hash, NOTHING);
   }
 
-  /** Deletes all rows from one on and before another, at the cost of one. */
+  /**
+   * Deletes the rows from {@code from} inclusive to {@code until} exclusive, with one tombstone.
+   */
   void deleteRange(byte[] from, byte[] until) {
-    close(); // the caches would go on answering with them, and begin anew
+    close(); // Empty the caches, which would otherwise still return the deleted rows.
     deleteUnread(from, until);
   }
 
-  /** The same where none of them is asked for again. */
+  /** Deletes a range of rows without emptying the caches. The rows must never be read again. */
   void deleteUnread(byte[] from, byte[] until) {
     flush();
     try {
@@ -185,8 +190,8 @@ final class StateFamily {
   }
 
   /**
-   * The same where nobody reads them any more, not even in the snapshot that is under way: whole
-   * files go at once.
+   * Deletes a range of rows and immediately drops the files that lie entirely within it. The rows
+   * may then be missing from a running snapshot too, so they must not be needed there.
    */
   void dropRange(byte[] from, byte[] until) {
     deleteRange(from, until);
@@ -198,8 +203,9 @@ final class StateFamily {
   }
 
   /**
-   * A row as it is in RocksDB, past all that is in memory here. It is read once, so it pushes
-   * nothing out of the block cache. Any thread.
+   * Reads a row directly from RocksDB, bypassing this class's caches and buffers. The row is
+   * expected to be read only once, so it is not added to the block cache. Any thread may call this
+   * method.
    */
   byte @Nullable [] stored(byte[] key) {
     try (ReadOptions once = new ReadOptions().setFillCache(false)) {
@@ -209,7 +215,7 @@ final class StateFamily {
     }
   }
 
-  /** Gives RocksDB what waits for it. */
+  /** Passes all buffered writes to RocksDB. */
   void flush() {
     appends.drain(this::merge);
     writeBatch();
@@ -229,7 +235,10 @@ final class StateFamily {
     }
   }
 
-  /** Gives the cache's memory back; what waits is lost, as all is that no snapshot holds. */
+  /**
+   * Empties the caches and returns their memory to the budget. Buffered writes are not flushed,
+   * because only snapshots are durable anyway.
+   */
   void close() {
     known.close();
     recent.close();
@@ -272,12 +281,12 @@ final class StateFamily {
     }
   }
 
-  /** Visits a row, and says whether the next one is wanted. */
+  /** Visits a row, and returns whether the scan should continue. */
   interface RowSearch {
     boolean visit(byte[] key, byte[] value);
   }
 
-  /** Visits rows with a prefix, from one on, for as long as they are wanted. */
+  /** Visits the rows with a prefix, starting at {@code from}, until the visitor returns false. */
   void search(byte[] from, byte[] prefix, RowSearch search) {
     flush();
     try (Slice bound = new Slice(successor(prefix));
@@ -293,7 +302,7 @@ final class StateFamily {
     }
   }
 
-  /** Visits the rows that begin with a prefix, as they are now, in the order of their keys. */
+  /** Visits the rows with a prefix in key order. The scan does not see the visitor's writes. */
   void forEachRow(byte[] prefix, RowVisitor visitor) {
     forEachRow(prefix, successor(prefix), visitor);
   }
@@ -302,7 +311,7 @@ final class StateFamily {
     forEachRow(prefix, (key, value) -> delete(key));
   }
 
-  /** Visits the distinct keys of the task's key groups. */
+  /** Visits each distinct key of the task's key groups once. */
   void forEachKey(CurrentKey currentKey, KeyVisitor visitor) {
     KeyGroupRange range = currentKey.range();
     byte[][] previous = {new byte[0]};
@@ -326,7 +335,9 @@ final class StateFamily {
     }
   }
 
-  /** The first rows, at most so many, from one on and before another. */
+  /**
+   * Returns the first rows from {@code from} inclusive to {@code until} exclusive, up to a limit.
+   */
   SortedMap<byte[], byte[]> firstRows(byte[] from, byte[] until, int most) {
     SortedMap<byte[], byte[]> first = new TreeMap<>(Arrays::compareUnsigned);
     flush();
@@ -343,7 +354,10 @@ final class StateFamily {
     }
   }
 
-  /** The key of the last row from one on and before another; null: there is none. */
+  /**
+   * Returns the key of the last row from {@code from} inclusive to {@code until} exclusive, or null
+   * if there is none.
+   */
   byte @Nullable [] lastRow(byte[] from, byte[] until) {
     flush();
     try (Slice least = new Slice(from);
@@ -359,7 +373,10 @@ final class StateFamily {
     }
   }
 
-  /** Visits the rows from one on and before another, as they are now, in order. */
+  /**
+   * Visits the rows from {@code from} inclusive to {@code until} exclusive in key order. The scan
+   * does not see the visitor's writes.
+   */
   void forEachRow(byte[] from, byte[] until, RowVisitor visitor) {
     flush();
     try (Slice bound = new Slice(until);
@@ -379,12 +396,18 @@ final class StateFamily {
         && Arrays.equals(row, 0, prefix.length, prefix, 0, prefix.length);
   }
 
-  /** Key groups end at 0x7fff, so the bound after the last one, 0x8000, still has two bytes. */
+  /**
+   * Returns the two bytes with which all rows of a key group begin. The last key group is 0x7fff,
+   * so the exclusive bound after it also fits into two bytes.
+   */
   static byte[] groupPrefix(int keyGroup) {
     return new byte[] {(byte) (keyGroup >>> 8), (byte) keyGroup};
   }
 
-  /** The least row that is greater than all rows with the prefix; there is one, see above. */
+  /**
+   * Returns the smallest key that is greater than all keys with the prefix. Such a key always
+   * exists, because a prefix begins with a key group and so never with 0xff.
+   */
   private static byte[] successor(byte[] prefix) {
     byte[] next = prefix.clone();
     int last = next.length - 1;

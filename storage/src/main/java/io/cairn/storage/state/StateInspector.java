@@ -21,13 +21,15 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Looks into the restored state of a task without the job's code: names, kinds and sizes of the
- * states, and their keys as bytes. Opens the files read-only, once rows that were stored without
- * files are in some. Of one thread.
+ * Inspects the restored keyed state of a task without the job's code. It lists the names, schemas
+ * and sizes of the states, and their serialized keys.
+ *
+ * <p>The database is opened read-only. A small state that was stored without a database is first
+ * converted into one. Only one thread may use an instance.
  */
 public final class StateInspector implements AutoCloseable {
 
-  /** What has a time before the key in its rows. */
+  /** Matches the schemas of states whose row keys have a timestamp before the key. */
   private static final Pattern TIMED = Pattern.compile("timed<|spans<");
 
   private final DBOptions options;
@@ -41,27 +43,27 @@ public final class StateInspector implements AutoCloseable {
   }
 
   /**
-   * One state of a task.
+   * The description of one keyed state.
    *
-   * @param schema kind and type, as they were recorded
-   * @param bytes of its files
-   * @param estimatedRows by RocksDB, without reading them
+   * @param schema the recorded kind and type of the state
+   * @param bytes the total size of the state's files
+   * @param estimatedRows RocksDB's estimate of the number of rows
    */
   public record Found(String name, String schema, long bytes, long estimatedRows) {}
 
-  /** A key of a state, serialized, and its key group. */
+  /** A serialized key and its key group. */
   public record FoundKey(int keyGroup, Bytes key) {}
 
-  /** Whether a restored directory holds keyed state at all. */
+  /** Returns whether a restored directory contains any keyed state. */
   public static boolean hasKeyedState(Path directory) throws IOException {
     SmallRows.toFiles(directory);
     return Files.isDirectory(directory.resolve(KeyedStateStore.DATABASE_DIRECTORY));
   }
 
   /**
-   * Opens what was restored into a directory.
+   * Opens the state that was restored into a directory.
    *
-   * @throws IOException if it holds no keyed state, or damaged files
+   * @throws IOException if the directory has no keyed state, or its files are damaged
    */
   public static StateInspector open(Path directory) throws IOException {
     RocksLibrary.load();
@@ -82,7 +84,7 @@ public final class StateInspector implements AutoCloseable {
     }
   }
 
-  /** The states, by name. */
+  /** Returns all states, sorted by name. */
   public List<Found> states() throws IOException {
     try {
       List<Found> found = new ArrayList<>();
@@ -105,10 +107,10 @@ public final class StateInspector implements AutoCloseable {
   }
 
   /**
-   * The first keys of a state in the order of key groups, each once; of times that keys have, each
-   * once for every time.
+   * Returns the first keys of a state in key group order. Each key appears once, except in timer
+   * and span states, where it may appear once per timestamp.
    *
-   * @throws IOException if there is no such state, or it cannot be read
+   * @throws IOException if the state does not exist or cannot be read
    */
   public List<FoundKey> keys(String state, int limit) throws IOException {
     List<FoundKey> keys = new ArrayList<>();
@@ -133,7 +135,7 @@ public final class StateInspector implements AutoCloseable {
     }
   }
 
-  /** Whether a time stands between the key group and the key. */
+  /** Returns whether the state's row keys have a timestamp between the key group and the key. */
   private boolean isTimed(String state) throws IOException {
     return states().stream()
         .anyMatch(found -> found.name().equals(state) && TIMED.matcher(found.schema()).lookingAt());

@@ -1,26 +1,29 @@
 package io.cairn.storage.state;
 
 /**
- * How much memory the keyed state of a process may take.
+ * The memory budget for all keyed state of a process.
  *
- * @param bytes for blocks, filters, indexes and write buffers of all tasks together
- * @param writeBufferPercent of that, the share of the write buffers
+ * @param bytes the total for the cached blocks, filters, indexes and write buffers of all tasks
+ * @param writeBufferPercent the share of that total for the write buffers
  */
 public record StateMemory(long bytes, int writeBufferPercent) {
 
-  /** Default of {@link #bytes}: 256 MiB. */
+  /** The default of {@link #bytes}, 256 MiB. */
   public static final long DEFAULT_BYTES = 256L << 20;
 
-  /** Default of {@link #writeBufferPercent}. */
+  /** The default of {@link #writeBufferPercent}. */
   public static final int DEFAULT_WRITE_BUFFER_PERCENT = 50;
 
-  /** The least: below it, each task's buffers are flushed with every few hundred rows. */
+  /** The smallest budget. With less, each task would flush after every few hundred rows. */
   public static final long MIN_BYTES = 16L << 20;
 
-  /** The smallest share of the write buffers. */
+  /** The smallest allowed share for the write buffers. */
   public static final int MIN_WRITE_BUFFER_PERCENT = 10;
 
-  /** The largest: write buffers pass their share by half at most, and 1.5 * 60 % is below 100 %. */
+  /**
+   * The largest allowed share. Write buffers can briefly reach 1.5 times their share, which must
+   * stay below 100 %.
+   */
   public static final int MAX_WRITE_BUFFER_PERCENT = 60;
 
   /** Checks the ranges. */
@@ -33,12 +36,12 @@ public record StateMemory(long bytes, int writeBufferPercent) {
     }
   }
 
-  /** The defaults. */
+  /** Returns the default budget. */
   public static StateMemory ofDefaultSizes() {
     return new StateMemory(DEFAULT_BYTES, DEFAULT_WRITE_BUFFER_PERCENT);
   }
 
-  /** The share of the write buffers in bytes. */
+  /** Returns the share of the write buffers in bytes. */
   public long writeBufferBytes() {
     return bytes / 100 * writeBufferPercent;
   }

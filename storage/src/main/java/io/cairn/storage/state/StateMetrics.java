@@ -1,15 +1,15 @@
 package io.cairn.storage.state;
 
 /**
- * What a store's RocksDB says of itself at one moment; all 0 while it has none.
+ * The current metrics of a store's RocksDB database.
  *
- * @param fileBytes of the files that are in use
- * @param memoryBytes of rows that are not in files yet
- * @param pendingCompactionBytes that are to be merged, by RocksDB's estimate
- * @param runningCompactions merges under way
+ * @param fileBytes the size of the live SST files
+ * @param memoryBytes the size of the memtables, which hold the rows that are not in files yet
+ * @param pendingCompactionBytes RocksDB's estimate of how much data is waiting for compaction
+ * @param runningCompactions the number of compactions in progress
  */
 public record StateMetrics(
     long fileBytes, long memoryBytes, long pendingCompactionBytes, long runningCompactions) {
-  /** Of a store without a RocksDB. */
+  /** The metrics of a store that has no database. */
   public static final StateMetrics NONE = new StateMetrics(0, 0, 0, 0);
 }

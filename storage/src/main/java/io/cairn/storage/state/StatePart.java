@@ -4,11 +4,11 @@ import io.cairn.api.KeyGroupRange;
 import java.nio.file.Path;
 
 /**
- * The state of one older task, of which another task takes over a part.
+ * The restored state of one old task, from which a new task takes its share in a rescale.
  *
- * @param directory holds the restored files of its snapshot, or only {@code task-state} if none of
- *     its key groups are wanted; on the file system of the target. Used up by a {@link
- *     RescaleRequest}: files are moved out of it, and the database in it is changed
- * @param range the key groups that the older task owned
+ * @param directory the directory with the restored files, on the same file system as the new task's
+ *     directory. If the new task needs none of these key groups, the file {@code task-state} is
+ *     enough. The rescale changes and moves these files, so the directory cannot be used again.
+ * @param range the key groups that the old task owned
  */
 public record StatePart(Path directory, KeyGroupRange range) {}

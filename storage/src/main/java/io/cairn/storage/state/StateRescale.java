@@ -17,30 +17,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts a task's state together from that of older tasks at another parallelism. Any thread; blocks.
+ * Builds the state of a new task from the state of the old tasks after a rescale. This class is
+ * thread-safe, and its methods block.
  *
- * <p>Keyed state is not replayed. From one older task, its database is moved over as it is, and
- * what is not wanted is deleted by ranges. From several, their files are linked into a new
- * database: key groups lead all rows, so the files of different tasks do not overlap. Should
- * RocksDB refuse that, the rows are copied. Small states, whose snapshots hold rows instead of
- * files, are put together without any database.
+ * <p>Keyed state is normally moved as whole files. If the new task's key groups come from one old
+ * task, that task's database is moved and the unwanted key groups are deleted by range. If they
+ * come from several, their files are linked into a new database. The files do not overlap, because
+ * every row key begins with its key group. If RocksDB rejects the files, the rows are copied
+ * instead. {@link SmallRows Small states} are combined in memory, without any database.
  */
 public final class StateRescale {
 
   private static final Logger LOG = LoggerFactory.getLogger(StateRescale.class);
 
-  /** So many small states are joined in memory, 4 MiB of rows at most. */
-  private static final int MOST_SMALL_PARTS = 256;
+  /** The maximum number of small states to combine in memory, which have at most 4 MiB of rows. */
+  private static final int MAX_SMALL_STATES = 256;
 
   private StateRescale() {}
 
   /**
-   * Fills the target, which {@link KeyedStateStore#open} then opens with the same settings.
+   * Builds the state in the target directory. {@link KeyedStateStore#open} can then open it with
+   * the same settings.
    *
-   * @throws IncompatibleStateException if the older tasks' states do not go together, or a blob of
-   *     theirs cannot be shared out
-   * @throws IllegalArgumentException if the parts do not cover each key group exactly once
-   * @throws IOException if something cannot be read or written; the target is worthless then
+   * @throws IncompatibleStateException if the old tasks' states are incompatible with each other,
+   *     or an operator state blob cannot be redistributed
+   * @throws IllegalArgumentException if the old tasks do not cover each key group exactly once
+   * @throws IOException if reading or writing fails. The target directory must then be discarded.
    */
   public static void assemble(RescaleRequest request) throws IOException {
     Optional<SmallRows> rows = smallRows(request);
@@ -54,10 +56,10 @@ public final class StateRescale {
         OperatorStateRedistribution.of(request).seal(rows.get()));
   }
 
-  /** The wanted rows, if each part that has some of them is small. */
+  /** Returns the new task's rows if all old tasks that contribute to it have a small state. */
   private static Optional<SmallRows> smallRows(RescaleRequest request) throws IOException {
     List<StatePart> parts = overlapping(request);
-    if (parts.isEmpty() || parts.size() > MOST_SMALL_PARTS) {
+    if (parts.isEmpty() || parts.size() > MAX_SMALL_STATES) {
       return Optional.empty();
     }
     List<SmallRows> all = new ArrayList<>();
@@ -74,7 +76,7 @@ public final class StateRescale {
     return SmallRows.join(all, request.settings());
   }
 
-  /** The parts with wanted key groups, in their order. */
+  /** Returns the old tasks that owned any of the new task's key groups, in key group order. */
   private static List<StatePart> overlapping(RescaleRequest request) {
     return request.parts().stream()
         .filter(part -> KeyGroups.overlap(part.range(), request.settings().range()))
@@ -82,7 +84,10 @@ public final class StateRescale {
         .toList();
   }
 
-  /** As {@link #assemble(RescaleRequest)}, always by files, with a way to bring rows over. */
+  /**
+   * Works like {@link #assemble(RescaleRequest)}, but always uses database files and moves them
+   * with the given strategy.
+   */
   static void assemble(RescaleRequest request, FamilyMove move) throws IOException {
     createEmpty(request.target());
     request.settings().resources().acquire();
@@ -100,7 +105,7 @@ public final class StateRescale {
     }
   }
 
-  /** The parts with wanted keyed state, in the order of their key groups. */
+  /** Returns the old tasks that have keyed state for the new task, in key group order. */
   private static List<StatePart> keyedParts(RescaleRequest request) throws IOException {
     KeyGroupRange wanted = request.settings().range();
     List<StatePart> overlapping = overlapping(request);
@@ -130,7 +135,10 @@ public final class StateRescale {
     }
   }
 
-  /** SSTs keep their identities, so what is uploaded of them already need not be again. */
+  /**
+   * Moves one old task's database to the new task. Its SST files keep their identities, so the next
+   * snapshot does not have to upload them again.
+   */
   private static void takeOver(StatePart part, RescaleRequest request) throws IOException {
     Files.move(database(part.directory()), database(request.target()));
     if (Files.exists(part.directory().resolve(LocalSnapshot.LIST_FILE))) {
@@ -142,7 +150,7 @@ public final class StateRescale {
     }
     if (!KeyGroups.common(part.range(), request.settings().range()).equals(part.range())) {
       try (StateDatabase database =
-          StateDatabase.openAtRest(database(request.target()), request.settings())) {
+          StateDatabase.openWithoutCompaction(database(request.target()), request.settings())) {
         new FamilyCut(database).keepOnly(request.settings().range());
         database.flush();
       } catch (RocksDBException e) {

@@ -18,92 +18,106 @@ import org.rocksdb.Priority;
 import org.rocksdb.WriteBufferManager;
 
 /**
- * The memory that all keyed state of this process shares: one budget, for the block cache and the
- * write buffers together. Any thread.
+ * Holds the RocksDB memory and options that all state stores of a process share. The block cache
+ * and the write buffers have one common budget. This class is thread-safe.
  *
- * <p>Write buffers are charged to the block cache: as they grow, cached blocks give way, so that
- * what both take never exceeds the budget while the write buffers alone do not. Stores begin to
- * flush at 7/8 of their share, and what is being flushed still counts; from 5/4 on, writers wait,
- * so they pass their share by half at most, see {@link WritePressure}. {@link StateMemory} leaves
- * room for that.
+ * <p>Write buffers are charged to the block cache, so cached blocks are evicted as the buffers
+ * grow. Stores begin to flush when the write buffers reach 7/8 of their share. Buffers that are
+ * being flushed still count. At 5/4 of the share, writers wait (see {@link WritePressure}), so the
+ * buffers never exceed 1.5 times their share. {@link StateMemory} makes sure that this still fits
+ * into the budget.
  *
- * <p>Owned by the agent's wiring: opened before the first store and closed after the last one.
+ * <p>The agent creates this object before its first store and closes it after its last one.
  */
 public final class StateResources implements AutoCloseable {
 
   /**
-   * More than there is: RocksDB charges write buffers to the cache, and never flushes by itself.
+   * A write buffer limit that is never reached. RocksDB then charges the buffers to the cache, but
+   * never triggers a flush because of their total size.
    */
-  private static final long NO_BOUND_OF_ROCKSDB = 1L << 50;
-
-  /** Frozen write buffers of a family beyond which RocksDB holds writers up, and one more. */
-  private static final int MOST_MEMTABLES = 6;
+  private static final long UNLIMITED_BYTES = 1L << 50;
 
   /**
-   * A state is a row of sorted runs, the newest first and the oldest with most of it. From so many
-   * on, new ones are merged with one another. More would cost reads, which look into each; fewer
-   * would cost uploads, as a merge makes files that no checkpoint has yet.
+   * The maximum number of memtables per column family, including the active one. RocksDB stalls
+   * writers at this limit.
    */
-  private static final int MOST_RUNS = 10;
+  private static final int MAX_MEMTABLES = 6;
 
   /**
-   * All is merged into one run when the newer ones hold this much of the oldest, in percent. So
-   * each byte that is written is uploaded three times: as it comes, merged with others like it, and
-   * with the rest of the state. The price is the room: files hold up to 2.2 times the state. In
-   * levels, RocksDB's default, a byte is uploaded up to 19 times where writes fall everywhere.
+   * The number of sorted runs at which universal compaction starts merging the newer runs. More
+   * runs would slow down reads, which search each run. Fewer runs would increase uploads, because
+   * each compaction creates files that no checkpoint has yet.
+   */
+  private static final int MAX_SORTED_RUNS = 10;
+
+  /**
+   * All runs are merged into one when the newer runs together reach this percentage of the oldest
+   * run's size. Each written byte is then uploaded about three times: after its flush, after a
+   * merge of the newer runs, and after the full merge. In return, the files take up to 2.2 times
+   * the size of the state. With RocksDB's default leveled compaction, randomly distributed writes
+   * are uploaded up to 19 times.
    */
   private static final int MERGE_ALL_AT_PERCENT = 110;
 
-  /** Far beyond the above: until then compaction catches up by itself. */
+  /**
+   * The number of files at which RocksDB slows down writes. It is far above the compaction trigger,
+   * because compaction normally catches up by itself.
+   */
   private static final int SLOW_DOWN_AT_FILES = 64;
 
   private static final int STOP_AT_FILES = 96;
 
   /**
-   * Write buffers grow by such pieces, the first with the first row: 100 tasks with 4 states take
-   * 25 MiB before they hold anything. RocksDB's default of 1 MiB would make it 400.
+   * The step by which a memtable grows, starting with its first row. With this size, 100 tasks with
+   * 4 states each start at 25 MiB. RocksDB's default of 1 MiB would make that 400 MiB.
    */
   private static final long ARENA_BLOCK_BYTES = 64L << 10;
 
-  /** Most heap for copies of rows, of all stores together. */
+  /** The maximum heap memory for the row caches of all stores together. */
   private static final long MAX_ROW_CACHE_BYTES = 96L << 20;
 
-  /** The copies take at most this part of the heap. */
-  private static final int ROW_CACHE_HEAP_PART = 8;
+  /** The row caches also use at most one eighth of the heap. */
+  private static final int ROW_CACHE_HEAP_DIVISOR = 8;
 
   /**
-   * Each batch of writes is sorted, so RocksDB looks for the place of a row from that of the row
-   * before. It keeps such a place for each prefix of rows; the first byte of a key group is the
-   * same for most stores.
+   * Makes RocksDB start each memtable insert at the position of the previous one, which is fast
+   * because write batches are sorted. RocksDB keeps one such hint per key prefix. This one-byte
+   * prefix is the high byte of the key group, so most stores have a single hint.
    */
   private static final String ONE_HINT_FOR_ALL = "fixed:1";
 
   /**
-   * Joins what was added to a list in one pass. Despite its name it is the one to use: the plain
-   * {@code StringAppendOperator} copies the whole list for each element, so reading takes the
-   * square of its length.
+   * The merge operator that appends to lists. Despite the "TEST" in its name, it is the right one:
+   * it joins all elements in one pass. The plain {@code StringAppendOperator} copies the whole list
+   * for each element, so a read takes quadratic time.
    */
   private static final String APPENDING = "{id=StringAppendTESTOperator;delimiter=}";
 
-  /** Flushes at the same time, of all stores: those of small states wait for the disk only. */
+  /**
+   * The minimum number of flush threads. It can exceed the number of processors, because flushes of
+   * small states mostly wait for the disk.
+   */
   private static final int FLUSHERS = 8;
 
-  /** Of the files into which a merge of everything is divided. */
+  /** The size of the files that a full compaction produces. */
   private static final long TARGET_FILE_BYTES = 16L << 20;
 
-  /** RocksDB would take 4 MiB of disk for a list of files, which has some hundred bytes. */
+  /**
+   * The disk space preallocated for a manifest. The default is 4 MiB, although a manifest has only
+   * a few hundred bytes.
+   */
   private static final long MANIFEST_BYTES = 64L << 10;
 
-  /** Of the cache for filters and indexes, which are read for every key: they are evicted last. */
+  /** The share of the cache reserved for filters and indexes, which every lookup needs. */
   private static final double HIGH_PRIORITY_SHARE = 0.25;
 
   /**
-   * The cache is divided into parts of at least this size, each with a lock: the charge of the
-   * write buffers falls on them by chance, in pieces of 256 KiB, and a small part would overflow.
+   * The minimum size of a cache shard, each of which has its own lock. Write buffers are charged to
+   * random shards in units of 256 KiB, so small shards would overflow.
    */
-  private static final long CACHE_PART_BYTES = 32L << 20;
+  private static final long CACHE_SHARD_BYTES = 32L << 20;
 
-  private static final int MAX_CACHE_PARTS = 16;
+  private static final int MAX_CACHE_SHARDS = 16;
 
   private static final int MAX_OPEN_FILES = 512;
 
@@ -113,11 +127,11 @@ public final class StateResources implements AutoCloseable {
     RocksLibrary.load();
     int processors = Runtime.getRuntime().availableProcessors();
     Env threads = Env.getDefault();
-    // Tasks that take a snapshot at the same time wait for their flushes: not in one queue.
+    // Flush threads. Tasks take their snapshots at the same time and should not queue up.
     threads.setBackgroundThreads(Math.max(FLUSHERS, processors), Priority.HIGH);
-    // Merges of all stores; half of the processors are left to the tasks.
+    // Compaction threads. Half of the processors are left for the tasks.
     threads.setBackgroundThreads(Math.max(1, processors / 2), Priority.LOW);
-    // Those of everything may take minutes: others do not wait for them.
+    // Full compactions can take minutes. They have their own threads so as not to delay others.
     threads.setBackgroundThreads(Math.max(1, processors / 4), Priority.BOTTOM);
   }
 
@@ -131,16 +145,22 @@ public final class StateResources implements AutoCloseable {
       new CompactionOptionsUniversal().setMaxSizeAmplificationPercent(MERGE_ALL_AT_PERCENT);
   private final AtomicLong rowCacheBudget =
       new AtomicLong(
-          Math.min(MAX_ROW_CACHE_BYTES, Runtime.getRuntime().maxMemory() / ROW_CACHE_HEAP_PART));
+          Math.min(MAX_ROW_CACHE_BYTES, Runtime.getRuntime().maxMemory() / ROW_CACHE_HEAP_DIVISOR));
   private final AtomicLong activeBytes = new AtomicLong();
   private final AtomicInteger users = new AtomicInteger();
 
-  /** Shares out a budget. */
+  /** Creates the resources for a memory budget. */
   public StateResources(StateMemory memory) {
     this(memory.bytes() - memory.writeBufferBytes(), memory.writeBufferBytes());
   }
 
-  /** Takes what is left for blocks when the write buffers are full, and the write buffers. */
+  /**
+   * Creates the resources from two sizes, whose sum is the budget.
+   *
+   * @param blockCacheBytes the memory that remains for cached blocks when the write buffers are
+   *     full
+   * @param writeBufferBytes the share of the write buffers
+   */
   public StateResources(long blockCacheBytes, long writeBufferBytes) {
     if (blockCacheBytes <= 0 || writeBufferBytes <= 0) {
       throw new IllegalArgumentException(
@@ -148,49 +168,51 @@ public final class StateResources implements AutoCloseable {
     }
     budgetBytes = blockCacheBytes + writeBufferBytes;
     this.writeBufferBytes = writeBufferBytes;
-    // Not strict: reads must not fail because a moment's write buffers have displaced all blocks.
-    blockCache = new LRUCache(budgetBytes, partBits(budgetBytes), false, HIGH_PRIORITY_SHARE);
-    writeBuffers = new WriteBufferManager(NO_BOUND_OF_ROCKSDB, blockCache, false);
+    // The limit is not strict, because reads must not fail when write buffers briefly fill the
+    // whole cache.
+    blockCache = new LRUCache(budgetBytes, shardBits(budgetBytes), false, HIGH_PRIORITY_SHARE);
+    writeBuffers = new WriteBufferManager(UNLIMITED_BYTES, blockCache, false);
     bloomFilter = new BloomFilter(BLOOM_BITS_PER_KEY);
   }
 
-  /** The logarithm of the number of parts, which is a power of two. */
-  private static int partBits(long budgetBytes) {
-    long parts = Math.min(MAX_CACHE_PARTS, Math.max(1, budgetBytes / CACHE_PART_BYTES));
-    return Long.SIZE - 1 - Long.numberOfLeadingZeros(parts);
+  /** Returns the base-2 logarithm of the number of cache shards. */
+  private static int shardBits(long budgetBytes) {
+    long shards = Math.min(MAX_CACHE_SHARDS, Math.max(1, budgetBytes / CACHE_SHARD_BYTES));
+    return Long.SIZE - 1 - Long.numberOfLeadingZeros(shards);
   }
 
-  /** Resources of the default sizes. */
+  /** Creates the resources for the default budget. */
   public static StateResources ofDefaultSizes() {
     return new StateResources(StateMemory.ofDefaultSizes());
   }
 
-  /** The budget in bytes. */
+  /** Returns the budget in bytes. */
   public long budgetBytes() {
     return budgetBytes;
   }
 
-  /** What is in use of it now, in bytes: blocks, filters, indexes and write buffers. */
+  /** Returns the bytes currently used by blocks, filters, indexes and write buffers. */
   public long usedBytes() {
     return blockCache.getUsage();
   }
 
-  /** What the write buffers take of it, in bytes, with the few blocks that are being read. */
+  /** Returns the bytes used by the write buffers and by the few blocks currently being read. */
   public long pinnedBytes() {
     return blockCache.getPinnedUsage();
   }
 
   /**
-   * Whether writers should wait for flushes. What is pinned in the cache is the charge of the write
-   * buffers and the few blocks that are being read, as nothing else is pinned there.
+   * Returns whether the write buffers are so far over their share that writers must wait for
+   * flushes. The cache's pinned usage is a good measure, because apart from the write buffers only
+   * the few blocks being read are pinned.
    */
   boolean areWriteBuffersOver() {
     return blockCache.getPinnedUsage() > writeBufferBytes / 4 * 5;
   }
 
   /**
-   * Whether stores that write should begin to flush: most of the share is in buffers that are still
-   * written to, or all of it is taken, and half by such buffers.
+   * Returns whether writing stores should start a flush. That is the case if active memtables use
+   * 7/8 of the share, or if they use half of it and all memtables together exceed it.
    */
   boolean areWriteBuffersFull() {
     long active = activeBytes();
@@ -198,12 +220,12 @@ public final class StateResources implements AutoCloseable {
         || (active > writeBufferBytes / 2 && blockCache.getPinnedUsage() > writeBufferBytes);
   }
 
-  /** What all stores have in write buffers that are written to. */
+  /** Returns the total size of the active memtables of all stores. */
   long activeBytes() {
     return activeBytes.get();
   }
 
-  /** A store has so much more in write buffers that are written to. */
+  /** Records that a store's active memtables have grown, or shrunk if the amount is negative. */
   void addActiveBytes(long bytes) {
     activeBytes.addAndGet(bytes);
   }
@@ -215,7 +237,7 @@ public final class StateResources implements AutoCloseable {
         .setWriteBufferManager(writeBuffers)
         .setAvoidFlushDuringShutdown(true)
         .setMaxOpenFiles(MAX_OPEN_FILES)
-        // RocksDB would start fifteen threads for each state, also for one without files.
+        // By default, RocksDB starts fifteen threads per column family, even if it has no files.
         .setMaxFileOpeningThreads(1)
         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
         .setKeepLogFileNum(2)
@@ -225,17 +247,17 @@ public final class StateResources implements AutoCloseable {
   }
 
   ColumnFamilyOptions newFamilyOptions() {
-    // RocksDB's Java API has no setter for these.
+    // RocksDB's Java API has no setters for these two options.
     Properties hints = new Properties();
     hints.setProperty("memtable_insert_with_hint_prefix_extractor", ONE_HINT_FOR_ALL);
     hints.setProperty("merge_operator", APPENDING);
     return ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hints)
-        .setWriteBufferSize(WritePressure.BYTES_OF_ROCKSDB)
+        .setWriteBufferSize(WritePressure.ROCKSDB_LIMIT_BYTES)
         .setArenaBlockSize(ARENA_BLOCK_BYTES)
-        .setMaxWriteBufferNumber(MOST_MEMTABLES)
+        .setMaxWriteBufferNumber(MAX_MEMTABLES)
         .setCompactionStyle(CompactionStyle.UNIVERSAL)
         .setCompactionOptionsUniversal(merging)
-        .setLevel0FileNumCompactionTrigger(MOST_RUNS)
+        .setLevel0FileNumCompactionTrigger(MAX_SORTED_RUNS)
         .setLevel0SlowdownWritesTrigger(SLOW_DOWN_AT_FILES)
         .setLevel0StopWritesTrigger(STOP_AT_FILES)
         .setTargetFileSizeBase(TARGET_FILE_BYTES)
@@ -247,7 +269,7 @@ public final class StateResources implements AutoCloseable {
                 .setCacheIndexAndFilterBlocks(true));
   }
 
-  /** How many bytes of heap the row caches of all stores may still take. */
+  /** Returns the counter of heap bytes that the row caches of all stores may still allocate. */
   AtomicLong rowCacheBudget() {
     return rowCacheBudget;
   }
@@ -261,9 +283,9 @@ public final class StateResources implements AutoCloseable {
   }
 
   /**
-   * Frees the memory.
+   * Frees the native memory.
    *
-   * @throws IllegalStateException if a store is still open: the memory is still in use
+   * @throws IllegalStateException if a store is still open and therefore still uses the memory
    */
   @Override
   public void close() {

@@ -4,18 +4,19 @@ import io.cairn.api.KeyGroupRange;
 import java.util.Objects;
 
 /**
- * How a store is opened.
+ * The settings for opening a {@link KeyedStateStore}.
  *
- * @param resources shared by the stores of the process; must stay open longer than the store
- * @param keyGroups of the operator; 1 to {@link KeyGroups#MAX}
- * @param range the key groups of this task
- * @param smallStateBytes up to so many bytes of rows and task state, a snapshot holds the rows
- *     themselves instead of RocksDB's files; at most {@value SmallRows#MAX_BYTES}; 0: never
+ * @param resources the resources that all stores of the process share. They must outlive the store.
+ * @param keyGroups the operator's number of key groups, from 1 to {@link KeyGroups#MAX}
+ * @param range the key groups that this task owns
+ * @param smallStateBytes the size of rows and operator state up to which a snapshot contains the
+ *     rows directly instead of RocksDB's files. The maximum is {@value SmallRows#MAX_BYTES}, and 0
+ *     turns this off.
  */
 public record StateSettings(
     StateResources resources, int keyGroups, KeyGroupRange range, int smallStateBytes) {
 
-  /** Checks that the range is within the key groups. */
+  /** Checks the key group range and the size limit. */
   public StateSettings {
     Objects.requireNonNull(resources);
     if (range.last() >= KeyGroups.checkCount(keyGroups)) {
@@ -26,24 +27,24 @@ public record StateSettings(
     }
   }
 
-  /** With the usual bound of a small state. */
+  /** Creates settings with the default size limit for a small state. */
   public StateSettings(StateResources resources, int keyGroups, KeyGroupRange range) {
     this(resources, keyGroups, range, SmallRows.MAX_BYTES);
   }
 
-  /** The settings of one instance of an operator. */
+  /** Returns the settings for one task of an operator. */
   public static StateSettings of(
       StateResources resources, int keyGroups, int instance, int parallelism) {
     return new StateSettings(
         resources, keyGroups, KeyGroups.rangeOf(instance, keyGroups, parallelism));
   }
 
-  /** The settings of another task of the same operator. */
+  /** Returns the settings for a task of the same operator that owns other key groups. */
   StateSettings withRange(KeyGroupRange other) {
     return new StateSettings(resources, keyGroups, other, smallStateBytes);
   }
 
-  /** The same with another bound. */
+  /** Returns a copy with a different size limit for a small state. */
   public StateSettings withSmallStateBytes(int bytes) {
     return new StateSettings(resources, keyGroups, range, bytes);
   }

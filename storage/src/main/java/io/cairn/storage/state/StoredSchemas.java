@@ -17,8 +17,9 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteOptions;
 
 /**
- * What a database says of itself, in the rows of its default column family: the number of key
- * groups, the schema of the keys, and the schema of each state. Of the store's owner thread.
+ * Reads and writes a database's metadata: the number of key groups, the schema of the keys and the
+ * schema of each state. The metadata is stored in the default column family. Only the store's owner
+ * thread may use this class.
  */
 final class StoredSchemas {
 
@@ -36,7 +37,7 @@ final class StoredSchemas {
     this.writeOptions = writeOptions;
   }
 
-  /** Records the number of key groups of a new database; refuses another than the recorded one. */
+  /** Records the number of key groups in a new database, or checks it against the recorded one. */
   void keyGroups(String shown, int keyGroups) throws RocksDBException {
     byte[] stored = db.get(rows, KEY_GROUPS_ROW);
     if (stored == null) {
@@ -48,7 +49,7 @@ final class StoredSchemas {
     }
   }
 
-  /** Records the schema of the keys; refuses another than the recorded one, however alike. */
+  /** Records the schema of the keys, or checks that it equals the recorded one exactly. */
   void key(String schema) throws RocksDBException {
     checkKey("the keys", Schema.parse(checkLength("the keys", schema)));
     @Nullable String stored = text(KEY_ROW);
@@ -60,12 +61,12 @@ final class StoredSchemas {
     }
   }
 
-  /** The schema of the keys, if it is recorded. */
+  /** Returns the schema of the keys, or null if none is recorded. */
   @Nullable String key() throws RocksDBException {
     return text(KEY_ROW);
   }
 
-  /** Records the schema of a state; refuses one under which the stored rows cannot be read. */
+  /** Records the schema of a state. It rejects a schema that cannot read the stored rows. */
   void state(String name, String schema) throws RocksDBException {
     Schema requested = Schema.parse(checkLength("state " + name, schema));
     if (requested instanceof Schema.Plain plain && SchemaEvolution.hasMapKeys(plain)) {
@@ -91,18 +92,18 @@ final class StoredSchemas {
     }
   }
 
-  /** Forgets the schema of a state whose rows are gone. */
+  /** Removes the schema of a state that has been dropped. */
   void forget(String name) throws RocksDBException {
     db.delete(rows, writeOptions, utf8(STATE_PREFIX + name));
   }
 
-  /** Puts the schema of a state before the recorded one: {@code newer} must be able to follow. */
+  /** Replaces a state's schema with {@code older}, and then evolves it to {@code newer}. */
   void replace(String name, String older, String newer) throws RocksDBException {
     db.put(rows, writeOptions, utf8(STATE_PREFIX + name), utf8(older));
     state(name, newer);
   }
 
-  /** The recorded schemas of all states by name. */
+  /** Returns the recorded schemas of all states, by name. */
   Map<String, String> states() throws RocksDBException {
     Map<String, String> schemas = new TreeMap<>();
     try (RocksIterator at = db.newIterator(rows)) {
@@ -150,7 +151,7 @@ final class StoredSchemas {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** The row by which a state says that it has so many key groups. */
+  /** Returns the metadata row that records the given number of key groups. */
   static SmallRows.Row keyGroupsRow(int keyGroups) {
     return new SmallRows.Row(
         Bytes.copyOf(KEY_GROUPS_ROW),

@@ -9,106 +9,109 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Times that keys have, as many as the disk holds, and found in the order in which they come: the
- * rows are ordered by key group, then by time. Of the store's owner thread.
+ * Stores the timers of all keys of a task and returns them in time order. Their number is limited
+ * only by the disk. Only the store's owner thread may use this class.
  *
- * <p>A row is key group (2 bytes), time (8, with its sign turned, so that times before 1970 come
- * first), length of the key (4), key, and a word that tells apart what one key has at one time.
+ * <p>Each timer is one row. Its row key consists of the key group (2 bytes), the time (8 bytes),
+ * the key's length (4 bytes), the key and a tag. The time's sign bit is flipped, so that times
+ * before 1970 sort first. The tag distinguishes timers of the same key and time.
  *
- * <p>The next rows of each key group are in memory as well, up to a bound that moves on with them.
- * So where there are few, none is ever looked for; where there are many, one search finds dozens;
- * and a restore reads none that is not due soon. (Apache Flink's {@code
- * RocksDBCachingPriorityQueueSet} does it so.)
+ * <p>The earliest timers of each key group are also cached in memory, as in Apache Flink's {@code
+ * RocksDBCachingPriorityQueueSet}. With few timers, RocksDB is never searched. With many, one
+ * search loads dozens. After a restore, only the timers that are due soon are read.
  */
 public final class TimedRows {
 
-  /** What is recorded as the schema. */
+  /** The schema that is recorded for a timer state. */
   static final String SCHEMA = "timed<string>";
 
-  /** Bytes before the length of the key. */
+  /** The offset in a row key at which the time ends. */
   static final int TIME_END = Short.BYTES + Long.BYTES;
 
-  /** Rows in memory, of all key groups of a task together: about a megabyte. */
-  private static final int MOST_IN_MEMORY = 8_192;
+  /** The maximum number of cached timers for all key groups of a task, about one megabyte. */
+  private static final int MAX_CACHED = 8_192;
 
-  private static final int MOST_OF_A_GROUP = 256;
-  private static final int LEAST_OF_A_GROUP = 4;
+  private static final int MAX_CACHED_PER_GROUP = 256;
+  private static final int MIN_CACHED_PER_GROUP = 4;
 
   /**
-   * Rows that are gone lie before those that are left, as deletions, and whoever looks for the
-   * first one after a restore passes over them. So many are replaced by the deletion of a range,
-   * and then cost no place in files either, if they came since the last snapshot.
+   * The number of removed timers at which a key group gets a range deletion. Each removed timer
+   * leaves a tombstone, which the search for the first timer after a restore has to skip. One range
+   * deletion replaces them all, and the tombstones written since the last snapshot then take no
+   * space in files.
    */
-  private static final int WORTH_A_RANGE = 64;
+  private static final int RANGE_DELETION_THRESHOLD = 64;
 
   private static final byte[] NOTHING = new byte[0];
 
   private final StateFamily family;
   private final CurrentKey currentKey;
   private final int firstGroup;
-  private final int mostOfAGroup;
+  private final int cachedPerGroup;
   private final Head[] heads;
   private final LeastTime least;
 
-  /** The first rows of a key group. */
+  /** The cache of the earliest timers of one key group. */
   private static final class Head {
     private final TreeSet<byte[]> rows = new TreeSet<>(Arrays::compareUnsigned);
 
-    /** Here are all rows of the group up to this one; null: all of them. */
+    /** All rows of the group up to this row key are cached. If it is null, all rows are cached. */
     private byte @Nullable [] until;
 
-    /** How many were removed since the last deletion of a range. */
-    private int gone;
+    /** The number of timers removed since the last range deletion. */
+    private int removedCount;
   }
 
-  /** A time of a key, which is no more there. */
-  @SuppressWarnings("ArrayRecordComponent") // never compared
+  /** A timer that was due and has been removed. */
+  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
   public record Due(long time, byte[] key, String word) {}
 
-  /** Looks for no row but whether there is one. */
+  /** Opens the timers. It only checks whether any exist, and loads them later on demand. */
   TimedRows(StateFamily family, CurrentKey currentKey) {
     this.family = family;
     this.currentKey = currentKey;
     KeyGroupRange range = currentKey.range();
     this.firstGroup = range.first();
     int groups = range.last() - firstGroup + 1;
-    this.mostOfAGroup =
-        Math.max(LEAST_OF_A_GROUP, Math.min(MOST_OF_A_GROUP, MOST_IN_MEMORY / groups));
+    this.cachedPerGroup =
+        Math.max(MIN_CACHED_PER_GROUP, Math.min(MAX_CACHED_PER_GROUP, MAX_CACHED / groups));
     this.heads = new Head[groups];
     this.least = new LeastTime(groups);
     boolean empty = family.firstRows(start(0), start(groups), 1).isEmpty();
     for (int group = 0; group < groups; group++) {
       heads[group] = new Head();
       heads[group].until = empty ? null : start(group);
-      told(group);
+      updateEarliest(group);
     }
   }
 
-  /** Adds a time of the current key; one that is there already stays one. */
-  public void add(long time, String word) {
-    byte[] row = row(currentKey.prefix(), time, word);
-    family.putUnseen(row, NOTHING);
+  /** Adds a timer for the current key. Adding an existing timer has no effect. */
+  public void add(long time, String tag) {
+    byte[] row = row(currentKey.prefix(), time, tag);
+    family.putUncached(row, NOTHING);
     int group = groupOf(row);
     Head head = heads[group];
     if (head.until == null || Arrays.compareUnsigned(row, head.until) <= 0) {
       head.rows.add(row);
-      if (head.rows.size() > mostOfAGroup) {
+      if (head.rows.size() > cachedPerGroup) {
         head.rows.pollLast();
         head.until = head.rows.last();
       }
-      told(group);
+      updateEarliest(group);
     }
   }
 
-  /** Removes a time of the current key, if it is there. */
-  public void remove(long time, String word) {
-    byte[] row = row(currentKey.prefix(), time, word);
+  /** Removes a timer of the current key if it exists. */
+  public void remove(long time, String tag) {
+    byte[] row = row(currentKey.prefix(), time, tag);
     int group = groupOf(row);
     heads[group].rows.remove(row);
     removed(row, group);
   }
 
-  /** The first time of all keys; {@link Long#MAX_VALUE}: there is none. */
+  /**
+   * Returns the time of the earliest timer of any key, or {@link Long#MAX_VALUE} if there is none.
+   */
   public long first() {
     while (true) {
       int group = least.place();
@@ -117,17 +120,17 @@ public final class TimedRows {
         return least.least();
       }
       SortedMap<byte[], byte[]> next =
-          family.firstRows(after(head.until), start(group + 1), mostOfAGroup);
+          family.firstRows(after(head.until), start(group + 1), cachedPerGroup);
       head.rows.addAll(next.keySet());
-      head.until = next.size() < mostOfAGroup ? null : next.lastKey();
-      told(group);
+      head.until = next.size() < cachedPerGroup ? null : next.lastKey();
+      updateEarliest(group);
     }
   }
 
   /**
-   * Removes the first row that is due, of all keys, and makes its key the current one.
+   * Removes the earliest timer if it is due, and makes its key the current key.
    *
-   * @return null if none is due by this time
+   * @return the timer, or null if no timer is due at or before the given time
    */
   public @Nullable Due takeDue(long byTime) {
     if (first() > byTime) {
@@ -143,12 +146,15 @@ public final class TimedRows {
     long time = in.getLong() ^ Long.MIN_VALUE;
     byte[] key = new byte[in.getInt()];
     in.get(key);
-    String word = StandardCharsets.UTF_8.decode(in).toString();
+    String tag = StandardCharsets.UTF_8.decode(in).toString();
     currentKey.set(key, firstGroup + group);
-    return new Due(time, key, word);
+    return new Due(time, key, tag);
   }
 
-  /** Before a snapshot: see {@link #WORTH_A_RANGE}. */
+  /**
+   * Replaces tombstones with range deletions before a snapshot. See {@link
+   * #RANGE_DELETION_THRESHOLD}.
+   */
   void sweep() {
     for (int group = 0; group < heads.length; group++) {
       Head head = heads[group];
@@ -158,14 +164,14 @@ public final class TimedRows {
       } else if (head.until != null) {
         left = head.until;
       }
-      if (head.gone >= WORTH_A_RANGE && left.length >= Short.BYTES) {
+      if (head.removedCount >= RANGE_DELETION_THRESHOLD && left.length >= Short.BYTES) {
         family.deleteRange(start(group), left);
-        head.gone = 0;
+        head.removedCount = 0;
       }
     }
   }
 
-  /** Takes over the times that a map state has for its keys: what is behind a key is one. */
+  /** Imports the timers from an older map state, in which each map key is a timer's time. */
   void takeOver(StateFamily older) {
     older.forEachRow(
         start(0),
@@ -183,12 +189,15 @@ public final class TimedRows {
 
   private void removed(byte[] row, int group) {
     family.delete(row);
-    heads[group].gone++;
-    told(group);
+    heads[group].removedCount++;
+    updateEarliest(group);
   }
 
-  /** Says when the first row of a group is due, or the first that is not in memory can be. */
-  private void told(int group) {
+  /**
+   * Updates a key group's earliest time in the tournament tree. If none of the group's timers is
+   * cached, a lower bound is used.
+   */
+  private void updateEarliest(int group) {
     Head head = heads[group];
     long first = Long.MAX_VALUE;
     if (!head.rows.isEmpty()) {
@@ -203,8 +212,8 @@ public final class TimedRows {
     return ByteBuffer.wrap(row).getLong(Short.BYTES) ^ Long.MIN_VALUE;
   }
 
-  private static byte[] row(byte[] prefix, long time, String word) {
-    byte[] end = word.isEmpty() ? NOTHING : word.getBytes(StandardCharsets.UTF_8);
+  private static byte[] row(byte[] prefix, long time, String tag) {
+    byte[] end = tag.isEmpty() ? NOTHING : tag.getBytes(StandardCharsets.UTF_8);
     return ByteBuffer.allocate(prefix.length + Long.BYTES + end.length)
         .put(prefix, 0, Short.BYTES)
         .putLong(time ^ Long.MIN_VALUE)
@@ -213,17 +222,17 @@ public final class TimedRows {
         .array();
   }
 
-  /** The place of a row's key group among those of the task. */
+  /** Returns the index of a row's key group among the key groups of this task. */
   private int groupOf(byte[] row) {
     return ByteBuffer.wrap(row).getShort() - firstGroup;
   }
 
-  /** Where the rows of a group begin, or those of the group before it end. */
+  /** Returns the row key at which a key group begins and the previous one ends. */
   private byte[] start(int group) {
     return StateFamily.groupPrefix(firstGroup + group);
   }
 
-  /** The least row that is greater. */
+  /** Returns the smallest row key that is greater than the given one. */
   private static byte[] after(byte[] row) {
     return Arrays.copyOf(row, row.length + 1);
   }

@@ -6,57 +6,62 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * The newest writes of one state, on their way to RocksDB. They are kept in the form of RocksDB's
- * own write batch, so that hundreds of rows cost one call of native code. Of the store's owner
- * thread; whoever scans or takes a snapshot empties it first.
+ * Buffers the latest writes to one state before they are passed to RocksDB. The buffer uses the
+ * binary format of a RocksDB write batch, so hundreds of writes need only one native call. It must
+ * be flushed before a scan or a snapshot. Only the store's owner thread may use this class.
  *
- * <p>The form is that of RocksDB's {@code write_batch.cc}, which is also that of its log files:
- * sequence (8 bytes), count (4, little-endian), then for each write its tag, the number of the
- * column family, the row's key and, unless it is a deletion, the value; numbers and lengths have 7
- * bits per byte, low ones first.
+ * <p>The format is defined in RocksDB's {@code write_batch.cc} and is also used in its log files. A
+ * batch starts with a sequence number (8 bytes) and a count (4 bytes, little-endian). Each write
+ * then has a tag, the column family's id, the row key and, except for a deletion, the value. Ids
+ * and lengths are varints with 7 bits per byte, lowest bits first.
  */
 final class WriteBuffer {
 
-  /** The most writes that wait: a call of native code is then a small part of their cost. */
+  /**
+   * The maximum number of buffered writes. With this many, the native call's cost is negligible.
+   */
   static final int MAX_WRITES = 512;
 
-  /** The most bytes that wait; a larger row is not put in. */
+  /** The maximum size of the buffered writes. A larger row bypasses the buffer. */
   static final int MAX_BYTES = 64 * 1024;
 
-  /** An idle state costs little. */
+  /** The buffer starts small, so that a rarely used state needs little memory. */
   private static final int FIRST_BYTES = 512;
 
   private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
   private static final int COUNT_AT = Long.BYTES;
   private static final int LONGEST_NUMBER = 5;
 
-  /** Twice the writes at least, so that a search is short. A power of two. */
+  /**
+   * The size of the hash index. It must be a power of two, and at least twice the number of writes
+   * so that probe sequences are short.
+   */
   private static final int INDEX_SIZE = 4 * MAX_WRITES;
 
   private static final VarHandle LITTLE_ENDIAN =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
   private final int family;
-  private byte[] octets = new byte[FIRST_BYTES];
+  private byte[] data = new byte[FIRST_BYTES];
 
-  /** Where the newest write of a row begins; 0: free. */
+  /** A hash index of the offset of each row's latest write. An empty slot holds 0. */
   private final int[] index = new int[INDEX_SIZE];
 
   private final RowOrder order = new RowOrder(MAX_WRITES);
 
-  /** Where each write begins, and after the last one where it ends. */
+  /** The offset of each write, followed by the end offset of the last write. */
   private final int[] begins = new int[MAX_WRITES + 1];
 
   private int length = HEADER_BYTES;
   private int count;
 
-  /** What is known here of a row. */
+  /** The kind of the latest buffered write to a row. */
   enum Kind {
-    /** Nothing: it is as it is in RocksDB. */
+    /** No write is buffered, so RocksDB has the row's current value. */
     NONE((byte) -1),
     DELETION((byte) 0x4),
     VALUE((byte) 0x5),
-    /** Something is appended to what is in RocksDB. */
+    /** The write appends to the row's value. */
     MERGE((byte) 0x6);
 
     private final byte tag;
@@ -74,30 +79,30 @@ final class WriteBuffer {
     return count == 0;
   }
 
-  /** How many writes wait. */
+  /** Returns the number of buffered writes. */
   int count() {
     return count;
   }
 
-  /** Whether a write of a row and a value of these lengths would still find room. */
+  /** Returns whether a write with these key and value lengths fits into the remaining space. */
   boolean hasRoom(int row, int value) {
     return count < MAX_WRITES && HEADER_BYTES + MAX_BYTES - length >= bytesOf(row, value);
   }
 
-  /** Whether such a write could ever find room. */
+  /** Returns whether a write with these key and value lengths fits into an empty buffer. */
   static boolean fits(int row, int value) {
     return bytesOf(row, value) <= MAX_BYTES;
   }
 
-  /** Adds a write that has room. */
+  /** Adds a write. The caller must check {@link #hasRoom} first. */
   void add(Kind kind, byte[] row, int hash, byte[] value) {
     int at = length;
     int needed = length + bytesOf(row.length, value.length);
-    if (needed > octets.length) {
-      octets = Arrays.copyOf(octets, Math.max(needed, 2 * octets.length));
+    if (needed > data.length) {
+      data = Arrays.copyOf(data, Math.max(needed, 2 * data.length));
     }
     begins[count] = at;
-    octets[length++] = kind.tag;
+    data[length++] = kind.tag;
     number(family);
     number(row.length);
     order.add(length, row.length);
@@ -111,37 +116,37 @@ final class WriteBuffer {
     index[slotOf(row, hash)] = at;
   }
 
-  /** What the newest write of a row is. */
+  /** Returns the kind of the latest buffered write to a row. */
   Kind kindOf(byte[] row, int hash) {
     int at = count == 0 ? 0 : index[slotOf(row, hash)];
     if (at == 0) {
       return Kind.NONE;
     }
-    byte tag = octets[at];
+    byte tag = data[at];
     if (tag == Kind.VALUE.tag) {
       return Kind.VALUE;
     }
     return tag == Kind.DELETION.tag ? Kind.DELETION : Kind.MERGE;
   }
 
-  /** The value of a row whose newest write is one. */
+  /** Returns the value of a row whose latest write is of the kind {@link Kind#VALUE}. */
   byte[] valueOf(byte[] row, int hash) {
     int at = rowAt(index[slotOf(row, hash)]) + row.length;
     int size = numberAt(at);
     int from = at + sizeOf(size);
-    return Arrays.copyOfRange(octets, from, from + size);
+    return Arrays.copyOfRange(data, from, from + size);
   }
 
-  /** All writes, as RocksDB takes them, about in the order of their rows; a copy. */
+  /** Returns a copy of all writes as a RocksDB write batch, approximately sorted by row key. */
   byte[] batch() {
-    order.sort(octets);
+    order.sort(data);
     byte[] batch = new byte[length];
     LITTLE_ENDIAN.set(batch, COUNT_AT, count);
     int to = HEADER_BYTES;
     for (int i = 0; i < count; i++) {
       int write = order.write(i);
       int size = begins[write + 1] - begins[write];
-      System.arraycopy(octets, begins[write], batch, to, size);
+      System.arraycopy(data, begins[write], batch, to, size);
       to += size;
     }
     return batch;
@@ -154,7 +159,7 @@ final class WriteBuffer {
     Arrays.fill(index, 0);
   }
 
-  /** The slot that the row has, or would have. */
+  /** Returns the row's slot in the index, or the empty slot where the row would be inserted. */
   private int slotOf(byte[] row, int hash) {
     int slot = hash & (INDEX_SIZE - 1);
     while (index[slot] != 0 && !holds(index[slot], row)) {
@@ -166,7 +171,7 @@ final class WriteBuffer {
   private boolean holds(int at, byte[] row) {
     int size = numberAt(at + 1 + sizeOf(family));
     int from = rowAt(at);
-    return size == row.length && Arrays.equals(octets, from, from + size, row, 0, size);
+    return size == row.length && Arrays.equals(data, from, from + size, row, 0, size);
   }
 
   private int rowAt(int at) {
@@ -175,28 +180,28 @@ final class WriteBuffer {
   }
 
   private void append(byte[] bytes) {
-    System.arraycopy(bytes, 0, octets, length, bytes.length);
+    System.arraycopy(bytes, 0, data, length, bytes.length);
     length += bytes.length;
   }
 
   private void number(int value) {
     int rest = value;
     while (rest > 0x7f) {
-      octets[length++] = (byte) (rest | 0x80);
+      data[length++] = (byte) (rest | 0x80);
       rest >>>= 7;
     }
-    octets[length++] = (byte) rest;
+    data[length++] = (byte) rest;
   }
 
   private int numberAt(int at) {
     int value = 0;
     int next = at;
     int shift = 0;
-    while (octets[next] < 0) {
-      value |= (octets[next++] & 0x7f) << shift;
+    while (data[next] < 0) {
+      value |= (data[next++] & 0x7f) << shift;
       shift += 7;
     }
-    return value | octets[next] << shift;
+    return value | data[next] << shift;
   }
 
   private static int sizeOf(int number) {

@@ -6,47 +6,46 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
 
 /**
- * Keeps the memtables of all stores within their bound, and what is written after a barrier apart
- * from what was written before. Of the store's owner thread.
+ * Decides when a store's memtables are frozen and when its writer has to wait. This keeps the
+ * memtables of all stores within their budget, and keeps writes made after a barrier out of the
+ * snapshot. Only the store's owner thread may use this class.
  *
- * <p>A memtable that is full is frozen, and so is the largest of a store that writes while those of
- * all stores together are nearly at their bound. A store that writes while they are beyond it waits
- * for its own flush: RocksDB lets writers run ahead of the flushes as far as they like, and its own
- * stall would wait for the flushes of others, whose disk may be full.
+ * <p>A full memtable is frozen. When all stores together are close to the budget, a writing store
+ * also freezes its largest memtable. When they exceed the budget, a writing store waits for its own
+ * flush. RocksDB's built-in write stall is not used for this, because it would also wait for the
+ * flushes of other stores, whose disk may be full.
  *
- * <p>While a {@link BarrierCut} waits for its files nothing is frozen. Writes go on in memory until
- * a memtable is at {@link #MOST_BYTES}, or all of them are beyond their bound: then the writer
+ * <p>Nothing is frozen while a {@link BarrierCut} is waiting for its files. Writes continue in
+ * memory until a memtable reaches {@link #MAX_BYTES} or the budget is exceeded. The writer then
  * waits for the cut.
  */
 final class WritePressure {
 
-  /** A memtable with so many rows is full: in a larger one each takes longer to find its place. */
+  /** A memtable with this many rows is full, because inserts get slower as it grows. */
   private static final int FULL_ROWS = 50_000;
 
-  /** One that is smaller is never full: each file of a state costs its reads. */
-  private static final long LEAST_BYTES = 4L << 20;
+  /** A smaller memtable never counts as full, because every additional file slows down reads. */
+  private static final long MIN_BYTES = 4L << 20;
+
+  /** The maximum size of a memtable, even during a cut. At 32 MiB/s, this is a second of writes. */
+  static final long MAX_BYTES = 32L << 20;
 
   /**
-   * The most in a memtable, beside a cut too: then that is a second's writes, at 32 MiB a second.
+   * The size at which RocksDB would freeze a memtable by itself. It is never reached, because a
+   * memtable exceeds {@link #MAX_BYTES} by less than {@link #BYTES_PER_CHECK}.
    */
-  static final long MOST_BYTES = 32L << 20;
+  static final long ROCKSDB_LIMIT_BYTES = 36L << 20;
 
-  /**
-   * Where RocksDB itself would freeze a memtable. Between two looks less than {@link
-   * #BYTES_PER_LOOK} is added to {@link #MOST_BYTES}, so there it is never reached.
-   */
-  static final long BYTES_OF_ROCKSDB = 36L << 20;
+  /** The memtable sizes are checked each time that this many bytes have been written. */
+  private static final int BYTES_PER_CHECK = 128 << 10;
 
-  /** Bytes between two looks, and so the most that a store can add unseen. */
-  private static final int BYTES_PER_LOOK = 128 << 10;
-
-  /** What RocksDB keeps for a row in memory beside its bytes, about. */
+  /** The approximate overhead of one row in a memtable. */
   private static final int ROW_OVERHEAD_BYTES = 64;
 
   private final StateResources resources;
   private final Memtables memtables;
-  private long unseenBytes;
-  private long toldBytes;
+  private long uncheckedBytes;
+  private long reportedBytes;
   private @Nullable BarrierCut cut;
   private long waitedNanos;
 
@@ -55,25 +54,29 @@ final class WritePressure {
     this.memtables = memtables;
   }
 
-  /** From now on writes keep clear of this cut, until it has its files. */
+  /** Keeps later writes from being flushed until the given cut has been captured. */
   void keepApart(BarrierCut taken) {
     cut = taken;
   }
 
   /**
-   * Rows of so many bytes, keys and values, are about to be written.
+   * Announces that rows are about to be written. This may freeze a memtable or block.
    *
-   * @throws StateAccessException if this thread is interrupted while it waits; nothing is lost
+   * @param bytes the total size of the rows' keys and values
+   * @throws StateAccessException if the thread is interrupted while it waits. No data is lost.
    */
   void writing(int rows, int bytes) throws RocksDBException {
-    unseenBytes += bytes + (long) rows * ROW_OVERHEAD_BYTES;
-    if (unseenBytes >= BYTES_PER_LOOK) {
-      unseenBytes = 0;
-      look(bytes);
+    uncheckedBytes += bytes + (long) rows * ROW_OVERHEAD_BYTES;
+    if (uncheckedBytes >= BYTES_PER_CHECK) {
+      uncheckedBytes = 0;
+      check(bytes);
     }
   }
 
-  /** Waits until what is written is in no cut any more, as what goes to files at once must. */
+  /**
+   * Waits until the running cut, if any, has been captured. Operations that change the database's
+   * files directly must call this first.
+   */
   void awaitCut() {
     if (cut != null) {
       long begun = System.nanoTime();
@@ -89,12 +92,12 @@ final class WritePressure {
     }
   }
 
-  /** How long this store's owner has waited in {@link #awaitCut}, in all. */
+  /** Returns the total time that the owner thread has waited in {@link #awaitCut}. */
   long waitedNanos() {
     return waitedNanos;
   }
 
-  private void look(int bytes) throws RocksDBException {
+  private void check(int bytes) throws RocksDBException {
     long sum = 0;
     long most = -1;
     ColumnFamilyHandle largest = null;
@@ -106,16 +109,16 @@ final class WritePressure {
         most = active;
         largest = family;
       }
-      if (active >= LEAST_BYTES && memtables.activeRows(family) >= FULL_ROWS) {
+      if (active >= MIN_BYTES && memtables.activeRows(family) >= FULL_ROWS) {
         full = family;
       }
     }
-    if (most + bytes >= MOST_BYTES) {
+    if (most + bytes >= MAX_BYTES) {
       full = largest;
     }
-    tell(sum);
+    report(sum);
     if (cut != null) {
-      boolean room = most + bytes < MOST_BYTES && !resources.areWriteBuffersOver();
+      boolean room = most + bytes < MAX_BYTES && !resources.areWriteBuffersOver();
       if (room && !cut.isCaptured()) {
         return;
       }
@@ -123,7 +126,7 @@ final class WritePressure {
     }
     if (resources.areWriteBuffersOver()) {
       memtables.flush();
-      tell(0);
+      report(0);
     } else if (full != null) {
       freeze(full, sum);
     } else if (largest != null && resources.areWriteBuffersFull()) {
@@ -131,21 +134,21 @@ final class WritePressure {
     }
   }
 
-  /** Of a store that has so much in all. */
+  /** Freezes one memtable. {@code sum} is the total size of this store's active memtables. */
   private void freeze(ColumnFamilyHandle family, long sum) throws RocksDBException {
     long bytes = memtables.activeBytes(family);
     memtables.freeze(family);
-    tell(sum - bytes);
+    report(sum - bytes);
   }
 
-  /** So much is in memtables of this store that are written to. */
-  private void tell(long bytes) {
-    resources.addActiveBytes(bytes - toldBytes);
-    toldBytes = bytes;
+  /** Reports the total size of this store's active memtables to the shared resources. */
+  private void report(long bytes) {
+    resources.addActiveBytes(bytes - reportedBytes);
+    reportedBytes = bytes;
   }
 
-  /** This store is closed. */
+  /** Removes this store's memtables from the shared total when the store is closed. */
   void close() {
-    tell(0);
+    report(0);
   }
 }

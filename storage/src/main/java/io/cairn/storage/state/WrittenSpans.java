@@ -6,58 +6,63 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The hashes of all rows in the newest spans of a state. Joins and states that expire mostly ask
- * for rows that are not there, and RocksDB takes a microsecond or more to say so. Of a span that
- * began after the state was opened, every row was written through here: one whose hash is unknown
- * is not there.
+ * Keeps the hashes of all rows in the latest time spans of a state, to answer lookups of missing
+ * rows quickly. Joins and states with a TTL mostly look up rows that do not exist, and RocksDB
+ * needs a microsecond or more for each such lookup. If a span began after the state was opened,
+ * this class has seen all its rows. A row of that span with an unknown hash therefore does not
+ * exist.
  *
- * <p>A row costs 8 to 16 bytes, of the budget that the row caches share. When that is used up, the
- * oldest span is given up, and RocksDB is asked about it again. Of the store's owner thread.
+ * <p>Each row needs 8 to 16 bytes from the budget of the row caches. When the budget is used up,
+ * the hashes of the oldest span are dropped, and its lookups go to RocksDB again. Only the store's
+ * owner thread may use this class.
  */
 final class WrittenSpans {
-  private static final int FIRST_PLACES = 256;
+  private static final int FIRST_SLOTS = 256;
 
-  /** So one state leaves most of the budget to the row caches: 16 MiB, or two million rows. */
-  private static final long MOST_BYTES = 16L << 20;
+  /**
+   * The limit per state, which leaves most of the budget to the row caches. It is enough for two
+   * million rows.
+   */
+  private static final long MAX_BYTES = 16L << 20;
 
-  /** Marks a place without a hash. */
+  /** Marks an empty slot. */
   private static final int FREE = 0;
 
   private final AtomicLong budget;
   private final NavigableMap<Long, Hashes> spans = new TreeMap<>();
 
-  /** Of the spans after this one all rows are known. */
+  /** The hashes are complete for all spans after this one. */
   private long knownAfter;
 
   private long takenBytes;
 
-  /** A set of hashes, with open addresses; at most half of its places are used. */
+  /** A set of hashes that uses open addressing and is at most half full. */
   private static final class Hashes {
-    private int[] places = new int[0];
+    private int[] slots = new int[0];
     private int used;
 
     boolean isFull() {
-      return used >= places.length / 2;
+      return used >= slots.length / 2;
     }
 
-    /** Where the hash is, or would be. */
-    int placeOf(int hash) {
-      int place = hash & (places.length - 1);
-      while (places[place] != FREE && places[place] != hash) {
-        place = (place + 1) & (places.length - 1);
+    /** Returns the slot of the hash, or the empty slot where it would be inserted. */
+    int slotOf(int hash) {
+      int slot = hash & (slots.length - 1);
+      while (slots[slot] != FREE && slots[slot] != hash) {
+        slot = (slot + 1) & (slots.length - 1);
       }
-      return place;
+      return slot;
     }
 
     void add(int hash) {
-      int place = placeOf(hash);
-      used += places[place] == FREE ? 1 : 0;
-      places[place] = hash;
+      int slot = slotOf(hash);
+      used += slots[slot] == FREE ? 1 : 0;
+      slots[slot] = hash;
     }
 
     void growTo(int count) {
-      int[] before = places;
-      places = new int[count];
+      int[] before = slots;
+      slots = new int[count];
       used = 0;
       for (int hash : before) {
         if (hash != FREE) {
@@ -68,25 +73,25 @@ final class WrittenSpans {
   }
 
   /**
-   * Knows no row yet.
+   * Creates an instance without hashes.
    *
-   * @param newestStored no later span has a row
+   * @param newestStored the latest span that already has a row
    */
   WrittenSpans(AtomicLong budget, long newestStored) {
     this.budget = budget;
     this.knownAfter = newestStored;
   }
 
-  /** False if a row with this hash is surely not there. */
+  /** Returns false if the span definitely has no row with this hash. */
   boolean mayHave(long span, int hash) {
     if (span <= knownAfter) {
       return true;
     }
     Hashes hashes = spans.get(span);
-    return hashes != null && hashes.places[hashes.placeOf(notFree(hash))] != FREE;
+    return hashes != null && hashes.slots[hashes.slotOf(notFree(hash))] != FREE;
   }
 
-  /** A row is written. */
+  /** Records that a row has been written. */
   void add(long span, int hash) {
     if (span <= knownAfter) {
       return;
@@ -101,10 +106,10 @@ final class WrittenSpans {
     return hash == FREE ? 1 : hash;
   }
 
-  /** False if the span itself had to be given up. */
+  /** Enlarges a span's set. Returns false if the span was dropped for lack of memory instead. */
   private boolean grow(long span, Hashes hashes) {
-    int count = Math.max(FIRST_PLACES, 2 * hashes.places.length);
-    while (!take((long) Integer.BYTES * (count - hashes.places.length))) {
+    int count = Math.max(FIRST_SLOTS, 2 * hashes.slots.length);
+    while (!take((long) Integer.BYTES * (count - hashes.slots.length))) {
       giveUp(spans.firstKey());
       if (span <= knownAfter) {
         return false;
@@ -115,7 +120,7 @@ final class WrittenSpans {
   }
 
   private boolean take(long bytes) {
-    if (takenBytes + bytes > MOST_BYTES) {
+    if (takenBytes + bytes > MAX_BYTES) {
       return false;
     }
     if (budget.addAndGet(-bytes) < 0) {
@@ -126,14 +131,14 @@ final class WrittenSpans {
     return true;
   }
 
-  /** Nothing is known any more of the spans up to this one; their memory goes back. */
+  /** Drops the hashes of all spans up to the given one, and returns their memory to the budget. */
   void giveUp(long upTo) {
     if (upTo > knownAfter) {
       knownAfter = upTo;
       Map<Long, Hashes> old = spans.headMap(upTo, true);
       long bytes = 0;
       for (Hashes hashes : old.values()) {
-        bytes += (long) Integer.BYTES * hashes.places.length;
+        bytes += (long) Integer.BYTES * hashes.slots.length;
       }
       old.clear();
       takenBytes -= bytes;

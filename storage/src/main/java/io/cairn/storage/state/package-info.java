@@ -1,8 +1,9 @@
 /**
- * One task's state: keyed values, lists and maps on RocksDB, and small named blobs.
+ * Holds the state of one task: keyed values, lists, maps and timers in RocksDB, and operator state
+ * in memory. A <em>row</em> in this package is one key-value pair of RocksDB.
  *
- * <p>The only package here that knows RocksDB. It must not know tasks, jobs or checkpoints; a
- * snapshot of it is a list of files, or one with rows in it. Begin reading at {@link
+ * <p>This is the only package that stores data in RocksDB. It must not know tasks, jobs or
+ * checkpoints. It produces snapshots, which are lists of files. Begin reading at {@link
  * io.cairn.storage.state.KeyedStateStore}.
  */
 @NullMarked

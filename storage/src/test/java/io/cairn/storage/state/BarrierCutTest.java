@@ -70,7 +70,7 @@ final class BarrierCutTest {
     family.flush();
     assertFalse(cut.isCaptured());
     cut.cancel();
-    cut.awaitLeft();
+    cut.awaitReleased();
     assertCancelled(linking);
     database.db().continueBackgroundWork();
     assertGoesOn(cut);
@@ -131,7 +131,7 @@ final class BarrierCutTest {
   /** Writers go on, files are deleted again, and the next cut is whole. */
   private void assertGoesOn(BarrierCut ended) throws Exception {
     assertTrue(ended.isCaptured());
-    ended.awaitLeft();
+    ended.awaitReleased();
     family.put(ROW, new byte[] {3});
     Path next = directory.resolve("next");
     database.cut().linkInto(next);

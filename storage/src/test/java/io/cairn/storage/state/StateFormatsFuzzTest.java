@@ -75,20 +75,20 @@ final class StateFormatsFuzzTest {
 
   /** The input: which of the three formats (1 byte), then what is under the checksum. */
   @FuzzTest(maxDuration = "2m")
-  void aTasksOwnStateIsReadOrCorrupt(byte[] octets) throws IOException {
-    if (octets.length == 0) {
+  void aTasksOwnStateIsReadOrCorrupt(byte[] data) throws IOException {
+    if (data.length == 0) {
       return;
     }
     Path file = Files.createTempFile("fuzz", ".state");
     Path again = Files.createTempFile("fuzz", ".state");
     String magic =
-        switch (octets[0]) {
+        switch (data[0]) {
           case 0 -> "CRNTASK1";
           case 3 -> "CRNTASK3";
           default -> "CRNTASK2";
         };
     try {
-      Files.write(file, SealedBytes.seal(magic, out -> out.write(octets, 1, octets.length - 1)));
+      Files.write(file, SealedBytes.seal(magic, out -> out.write(data, 1, data.length - 1)));
       InMemoryOperatorState read = InMemoryOperatorState.read(file);
       Files.delete(again);
       read.write(again);
@@ -108,8 +108,8 @@ final class StateFormatsFuzzTest {
 
   /** A text that is no schema stays what it is: it is compatible with itself alone. */
   @FuzzTest(maxDuration = "2m")
-  void anyTextIsASchemaOrAWordOfItsOwn(byte[] octets) {
-    String text = new String(octets, StandardCharsets.UTF_8);
+  void anyTextIsASchemaOrAWordOfItsOwn(byte[] data) {
+    String text = new String(data, StandardCharsets.UTF_8);
     if (text.length() <= Schema.MAX_CHARS) {
       Schema schema = Schema.parse(text);
       assertEquals(text, schema.text());

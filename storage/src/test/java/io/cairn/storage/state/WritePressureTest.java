@@ -20,7 +20,7 @@ final class WritePressureTest {
     long large = mostInMemory(10_000, 6_000);
     long small = mostInMemory(20, 600_000);
     assertTrue(large > 24L << 20, large + " bytes of large rows");
-    assertTrue(large < WritePressure.BYTES_OF_ROCKSDB, large + " bytes of large rows");
+    assertTrue(large < WritePressure.ROCKSDB_LIMIT_BYTES, large + " bytes of large rows");
     assertTrue(small < 12L << 20, small + " bytes of small rows");
   }
 

@@ -200,8 +200,8 @@ final class WritingOnTest {
         awaitWaiting(written, writer);
         // What was written before the wait: at most so much, and a row of our own bound.
         long bytes = states.store.writeBufferBytes();
-        assertTrue(bytes < WritePressure.BYTES_OF_ROCKSDB, end + ": " + bytes);
-        assertTrue(bytes > WritePressure.MOST_BYTES / 2, end + ": " + bytes);
+        assertTrue(bytes < WritePressure.ROCKSDB_LIMIT_BYTES, end + ": " + bytes);
+        assertTrue(bytes > WritePressure.MAX_BYTES / 2, end + ": " + bytes);
         switch (end) {
           case "finish" -> pending.finish();
           case "cancel" -> pending.cancel();

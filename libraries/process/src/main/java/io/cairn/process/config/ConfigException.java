@@ -1,14 +1,14 @@
 package io.cairn.process.config;
 
 /**
- * A configuration that cannot be used. The message is one line for a person: {@code FILE:LINE: KEY:
- * what is wrong and what to do}. The process has not started anything; its exit code is {@link
- * io.cairn.process.ExitCode#USAGE}.
+ * Thrown when a configuration is invalid. The message is one line for the user, in the form {@code
+ * FILE:LINE: KEY: what is wrong and what to do}. The process exits with {@link
+ * io.cairn.process.ExitCode#USAGE} before it has started anything.
  */
 public final class ConfigException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** With the whole line as a person shall see it. */
+  /** Creates an exception with the complete message for the user. */
   public ConfigException(String line) {
     super(line);
   }

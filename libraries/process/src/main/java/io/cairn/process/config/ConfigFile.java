@@ -17,26 +17,26 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.resolver.Resolver;
 
-/** Reads a YAML file into its outermost section. */
+/** Parses a YAML configuration file and returns its top-level {@link ConfigSection}. */
 public final class ConfigFile {
-  /** A configuration is some dozens of lines; what is larger is another file named by mistake. */
+  /** A configuration has a few dozen lines, so a larger file must have been named by mistake. */
   private static final long MAX_BYTES = 1 << 20;
 
   private ConfigFile() {}
 
   /**
-   * Reads the whole file.
+   * Reads and parses a file.
    *
-   * @throws ConfigException when it is missing, unreadable, empty, or not one YAML mapping
+   * @throws ConfigException if the file is missing, unreadable, empty or not a single YAML mapping
    */
   public static ConfigSection read(Path file) {
     return parse(file.toString(), text(file));
   }
 
   /**
-   * Reads a text that came from elsewhere; {@code name} stands for the file in messages.
+   * Parses a text. Error messages use {@code name} as the file name.
    *
-   * @throws ConfigException when the text is empty, or not one YAML mapping
+   * @throws ConfigException if the text is empty or not a single YAML mapping
    */
   public static ConfigSection parse(String name, String text) {
     Node root = compose(name, text);

@@ -11,9 +11,12 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** One YAML mapping with its place in the file: values by key, and errors that name the place. */
+/**
+ * Wraps one YAML mapping of a configuration file. It looks up values by key, and creates errors
+ * that name the file, the line and the key.
+ */
 final class ConfigNode {
-  /** A key's node and its value's. */
+  /** The YAML nodes of a key and its value. */
   record Entry(Node key, Node value) {}
 
   private final String file;
@@ -44,7 +47,7 @@ final class ConfigNode {
     return entries;
   }
 
-  /** The value's node, or null when the key is absent. A key without a value is an error. */
+  /** Returns the value's node, or null if the key is absent. A key without a value is an error. */
   @Nullable Node find(String key) {
     Entry entry = entries.get(key);
     if (entry == null) {
@@ -92,7 +95,7 @@ final class ConfigNode {
     throw wrongType(node, where, what);
   }
 
-  /** A text with the values of the environment's variables in it. */
+  /** Returns a text value, with references to environment variables replaced by their values. */
   String text(String where, Node node) {
     String written = scalar(where, node, "a text");
     try {
@@ -106,7 +109,7 @@ final class ConfigNode {
     return path.isEmpty() ? key : path + "." + key;
   }
 
-  /** What a file holds may stand in a message, so that its line breaks would too. */
+  /** Escapes line breaks and control characters, because messages may quote the file's content. */
   static String oneLine(String text) {
     return VisibleText.of(text.strip());
   }

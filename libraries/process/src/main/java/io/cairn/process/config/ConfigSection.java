@@ -18,11 +18,12 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
 /**
- * The keys of one section of a configuration file. A process asks for each key it knows and calls
- * {@link #rejectUnknownKeys} at the end: what it did not ask for is then an error.
+ * Gives typed access to one section of a configuration file. A process reads every key that it
+ * knows and then calls {@link #rejectUnknownKeys}, which reports any other key as an error.
  *
- * <p>Every method throws {@link ConfigException} with file, line and key when the value is missing
- * (and no default is given), of the wrong type, or out of range. Not thread-safe; read at startup.
+ * <p>The methods throw a {@link ConfigException} that names the file, line and key if a required
+ * value is missing, has the wrong type or is out of range. This class is meant for use at start-up
+ * and is not thread-safe.
  */
 public final class ConfigSection {
   private final ConfigNode node;
@@ -33,15 +34,15 @@ public final class ConfigSection {
     this.node = node;
   }
 
-  /** True when the key is in the file. */
+  /** Returns whether the section contains the key. */
   public boolean has(String key) {
     known.add(key);
     return node.entries().containsKey(key);
   }
 
   /**
-   * A required text. Numbers and booleans are read as they are written; {@code ${NAME}} is a
-   * variable of the environment.
+   * Returns a required text. Numbers and booleans are returned as written. {@code ${NAME}} is
+   * replaced by the value of that environment variable.
    */
   public String text(String key) {
     known.add(key);
@@ -52,14 +53,15 @@ public final class ConfigSection {
     return value;
   }
 
-  /** A text, or {@code otherwise} when the key is absent. */
+  /** Returns a text, or {@code otherwise} if the key is absent. */
   public String text(String key, String otherwise) {
     return has(key) ? text(key) : otherwise;
   }
 
   /**
-   * A required path, as it is written: relative ones begin where the asker says. {@code ~/x} is in
-   * the {@link HomeDirectory}, unless a directory {@code ~} has it, as older releases made.
+   * Returns a required path. A relative path is returned as written, for the caller to resolve. A
+   * leading {@code ~/} means the {@link HomeDirectory}, unless the path exists under a directory
+   * literally named {@code ~}, which older releases created.
    */
   public Path path(String key) {
     String written = text(key);
@@ -77,17 +79,17 @@ public final class ConfigSection {
     }
   }
 
-  /** A whole number within {@code min..max}, required. */
+  /** Returns a required integer from {@code min} to {@code max}. */
   public int integer(String key, int min, int max) {
     return (int) number(key, min, max);
   }
 
-  /** A whole number within {@code min..max}, or {@code otherwise} when the key is absent. */
+  /** Returns an integer from {@code min} to {@code max}, or {@code otherwise} if it is absent. */
   public int integer(String key, int min, int max, int otherwise) {
     return has(key) ? integer(key, min, max) : otherwise;
   }
 
-  /** A whole number within {@code min..max}, required. */
+  /** Returns a required long from {@code min} to {@code max}. */
   public long number(String key, long min, long max) {
     known.add(key);
     String what = "a whole number in " + min + ".." + max;
@@ -108,17 +110,17 @@ public final class ConfigSection {
     return number;
   }
 
-  /** A whole number within {@code min..max}, or {@code otherwise} when the key is absent. */
+  /** Returns a long from {@code min} to {@code max}, or {@code otherwise} if it is absent. */
   public long number(String key, long min, long max, long otherwise) {
     return has(key) ? number(key, min, max) : otherwise;
   }
 
-  /** A duration in milliseconds (the key says so at its end), or {@code otherwise}. */
+  /** Returns a duration that is written in milliseconds, or {@code otherwise} if it is absent. */
   public Duration millis(String key, Duration min, Duration max, Duration otherwise) {
     return Duration.ofMillis(number(key, min.toMillis(), max.toMillis(), otherwise.toMillis()));
   }
 
-  /** {@code true} or {@code false}, or {@code otherwise} when the key is absent. */
+  /** Returns a boolean, or {@code otherwise} if the key is absent. */
   public boolean bool(String key, boolean otherwise) {
     if (!has(key)) {
       return otherwise;
@@ -131,7 +133,7 @@ public final class ConfigSection {
     return word.equals("true");
   }
 
-  /** A required {@code host:port}. */
+  /** Returns a required address of the form {@code host:port}. */
   public HostPort hostPort(String key) {
     try {
       return HostPort.parse(text(key));
@@ -140,19 +142,19 @@ public final class ConfigSection {
     }
   }
 
-  /** A required section. */
+  /** Returns a required subsection. */
   public ConfigSection section(String key) {
     known.add(key);
     Node value = require(key, "a section of 'key: value' lines");
     return adopt(node.child(node.pathOf(key), value));
   }
 
-  /** A section, if it is there. */
+  /** Returns a subsection, or empty if the key is absent. */
   public Optional<ConfigSection> sectionIfPresent(String key) {
     return has(key) ? Optional.of(section(key)) : Optional.empty();
   }
 
-  /** A required list of at least one section. */
+  /** Returns a required, non-empty list of sections. */
   public List<ConfigSection> sections(String key) {
     List<ConfigSection> result = new ArrayList<>();
     for (Node item : items(key, "a list of sections")) {
@@ -161,7 +163,7 @@ public final class ConfigSection {
     return List.copyOf(result);
   }
 
-  /** A required list of at least one text. */
+  /** Returns a required, non-empty list of texts. */
   public List<String> texts(String key) {
     List<String> result = new ArrayList<>();
     for (Node item : items(key, "a list of texts")) {
@@ -170,7 +172,7 @@ public final class ConfigSection {
     return List.copyOf(result);
   }
 
-  /** A section whose keys are free, as texts in the order of the file; empty when it is absent. */
+  /** Returns a subsection with arbitrary keys as a map in file order. It is empty if absent. */
   public Map<String, String> textMap(String key) {
     Map<String, String> result = new LinkedHashMap<>();
     if (has(key)) {
@@ -183,7 +185,7 @@ public final class ConfigSection {
     return result;
   }
 
-  /** Rejects every key, here and in the sections handed out, that was never asked for. */
+  /** Throws if this section or any of its subsections has a key that was never read. */
   public void rejectUnknownKeys() {
     for (Map.Entry<String, ConfigNode.Entry> entry : node.entries().entrySet()) {
       if (!known.contains(entry.getKey())) {
@@ -198,12 +200,12 @@ public final class ConfigSection {
     children.forEach(ConfigSection::rejectUnknownKeys);
   }
 
-  /** For values that only the asker can judge (a port in use): to be thrown; names the place. */
+  /** Returns an exception for a value that the caller finds invalid, such as a port in use. */
   public ConfigException invalid(String key, String what) {
     return node.fault(key, what);
   }
 
-  /** A missing key may be there with a typing error: then the line names that one too. */
+  /** Returns a required value. If it is missing, the error points out a similar, misspelled key. */
   private Node require(String key, String what) {
     if (node.entries().containsKey(key)) {
       return node.require(key, what);

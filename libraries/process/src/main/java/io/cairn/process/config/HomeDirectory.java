@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * The home of whoever runs this process. As for a shell, the variable {@code HOME} counts before
- * what the system says of the user, which is all that Java knows.
+ * Finds the home directory of the user who runs this process. As in a shell, the variable {@code
+ * HOME} takes precedence over the user database, which is all that Java consults.
  */
 public final class HomeDirectory {
   private HomeDirectory() {}
 
-  /** Of this process. */
+  /** Returns the home directory. */
   public static Path path() {
     return of(System.getenv());
   }

@@ -5,17 +5,17 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Guesses which known word a mistyped one was meant to be. */
+/** Guesses which known key a misspelled key was meant to be, for "did you mean" hints. */
 final class NearestWord {
-  /** More typing errors than this and the guess would only mislead; nor more than a third. */
+  /** The maximum edit distance for a guess. It is also limited to a third of the word's length. */
   private static final int MAX_EDITS = 3;
 
-  /** Words that begin with so many letters alike, and are cut there, mean the same. */
+  /** A word also matches if it is a prefix of the other and has at least this many letters. */
   private static final int MIN_BEGINNING = 3;
 
   private NearestWord() {}
 
-  /** In quotes; several where what was typed begins them all. */
+  /** Returns the guess in quotes. If several words match by prefix, it returns all of them. */
   static Optional<String> of(String typed, Collection<String> known) {
     String begun =
         known.stream()
@@ -45,7 +45,7 @@ final class NearestWord {
     return Optional.ofNullable(best);
   }
 
-  /** Levenshtein distance: the fewest insertions, deletions and replacements. */
+  /** Returns the Levenshtein distance: the fewest insertions, deletions and replacements needed. */
   private static int edits(String a, String b) {
     int[] row = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) {

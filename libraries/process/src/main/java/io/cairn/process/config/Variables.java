@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Variables of the environment in a text: {@code ${HOSTNAME}}. One file then serves all processes
- * of a kind, as pods have it that are made from one template.
+ * Replaces references such as {@code ${HOSTNAME}} with the values of environment variables. This
+ * lets several processes share one configuration file, such as pods created from one template.
  */
 final class Variables {
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
@@ -15,10 +15,10 @@ final class Variables {
   private Variables() {}
 
   /**
-   * The text with their values.
+   * Returns the text with all references replaced.
    *
-   * @param environment null for what it does not have
-   * @throws IllegalArgumentException that says which is missing
+   * @param environment returns the value of a variable, or null if it is not set
+   * @throws IllegalArgumentException if a variable is empty or not set
    */
   static String filledIn(String text, UnaryOperator<@Nullable String> environment) {
     Matcher variable = VARIABLE.matcher(text);

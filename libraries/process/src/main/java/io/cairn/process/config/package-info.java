@@ -1,9 +1,10 @@
 /**
- * Reads the one YAML file of a process, so that every error names file, line and key.
+ * Reads the YAML configuration file of a process. Every error names the file, line and key.
  *
- * <p>Knows YAML's node tree. No objects are ever constructed from it: that would lose the lines,
- * and could load any class. Must not know which keys a process has: those are asked for by the
- * process. Begin reading at {@link io.cairn.process.config.ConfigSection}.
+ * <p>This package works on YAML's node tree and never lets the YAML library construct objects. That
+ * would lose the line numbers and could load arbitrary classes. The package must not know any keys,
+ * because each process asks for its own. Begin reading at {@link
+ * io.cairn.process.config.ConfigSection}.
  */
 @NullMarked
 package io.cairn.process.config;

@@ -5,54 +5,54 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The failpoints. {@link #reached} is a no-op (one volatile read) unless the process was started
- * with {@code -Dcairn.failpoints=PLAN} or a test armed a plan; see {@link FailpointPlan} for its
- * form.
+ * The places in the code at which a test can make a process halt, pause or throw. {@link #reached}
+ * costs only one volatile read unless a {@link FailpointPlan} is armed, either by {@code
+ * -Dcairn.failpoints=PLAN} or by {@link #arm}.
  */
 public enum Failpoint {
-  /** Agent: a task took its barrier or its sources' offsets; nothing is snapshotted yet. */
+  /** On an agent, when a task has reached the barrier but has not taken its snapshot yet. */
   AFTER_BARRIER,
-  /** Agent: the local snapshot is durable, LOCAL is not reported yet. */
+  /** On an agent, when the local snapshot is durable but has not been reported yet. */
   AFTER_LOCAL,
-  /** Agent: before the first byte of a segment is written to the blob store. */
+  /** On an agent, before the first byte of a segment is written to the blob store. */
   BEFORE_UPLOAD,
-  /** Agent: half of the bytes of a snapshot, or more, are given to the blob store. */
+  /** On an agent, when at least half of a snapshot has been written to the blob store. */
   DURING_UPLOAD,
-  /** Agent: the segment is durable in the blob store, the ack is not queued yet. */
+  /** On an agent, when the segment is durable but the ack has not been queued yet. */
   AFTER_UPLOAD,
-  /** Agent: the ack is about to be sent. */
+  /** On an agent, just before the ack is sent. */
   BEFORE_ACK,
-  /** Agent: a prepared transaction is about to be committed. */
+  /** On an agent, just before a prepared transaction is committed. */
   BEFORE_SINK_COMMIT,
-  /** Agent: a transaction is committed, the commit is not reported yet. */
+  /** On an agent, when a transaction is committed but the commit has not been reported yet. */
   AFTER_SINK_COMMIT,
-  /** Agent: a task's state is restored, the task does not run yet. */
+  /** On an agent, when a task's state is restored but the task is not running yet. */
   AFTER_RESTORE,
-  /** Coordinator: a report was received, nothing is proposed yet. */
+  /** On a coordinator, when a report has been received but nothing has been proposed yet. */
   BEFORE_PROPOSE,
-  /** Coordinator: an entry that moves a checkpoint is about to go to the log. */
+  /** On a coordinator, just before an entry that advances a checkpoint is appended to the log. */
   BEFORE_APPEND,
-  /** Coordinator: such an entry is committed, its leader has not applied it yet. */
+  /** On the leader, when an entry that advances a checkpoint is committed but not yet applied. */
   AFTER_COMMIT,
-  /** Coordinator: a report is committed and applied, the agent is not told yet. */
+  /** On a coordinator, when a report is applied but not yet confirmed to the agent. */
   BEFORE_CONFIRM,
-  /** Coordinator: COMMITTING is applied, the pending metadata is not written yet. */
+  /** On a coordinator, when a checkpoint is COMMITTING but its metadata is not written yet. */
   BEFORE_PENDING,
-  /** Coordinator: the pending metadata is durable, the log does not know it yet. */
+  /** On a coordinator, when the pending metadata is durable but not yet recorded in the log. */
   BETWEEN_PENDING_AND_COMMIT,
-  /** Coordinator: COMPLETED is applied, the pending metadata is not renamed yet. */
+  /** On a coordinator, when a checkpoint is COMPLETED but its metadata is not renamed yet. */
   AFTER_COMPLETED_BEFORE_RENAME,
-  /** Coordinator: the metadata is renamed, nothing has followed from it yet. */
+  /** On a coordinator, right after the metadata has been renamed. */
   AFTER_RENAME,
-  /** Coordinator: some of the files condemned together are deleted. */
+  /** On a coordinator, when only some files of a batch have been deleted. */
   DURING_DELETION,
-  /** Coordinator: a replication snapshot is being written. */
+  /** On a coordinator, while a Raft snapshot is being written. */
   DURING_REPLICA_SNAPSHOT;
 
   private static volatile Optional<FailpointPlan> plan =
       Optional.ofNullable(System.getProperty(FailpointPlan.PROPERTY)).map(FailpointPlan::parse);
 
-  /** Marks the place. Thread-safe. Returns at once unless a plan names this failpoint. */
+  /** Runs the armed plan's actions for this failpoint, if any. This method is thread-safe. */
   public void reached() {
     Optional<FailpointPlan> now = plan;
     if (now.isPresent()) {
@@ -60,30 +60,32 @@ public enum Failpoint {
     }
   }
 
-  /** Marks a place that counts only if so; asked only while a plan is armed. */
+  /** Calls {@link #reached} if the condition holds. It is evaluated only while a plan is armed. */
   public void reachedIf(BooleanSupplier counts) {
     if (plan.isPresent() && counts.getAsBoolean()) {
       reached();
     }
   }
 
-  /** How often the place was reached since a plan was armed; 0 without a plan. */
+  /** Returns how often this failpoint was reached under the current plan, or 0 without a plan. */
   public long hits() {
     return plan.map(p -> p.hits(this)).orElse(0L);
   }
 
-  /** Arms a plan in this process, in place of any other. For tests and the simulator. */
+  /**
+   * Arms a plan in this process and replaces any previous one. Tests and the simulator use this.
+   */
   public static void arm(FailpointPlan next) {
     plan = Optional.of(next);
   }
 
-  /** Makes every failpoint a no-op again and releases who waits in one. */
+  /** Removes the armed plan, and releases all threads that are waiting at a failpoint. */
   public static void disarm() {
     plan.ifPresent(FailpointPlan::release);
     plan = Optional.empty();
   }
 
-  /** The name in plans, documents and histories: {@code after-local}. */
+  /** Returns the name used in plans, documents and histories, such as {@code after-local}. */
   public String kebab() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

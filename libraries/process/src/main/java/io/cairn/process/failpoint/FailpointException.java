@@ -1,6 +1,6 @@
 package io.cairn.process.failpoint;
 
-/** What a failpoint armed with {@code throw} throws. */
+/** Thrown by a failpoint whose action is {@code throw}. */
 public final class FailpointException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -16,21 +16,27 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * What happens at which failpoint: {@code
- * after-local:halt@2,before-ack:pause=500,before-pending:count}.
+ * Assigns actions to failpoints. A plan is written like {@code
+ * after-local:halt@2,before-ack:pause=500,before-pending:count}. The actions are:
  *
- * <p>Actions: {@code halt} (as SIGKILL would, exit code 71), {@code pause=MILLIS}, {@code throw} (a
- * {@link FailpointException}), {@code count} (nothing). {@code @N} lets it act at the Nth time
- * only; without it, at each time. {@code hold=FILE} waits until the file exists, two minutes at
- * most. Each action prints one line on standard error, so that a harness knows it was reached.
- * Thread-safe.
+ * <ul>
+ *   <li>{@code halt} ends the process as abruptly as SIGKILL, with exit code 71.
+ *   <li>{@code pause=MILLIS} waits for the given time.
+ *   <li>{@code hold=FILE} waits until the file exists, for at most two minutes.
+ *   <li>{@code throw} throws a {@link FailpointException}.
+ *   <li>{@code count} only counts the hit.
+ * </ul>
+ *
+ * <p>An action runs at every hit, or only at the Nth hit if it ends with {@code @N}. Every action
+ * except {@code count} prints a line on standard error, so that a test harness can see it. This
+ * class is thread-safe.
  */
 public final class FailpointPlan {
   /** The system property that arms a plan from the start of a process. */
   public static final String PROPERTY = "cairn.failpoints";
 
   private static final long HOLD_MILLIS = 120_000;
-  private static final long LOOK_MILLIS = 10;
+  private static final long POLL_MILLIS = 10;
   private static final Path NOWHERE = Path.of("");
 
   enum Kind {
@@ -41,7 +47,7 @@ public final class FailpointPlan {
     COUNT
   }
 
-  /** One entry of the plan; {@code nth} 0 means each time. */
+  /** One action of the plan. If {@code nth} is 0, the action runs at every hit. */
   record Action(Kind kind, long pauseMillis, long nth, Path until) {}
 
   private final Map<Failpoint, List<Action>> actions;
@@ -61,9 +67,9 @@ public final class FailpointPlan {
   }
 
   /**
-   * Reads a plan.
+   * Parses a plan.
    *
-   * @throws IllegalArgumentException when it names an unknown failpoint or action
+   * @throws IllegalArgumentException if the plan names an unknown failpoint or action
    */
   public static FailpointPlan parse(String text) {
     return parse(text, code -> Runtime.getRuntime().halt(code));
@@ -85,8 +91,8 @@ public final class FailpointPlan {
   }
 
   /**
-   * A plan without actions: tells the observer of each failpoint that is reached, on the thread
-   * that reached it. What the observer throws is thrown there. For the simulator.
+   * Returns a plan that only calls an observer at every failpoint. The observer runs on the thread
+   * that reached the failpoint, and its exceptions propagate. The simulator uses this.
    */
   public static FailpointPlan observed(Consumer<Failpoint> observer) {
     return new FailpointPlan(Map.of(), code -> {}, observer);
@@ -135,16 +141,14 @@ public final class FailpointPlan {
     }
   }
 
-  /**
-   * Until the file is there, or two minutes have passed: a forgotten one must not hang for ever.
-   */
+  /** Waits until the file exists. The time limit keeps a forgotten hold from hanging forever. */
   private void hold(Path until) {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(HOLD_MILLIS);
     while (!Files.exists(until)
         && released.getCount() > 0
         && !Thread.currentThread().isInterrupted()
         && System.nanoTime() < deadline) {
-      pause(LOOK_MILLIS);
+      pause(POLL_MILLIS);
     }
   }
 

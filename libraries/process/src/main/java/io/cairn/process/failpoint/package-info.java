@@ -1,7 +1,8 @@
 /**
- * Named places in the code where tests and the chaos harness make a process stop, wait or fail.
+ * Named places in the code at which tests and the chaos harness can make a process halt, wait or
+ * fail.
  *
- * <p>Knows only the names; what happens at the place is the code's own business. Begin reading at
+ * <p>This package knows only the names of those places, not the code around them. Begin reading at
  * {@link io.cairn.process.failpoint.Failpoint}.
  */
 @NullMarked

@@ -9,18 +9,21 @@ import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 
 /**
- * One line of a history.
+ * One event that was read from a process's history file.
  *
- * @param at wall clock of the process in milliseconds since 1970, for display
- * @param seq counts the events of one run of the process, from 1; the order within a node
+ * @param at the process's wall clock in milliseconds since the epoch, for display only
+ * @param seq the event's sequence number within one run of the process, starting at 1
  * @param node the id of the process, such as {@code c1}
  * @param kind the kind of event, such as {@code checkpoint}
- * @param fields what else the line holds
+ * @param fields the whole JSON object of the event
  */
 public record HistoryEvent(long at, long seq, String node, String kind, JsonNode fields) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Reads a line; empty when it is not a whole event, as the last line of a killed process. */
+  /**
+   * Parses a line. Returns empty if it is not a complete event, which can happen to the last line
+   * of a killed process.
+   */
   public static Optional<HistoryEvent> parse(String line) {
     try {
       if (JSON.readTree(line) instanceof ObjectNode tree && tree.path("at").isIntegralNumber()) {
@@ -39,17 +42,17 @@ public record HistoryEvent(long at, long seq, String node, String kind, JsonNode
     }
   }
 
-  /** A field as text; empty text when it is absent. */
+  /** Returns a field as text, or an empty string if it is absent. */
   public String text(String field) {
     return fields.path(field).asText("");
   }
 
-  /** A field as a number; 0 when it is absent. */
+  /** Returns a field as a number, or 0 if it is absent. */
   public long number(String field) {
     return fields.path(field).asLong(0);
   }
 
-  /** A field as a list of whole numbers; empty when it is absent. */
+  /** Returns the integers of an array field, or an empty stream if it is absent. */
   public IntStream numbers(String field) {
     return StreamSupport.stream(fields.path(field).spliterator(), false).mapToInt(JsonNode::asInt);
   }

@@ -3,9 +3,10 @@ package io.cairn.process.history;
 import java.util.Map;
 
 /**
- * An event to be written; time, number and node are the writer's.
+ * An event to be written to the history. {@link HistoryWriter} adds the time, the sequence number
+ * and the node.
  *
- * @param kind what happened
- * @param fields texts, numbers, booleans, or lists, arrays and maps of them
+ * @param kind the kind of event
+ * @param fields the event's details: strings, numbers, booleans, or lists, arrays and maps of them
  */
 public record HistoryLine(String kind, Map<String, ?> fields) {}

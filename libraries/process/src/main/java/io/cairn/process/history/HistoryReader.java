@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the history of a process, be it alive or dead. */
+/** Reads the whole history of a process, which may be running or have ended. */
 public final class HistoryReader {
   private HistoryReader() {}
 
   /**
-   * All whole events of the file and of its rotated predecessor, in the order written; empty when
-   * neither exists. A line that is no event (torn by a kill) is left out.
+   * Returns all events of the file and of its rotated predecessor, in the order in which they were
+   * written. Missing files and incomplete lines are skipped.
    */
   public static List<HistoryEvent> read(Path file) throws IOException {
     List<HistoryEvent> events = new ArrayList<>();

@@ -6,20 +6,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Follows a history that is being written: each {@link #poll} gives the events added since the
- * last. Not thread-safe: the thread that polls owns it.
+ * Follows a history file while it is being written. Each call of {@link #poll} returns the events
+ * added since the previous call. This class is not thread-safe.
  */
 public final class HistoryTail {
   private final LineTail lines;
 
-  /** Follows {@code file} from its beginning; it need not exist yet. */
+  /** Follows a file from its beginning. The file does not have to exist yet. */
   public HistoryTail(Path file) {
     lines = new LineTail(file);
   }
 
-  /**
-   * The new whole events, in order; empty when there are none. Events lost to rotation are lost.
-   */
+  /** Returns the new complete events in order. Events that were rotated away unread are missed. */
   public List<HistoryEvent> poll() throws IOException {
     return lines.poll().stream().map(HistoryEvent::parse).flatMap(Optional::stream).toList();
   }

@@ -16,24 +16,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Appends events to a history file. Each event is handed to the operating system before {@link
- * #write} returns (it survives the process, not the machine). Bounded: at {@link #MAX_BYTES} the
- * file becomes {@code NAME.old}, replacing an older one, so two files at most exist.
+ * Appends events to a history file. Each event is passed to the operating system before {@link
+ * #write} returns, so it survives a crash of the process but not of the machine. When the file
+ * reaches {@link #MAX_BYTES}, it is renamed to {@code NAME.old} and replaces any earlier file of
+ * that name.
  *
- * <p>Thread-safe; a write holds a lock for one system call. A write that fails (a full disk) loses
- * that event and is logged once: the history must not stop the process it watches.
+ * <p>This class is thread-safe. If a write fails, for example on a full disk, the event is lost and
+ * the first such failure is logged. The history must never stop the process that it describes.
  */
 public final class HistoryWriter implements Closeable {
-  /** The name of a process's history, in its data directory. */
+  /** The name of the history file in a process's data directory. */
   public static final String FILE_NAME = "history.jsonl";
 
-  /** Size at which the file is rotated: about 200,000 events. */
+  /** The size at which the file is rotated, which is about 200,000 events. */
   public static final long MAX_BYTES = 32L << 20;
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Logger LOG = LoggerFactory.getLogger(HistoryWriter.class);
 
-  /** Events that come together go out in pieces of this. */
+  /** A batch of events is written in chunks of about this size. */
   private static final int FLUSH_BYTES = 1 << 16;
 
   private final Path path;
@@ -54,7 +55,7 @@ public final class HistoryWriter implements Closeable {
   }
 
   /**
-   * Opens or creates the file, whose directory must exist, and goes on after what it holds.
+   * Opens a file for appending, and creates it if necessary. Its directory must exist.
    *
    * @param node the id of this process
    */
@@ -67,17 +68,18 @@ public final class HistoryWriter implements Closeable {
   }
 
   /**
-   * Writes one event; time, number and node are added.
+   * Writes one event, adding the time, the sequence number and the node.
    *
-   * @param fields texts, numbers, booleans, or lists, arrays and maps of them
+   * @param fields the event's details: strings, numbers, booleans, or lists, arrays and maps of
+   *     them
    */
   public void write(String kind, Map<String, ?> fields) {
     writeAll(List.of(new HistoryLine(kind, fields)));
   }
 
   /**
-   * Writes events that come together, with one system call where they fit into it. Each gets its
-   * own time and number.
+   * Writes several events with as few system calls as possible. Each event gets its own time and
+   * sequence number.
    */
   public synchronized void writeAll(List<HistoryLine> events) {
     try {

@@ -8,24 +8,24 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Follows a text that is being written: each {@link #poll} gives the lines added since the last.
- * Not thread-safe: the thread that polls owns it.
+ * Follows a text file while it is being written. Each call of {@link #poll} returns the lines added
+ * since the previous call. This class is not thread-safe.
  */
 public final class LineTail {
-  /** Read at once; more is left to the next poll. */
+  /** The maximum number of bytes that one poll reads. The rest is left for the next poll. */
   private static final int MAX_READ = 4 << 20;
 
   private final Path file;
   private long offset;
 
-  /** Follows {@code file} from its beginning; it need not exist yet. */
+  /** Follows a file from its beginning. The file does not have to exist yet. */
   public LineTail(Path file) {
     this.file = file;
   }
 
   /**
-   * The new lines that have their end, in order; empty when there are none. After the file was
-   * replaced by a shorter one, that one is read from its beginning.
+   * Returns the new complete lines in order. If the file has been replaced by a shorter one,
+   * reading starts again at the beginning.
    */
   public List<String> poll() throws IOException {
     if (!Files.exists(file)) {

@@ -1,9 +1,10 @@
 /**
- * The event history: what a process saw and did, one JSON object a line, for people, the demo, the
- * chaos harness and the dashboard. It is a record for observers; no process reads its own back.
+ * Writes and reads the event history of a process, a file with one JSON object per line. It is
+ * meant for observers: users, the demo, the chaos harness and the dashboard. No process depends on
+ * its own history.
  *
- * <p>Knows the frame of an event, not its kinds (those are in docs/formats.md). Begin reading at
- * {@link io.cairn.process.history.HistoryEvent}.
+ * <p>This package knows the fields common to all events, but not the kinds of events, which are
+ * listed in docs/formats.md. Begin reading at {@link io.cairn.process.history.HistoryEvent}.
  */
 @NullMarked
 package io.cairn.process.history;

@@ -16,21 +16,24 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
 /**
- * Makes the {@link URI} of something at a {@code host:port}. The JDK's HTTP client takes no URI
- * without a host, and {@code URI} has none for names that work everywhere else: with an underscore,
- * as Compose gives them. They are looked up here, and the URI holds the IP address. So it does for
- * an IPv6 address with a zone, which has to be a number for Jetty. Safe for use by any thread.
+ * Builds a {@link URI} for the JDK's HTTP client from a {@code host:port} and a path. This class is
+ * thread-safe.
+ *
+ * <p>{@code URI} does not accept host names with an underscore, which Docker Compose generates.
+ * This class resolves such names and puts the IP address into the URI. It does the same for an IPv6
+ * address with a zone, because Jetty requires the zone to be numeric.
  */
 public final class HttpAddress {
   private HttpAddress() {}
 
   /**
-   * The URI, at once if its host needs no look-up. Completed with an IOException, in words for a
-   * person, when the host is not known, or TLS could not verify it.
+   * Returns the URI as a future, which is already complete if no DNS lookup is needed. The future
+   * fails with an IOException and a message for the user if the host is unknown or its name cannot
+   * be used with TLS.
    *
-   * @param path with the query, beginning with {@code /}
-   * @param lookups may block for as long as the DNS does
-   * @throws IllegalArgumentException when the path is none
+   * @param path the path and query, beginning with {@code /}
+   * @param lookups the executor for DNS lookups, which may block
+   * @throws IllegalArgumentException if the path is invalid
    */
   public static CompletableFuture<URI> uri(
       boolean tls, HostPort address, String path, Executor lookups) {
@@ -52,7 +55,7 @@ public final class HttpAddress {
         return CompletableFuture.completedFuture(uri);
       }
     } catch (URISyntaxException e) {
-      // As the path is one, it is the host that has no place in a URI.
+      // The path is valid, so the host must be the problem. It is resolved below.
     }
     return CompletableFuture.supplyAsync(
         () -> URI.create(scheme + new HostPort(numeric(host), address.port()) + path), lookups);
@@ -70,11 +73,11 @@ public final class HttpAddress {
   }
 
   /**
-   * Why there is no connection: of a name that nobody knows the client says only that it cannot
-   * connect, as of a closed port.
+   * Returns the real reason for a failed request. The HTTP client reports an unknown host name with
+   * the same exception as a closed port, and this method tells them apart.
    *
-   * @param host that was to be reached
-   * @return the failure itself, without what futures wrap it in, when it is another
+   * @param host the host that the request was sent to
+   * @return an exception that names the unknown host, or otherwise the unwrapped failure
    */
   public static Throwable reason(String host, Throwable failure) {
     Throwable cause = Futures.unwrap(failure);

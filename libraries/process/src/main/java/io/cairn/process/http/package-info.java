@@ -1,8 +1,8 @@
 /**
- * Where on the network something is, for the JDK's HTTP client.
+ * Converts network addresses into URIs that the JDK's HTTP client accepts.
  *
- * <p>Knows addresses and the client's demands on them; must not know what is asked there. Begin
- * reading at {@link io.cairn.process.http.HttpAddress}.
+ * <p>This package must not know what the requests are about. Begin reading at {@link
+ * io.cairn.process.http.HttpAddress}.
  */
 @NullMarked
 package io.cairn.process.http;

@@ -19,14 +19,14 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * A process that {@link Launch} has started, and its log. Closing it kills it. Thread-safe, but
- * only one thread at a time may take lines.
+ * A process that {@link Launch} has started, together with its log file. Closing this object kills
+ * the process. This class is thread-safe, but only one thread at a time may consume output lines.
  */
 public final class ChildProcess implements Closeable {
-  /** A killed process is gone at once, unless it waits for a disk or the machine is very busy. */
+  /** How long to wait for a killed process. It ends at once unless the disk or machine is busy. */
   static final Duration KILL_BOUND = Duration.ofSeconds(60);
 
-  /** The pipe ends with the process, unless a descendant has inherited it. */
+  /** How long to wait for the rest of the output. A descendant may keep the pipe open. */
   private static final Duration LAST_OUTPUT_BOUND = Duration.ofSeconds(5);
 
   private static final int TAIL_LINES = 12;
@@ -64,51 +64,51 @@ public final class ChildProcess implements Closeable {
     }
   }
 
-  /** The name that it was started with. */
+  /** Returns the name that the process was given at its start. */
   public String name() {
     return name;
   }
 
-  /** Its process id. */
+  /** Returns the process id. */
   public long pid() {
     return process.pid();
   }
 
-  /** The process itself, for what this class does not offer. Its output must not be read. */
+  /** Returns the underlying process. The caller must not read its output. */
   public Process process() {
     return process;
   }
 
-  /** True until it has ended. */
+  /** Returns whether the process is still running. */
   public boolean alive() {
     return process.isAlive();
   }
 
-  /** The code with which it ended; empty while it lives. */
+  /** Returns the exit code, or empty while the process is running. */
   public OptionalInt exitCode() {
     return alive() ? OptionalInt.empty() : OptionalInt.of(process.exitValue());
   }
 
-  /** The processor time that all its threads have used; zero once it has ended. */
+  /** Returns the processor time that the process has used, or zero once it has ended. */
   public Duration processorTime() {
     return process.info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
-  /** True when it has said that it serves, and lives. */
+  /** Returns whether the process is running and has printed its ready line. */
   public boolean ready() {
     return alive() && readyLine().isPresent();
   }
 
-  /** The line by which it said that it serves, once it has. */
+  /** Returns the line with which the process announced that it is ready, if it has done so. */
   public Optional<String> readyLine() {
     return output.readyLine();
   }
 
   /**
-   * Waits for the line by which it says that it serves, and returns that line.
+   * Waits until the process prints its ready line, and returns that line.
    *
-   * @throws IOException with the end of its log, when it ends first or takes too long; it is gone
-   *     then
+   * @throws IOException if the process ends first or takes too long, in which case it is killed.
+   *     The message includes the end of its log.
    */
   @CanIgnoreReturnValue
   public String awaitReady(Duration bound) throws IOException {
@@ -116,7 +116,7 @@ public final class ChildProcess implements Closeable {
       if (!output.awaitReady(bound)) {
         kill();
         throw new IOException(
-            name + " is not ready after " + bound.toSeconds() + " s" + lastWords());
+            name + " is not ready after " + bound.toSeconds() + " s" + endOfLog());
       }
     } catch (InterruptedException e) {
       kill();
@@ -133,10 +133,10 @@ public final class ChildProcess implements Closeable {
   }
 
   /**
-   * Takes the next line of its output.
+   * Consumes the next line of the process's output.
    *
-   * @return empty when the output has ended
-   * @throws IOException when no line comes in time
+   * @return the line, or empty if the output has ended
+   * @throws IOException if no line arrives in time
    */
   public Optional<String> nextLine(Duration bound) throws IOException {
     try {
@@ -150,9 +150,9 @@ public final class ChildProcess implements Closeable {
   }
 
   /**
-   * Takes lines of its output until one begins with this prefix, and returns the rest of that line.
+   * Consumes output lines until one begins with the prefix, and returns the rest of that line.
    *
-   * @throws IOException when it ends first or takes too long
+   * @throws IOException if the output ends first or the time runs out
    */
   @CanIgnoreReturnValue
   public String awaitLine(String prefix, Duration bound) throws IOException {
@@ -173,26 +173,26 @@ public final class ChildProcess implements Closeable {
     return new InterruptedIOException("interrupted while waiting for " + name);
   }
 
-  /** Writes a line to its standard input. */
+  /** Writes a line to the process's standard input. */
   public void tell(String line) throws IOException {
     OutputStream in = process.getOutputStream();
     in.write((line + "\n").getBytes(UTF_8));
     in.flush();
   }
 
-  /** Closes its standard input. To a process that watches its parent, that is the parent's end. */
+  /** Closes the process's standard input. A process that watches its parent then ends. */
   public void closeInput() {
     try {
       process.getOutputStream().close();
     } catch (IOException gone) {
-      // Nobody reads it any more.
+      // The process is no longer reading its input.
     }
   }
 
   /**
-   * Sends it a signal.
+   * Sends a signal to the process.
    *
-   * @throws IOException when it has ended
+   * @throws IOException if the process has ended
    */
   public void signal(Signal signal) throws IOException, InterruptedException {
     if (!alive()) { // Its id may belong to another process by now.
@@ -201,13 +201,13 @@ public final class ChildProcess implements Closeable {
     signal.send(pid());
   }
 
-  /** Sends SIGTERM and closes its input, without waiting. */
+  /** Sends SIGTERM and closes the process's standard input, without waiting for it to end. */
   public void terminate() {
     process.toHandle().destroy(); // Unlike Process.destroy, this leaves the output open.
     closeInput();
   }
 
-  /** Terminates it, and kills it if it still lives after this time; returns when it is gone. */
+  /** Terminates the process and waits for it to end. If that takes too long, it is killed. */
   public void stop(Duration bound) {
     terminate();
     if (!awaitEnd(bound)) {
@@ -215,7 +215,7 @@ public final class ChildProcess implements Closeable {
     }
   }
 
-  /** Sends SIGKILL; returns when the process is gone. */
+  /** Sends SIGKILL and waits until the process has ended. */
   public void kill() {
     process.toHandle().destroyForcibly();
     closeInput();
@@ -223,7 +223,8 @@ public final class ChildProcess implements Closeable {
   }
 
   /**
-   * True when it has ended within this time; its log is complete then. An interrupt gives false.
+   * Waits until the process has ended and its log is complete. Returns false if the time runs out
+   * or the thread is interrupted.
    */
   public boolean awaitEnd(Duration bound) {
     try {
@@ -239,40 +240,40 @@ public final class ChildProcess implements Closeable {
   }
 
   /**
-   * Waits until it has ended by itself, and returns its exit code.
+   * Waits until the process ends by itself, and returns its exit code.
    *
-   * @throws IOException with the end of its log, when it still lives after this time
+   * @throws IOException if the time runs out. The message includes the end of the log.
    */
   public int awaitExitCode(Duration bound) throws IOException {
     if (!awaitEnd(bound)) {
-      throw new IOException(
-          name + " has not ended after " + bound.toSeconds() + " s" + lastWords());
+      throw new IOException(name + " has not ended after " + bound.toSeconds() + " s" + endOfLog());
     }
     return process.exitValue();
   }
 
   /**
-   * Waits until it has done its work.
+   * Waits until the process ends with exit code 0.
    *
-   * @throws IOException with the end of its log, when it fails or takes too long; it is gone then
+   * @throws IOException if the process fails or takes too long, in which case it is killed. The
+   *     message includes the end of its log.
    */
   public void awaitSuccess(Duration bound) throws IOException {
     try {
       int code = awaitExitCode(bound);
       if (code != 0) {
-        throw new IOException(name + " ended with code " + code + lastWords());
+        throw new IOException(name + " ended with code " + code + endOfLog());
       }
     } finally {
       kill();
     }
   }
 
-  /** All lines of its log, with those of earlier processes that wrote to the same file. */
+  /** Returns all lines of the log file, including those of earlier processes that wrote to it. */
   public List<String> log() throws IOException {
     return Launch.text(log).lines().toList();
   }
 
-  /** The last lines of its log, without the frames of stack traces, which would fill a screen. */
+  /** Returns the last lines of the log, without stack frames, which would crowd out the rest. */
   public List<String> tail() {
     try {
       List<String> lines = log().stream().filter(STACK_FRAME.asMatchPredicate().negate()).toList();
@@ -282,22 +283,22 @@ public final class ChildProcess implements Closeable {
     }
   }
 
-  /** Whether it lives, and the last lines of its log; begins with a line break. */
+  /** Returns a line break, the process's status and the end of its log, for error messages. */
   public String described() {
-    String standing = alive() ? " runs" : " ended with code " + process.exitValue();
-    return "\n" + name + standing + lastWords();
+    String status = alive() ? " runs" : " ended with code " + process.exitValue();
+    return "\n" + name + status + endOfLog();
   }
 
-  /** The message for a process that has ended before it served. */
+  /** Returns the error message for a process that ended before it was ready. */
   public String endedTooEarly() {
-    return name + " ended with code " + process.exitValue() + " before it was ready" + lastWords();
+    return name + " ended with code " + process.exitValue() + " before it was ready" + endOfLog();
   }
 
-  private String lastWords() {
+  private String endOfLog() {
     List<String> tail = tail();
     return tail.isEmpty()
-        ? " and has said nothing yet"
-        : "; its last words:\n    " + String.join("\n    ", tail);
+        ? " and has printed nothing yet"
+        : "; the end of its log:\n    " + String.join("\n    ", tail);
   }
 
   @Override

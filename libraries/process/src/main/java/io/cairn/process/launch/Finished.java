@@ -6,22 +6,22 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * The result of a program that was run to its end.
+ * The result of a program that {@link Launch#run} has run.
  *
- * @param exitCode empty when the program was killed at its time limit
- * @param output its standard output, and its standard error unless that was kept apart
- * @param errors its standard error if that was kept apart, else empty
+ * @param exitCode the exit code, or empty if the program was killed at its time limit
+ * @param output the standard output, mixed with the standard error unless that was kept separate
+ * @param errors the standard error if it was kept separate, otherwise empty
  */
 public record Finished(List<String> command, OptionalInt exitCode, String output, String errors) {
-  /** True when it ended in time and with code 0. */
+  /** Returns whether the program ended in time with exit code 0. */
   public boolean succeeded() {
     return exitCode.equals(OptionalInt.of(0));
   }
 
   /**
-   * Returns the output.
+   * Returns the output of a successful run.
    *
-   * @throws IOException unless it succeeded; the message is {@link #toString}
+   * @throws IOException if the run failed, with {@link #toString} as the message
    */
   @CanIgnoreReturnValue
   public String requireSuccess() throws IOException {
@@ -31,7 +31,7 @@ public record Finished(List<String> command, OptionalInt exitCode, String output
     return output;
   }
 
-  /** The command, how it ended, and all that it printed. */
+  /** Returns the command, how it ended, and everything that it printed. */
   @Override
   public String toString() {
     String end = exitCode.isEmpty() ? "did not end in time" : "ended with " + exitCode.getAsInt();

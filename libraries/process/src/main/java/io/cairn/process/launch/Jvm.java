@@ -8,21 +8,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Builds the command line of a JVM that runs on the same Java as this one. Where two options
- * contradict each other, the later one counts. One thread uses it.
+ * Builds the command line of a child JVM that uses the same Java installation as this one. If two
+ * options conflict, the later one wins. This class is not thread-safe.
  */
 public final class Jvm {
   /**
-   * System property: options, separated by blanks, that every JVM gets before its own. The build
-   * sets it for tests, to save processor time; no shipped command does.
+   * The system property with space-separated options that every child JVM gets before its own. The
+   * build sets it for tests to save processor time. Released commands never set it.
    */
   public static final String TEST_OPTIONS = "cairn.test.jvm";
 
-  /** The optimising compiler and G1 cost a short-lived process more than they save. */
+  /** In a short-lived process, the optimizing compiler and G1 cost more time than they save. */
   private static final List<String> QUICK_START =
       List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
-  /** System properties that the processes of a cluster take over from the one that starts them. */
+  /** The system properties that the processes of a local cluster inherit from this process. */
   private static final List<String> INHERITED =
       List.of("cairn.log.level", "cairn.log.others", "cairn.failpoints");
 
@@ -31,25 +31,25 @@ public final class Jvm {
 
   private Jvm() {}
 
-  /** A JVM without any options, except for {@link #TEST_OPTIONS}. */
+  /** Returns a builder with no options except the {@link #TEST_OPTIONS}. */
   public static Jvm plain() {
     String ofTests = System.getProperty(TEST_OPTIONS, "").strip();
     return new Jvm().with(ofTests.isEmpty() ? List.of() : List.of(ofTests.split("\\s+", -1)));
   }
 
   /**
-   * A JVM with the options that Cairn needs. It ends with this process if its main method calls
-   * {@link ParentWatch#startIfEnabled}.
+   * Returns a builder with the options that Cairn needs. The child ends together with this process
+   * if its main method calls {@link ParentWatch#startIfEnabled}.
    */
   public static Jvm ofCairn() {
     return plain().with(JavaOptions.ofEveryProcess()).watchingParent();
   }
 
   /**
-   * As {@link #ofCairn}, for a member of a local cluster. It leaves no files outside the scratch
-   * directory, even when it is killed.
+   * Works like {@link #ofCairn}, for a member of a local cluster. The child leaves no files outside
+   * the scratch directory, even if it is killed.
    *
-   * @param scratch for its temporary files, such as unpacked native libraries
+   * @param scratch the directory for temporary files, such as extracted native libraries
    */
   public static Jvm ofCluster(Path scratch) {
     Jvm jvm = ofCairn();
@@ -64,14 +64,14 @@ public final class Jvm {
     return jvm;
   }
 
-  /** Options for a quick start and a heap of at most this size. */
+  /** Returns options for a quick start and the given maximum heap size. */
   public static List<String> quickStart(int heapMebibytes) {
     List<String> quick = new ArrayList<>(QUICK_START);
     quick.add("-Xmx" + heapMebibytes + "m");
     return quick;
   }
 
-  /** The path of a program of this Java, such as {@code keytool}. */
+  /** Returns the path of a tool of this Java installation, such as {@code keytool}. */
   public static String tool(String name) {
     return Path.of(System.getProperty("java.home"), "bin", name).toString();
   }
@@ -82,7 +82,7 @@ public final class Jvm {
     return with(quickStart(heapMebibytes));
   }
 
-  /** Switches {@link ParentWatch} on. */
+  /** Enables {@link ParentWatch} in the child. */
   @CanIgnoreReturnValue
   public Jvm watchingParent() {
     return with("-D" + ParentWatch.PROPERTY + "=" + ParentWatch.STDIN);
@@ -101,14 +101,14 @@ public final class Jvm {
     return this;
   }
 
-  /** Replaces the class path, which is otherwise that of this JVM. */
+  /** Sets the class path. The default is the class path of this JVM. */
   @CanIgnoreReturnValue
   public Jvm classPath(String path) {
     classPath = path;
     return this;
   }
 
-  /** The whole command line. */
+  /** Returns the complete command line. */
   public List<String> command(String main, List<String> arguments) {
     List<String> command = new ArrayList<>(List.of(tool("java")));
     command.addAll(options);
@@ -117,7 +117,7 @@ public final class Jvm {
     return command;
   }
 
-  /** The launch of a main class with these arguments. */
+  /** Returns a {@link Launch} that runs the main class with the given arguments. */
   public Launch launch(Class<?> main, String... arguments) {
     return Launch.of(command(main.getName(), List.of(arguments)));
   }

@@ -17,15 +17,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * A program with its arguments and its environment. It is either {@linkplain #run run} to its end
- * or {@linkplain #start started}, once. One thread uses it.
+ * Configures and launches an external program. It can either {@linkplain #run run} the program to
+ * completion or {@linkplain #start start} it in the background. An instance can be used only once
+ * and is not thread-safe.
  */
 public final class Launch {
   private static final Path SETSID = Path.of("/usr/bin/setsid");
 
   /**
-   * Leaves a watcher behind that waits for the end of standard input, and then becomes the program.
-   * The watcher is forked twice, because PostgreSQL takes any child of its own for a backend.
+   * A shell script that starts a watcher and then replaces itself with the program. The watcher
+   * signals the program when standard input ends. It is forked twice, because PostgreSQL would
+   * mistake a direct child for one of its backends.
    */
   private static final String UNTIL_INPUT_ENDS =
       "exec 3<&0; ( (cat <&3; kill -%s $$) >/dev/null 2>&1 & ); exec \"$@\" 3<&- </dev/null";
@@ -38,12 +40,12 @@ public final class Launch {
     this.builder = new ProcessBuilder(new ArrayList<>(command));
   }
 
-  /** A program and its arguments. */
+  /** Creates a launch for a program and its arguments. */
   public static Launch of(String... command) {
     return of(List.of(command));
   }
 
-  /** A program and its arguments. */
+  /** Creates a launch for a program and its arguments. */
   public static Launch of(List<String> command) {
     return new Launch(command);
   }
@@ -76,7 +78,7 @@ public final class Launch {
     return this;
   }
 
-  /** Puts a command in front that runs what has been given so far, such as {@code runuser}. */
+  /** Prefixes the command with a wrapper command, such as {@code runuser}. */
   @CanIgnoreReturnValue
   public Launch through(List<String> prefix) {
     builder.command().addAll(0, prefix);
@@ -84,9 +86,9 @@ public final class Launch {
   }
 
   /**
-   * Gives the process a session of its own, where the machine has {@code setsid}. Linux shares the
-   * processors out by session: on a busy machine a whole cluster in one session would get as little
-   * as a single process of somebody else.
+   * Runs the process in its own session, if {@code setsid} is available. Linux divides processor
+   * time by session. On a busy machine, a whole cluster in one session would get no more time than
+   * a single unrelated process.
    */
   @CanIgnoreReturnValue
   public Launch inOwnSession() {
@@ -94,30 +96,30 @@ public final class Launch {
   }
 
   /**
-   * Sends the program a signal when its standard input is closed, which the kernel does when this
-   * process ends in any way. This is for programs that cannot use {@link
-   * io.cairn.process.ParentWatch}.
+   * Sends the program a signal when this process ends for any reason. This is for programs that
+   * cannot use {@link io.cairn.process.ParentWatch}, and it also relies on the kernel closing their
+   * standard input.
    */
   @CanIgnoreReturnValue
   public Launch endingWithParent(Signal signal) {
     return through(List.of("sh", "-c", UNTIL_INPUT_ENDS.formatted(signal), "sh"));
   }
 
-  /** Treats the lines of standard error as lines of output, so that they can be waited for. */
+  /** Merges standard error into standard output, so that callers can wait for its lines. */
   @CanIgnoreReturnValue
   public Launch errorsAsOutput() {
     builder.redirectErrorStream(true);
     return this;
   }
 
-  /** Names the line by which the process says that it serves, if it does not begin with "ready". */
+  /** Sets how to recognize the line that announces readiness. By default it begins with "ready". */
   @CanIgnoreReturnValue
   public Launch readyWhen(Predicate<String> line) {
     ready = line;
     return this;
   }
 
-  /** Sets what {@link #run} writes to standard input: a few lines, which fit into a pipe. */
+  /** Sets the text that {@link #run} writes to standard input. It must fit into a pipe's buffer. */
   @CanIgnoreReturnValue
   public Launch answering(String text) {
     input = text;
@@ -125,10 +127,10 @@ public final class Launch {
   }
 
   /**
-   * Starts the process and returns at once.
+   * Starts the process without waiting for it.
    *
-   * @param name for messages, and for the copy of the log that a failed test keeps
-   * @param log both streams are appended to it
+   * @param name the process's name in messages, and in the copy of its log that a failed test keeps
+   * @param log the file to which standard output and standard error are appended
    */
   public ChildProcess start(String name, Path log) throws IOException {
     builder.redirectError(Redirect.appendTo(log.toFile()));
@@ -136,30 +138,30 @@ public final class Launch {
   }
 
   /**
-   * As {@link #start}, but the process writes both streams to the log by itself. They stay in their
-   * order, and no line can be waited for.
+   * Works like {@link #start}, but the process writes directly to the log file. Its output and
+   * errors then stay in order, but the caller cannot wait for a line.
    */
   public ChildProcess startUnread(String name, Path log) throws IOException {
     builder.redirectOutput(Redirect.appendTo(log.toFile()));
     return errorsAsOutput().start(name, log);
   }
 
-  /** Starts a process whose output is of no interest, and returns at once. */
+  /** Starts the process without waiting for it, and discards all its output. */
   public ChildProcess startSilent(String name) throws IOException {
     return startUnread(name, Redirect.DISCARD.file().toPath());
   }
 
   /**
-   * Runs the program to its end. At the time limit, or at an interrupt, it is killed together with
-   * its descendants.
+   * Runs the program to completion. If the time runs out or the thread is interrupted, the program
+   * and its descendants are killed.
    */
   public Finished run(Duration bound) throws IOException, InterruptedException {
     return errorsAsOutput().runWithErrorsApart(bound);
   }
 
-  /** As {@link #run}, but standard error is not mixed into the output. */
+  /** Works like {@link #run}, but keeps standard error separate from standard output. */
   public Finished runWithErrorsApart(Duration bound) throws IOException, InterruptedException {
-    // With a pipe instead of a file, a descendant that lives on would keep the reader waiting.
+    // Use files instead of pipes, because a surviving descendant would keep a pipe open.
     Path output = Files.createTempFile("cairn-run-", ".txt");
     Path errors = Files.createTempFile("cairn-run-", ".txt");
     try {
@@ -175,8 +177,8 @@ public final class Launch {
   private OptionalInt await(Process process, Duration bound) throws InterruptedException {
     try (OutputStream in = process.getOutputStream()) {
       in.write(input.getBytes(UTF_8));
-    } catch (IOException nobodyAsked) {
-      // It has ended without reading its input.
+    } catch (IOException inputClosed) {
+      // The program has ended without reading its input.
     }
     try {
       return process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)
@@ -197,7 +199,7 @@ public final class Launch {
     return builder.start();
   }
 
-  /** A killed process may have left half a character, which is no reason to fail. */
+  /** Reads a file as UTF-8. It tolerates an incomplete character, which a kill can leave behind. */
   static String text(Path file) throws IOException {
     return new String(Files.readAllBytes(file), UTF_8);
   }

@@ -8,10 +8,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a test read the logs of processes after their directories have been removed. Once a
- * directory is named, each log gets a hard link {@code PID-NAME} in it. The directory is handed
- * down in the environment, so the processes that a child starts in turn are covered too. Outside
- * tests no directory is named, and nothing happens. Thread-safe.
+ * Lets a test read the logs of child processes after their directories have been deleted. Once a
+ * test has set a directory, each log gets a hard link named {@code PID-NAME} in it. An environment
+ * variable passes the directory on, so the children of child processes are covered too.
+ *
+ * <p>Outside tests, no directory is set and this class does nothing. This class is thread-safe.
  */
 public final class LogLinks {
   private static final String VARIABLE = "CAIRN_TEST_LOG_LINKS";
@@ -22,18 +23,18 @@ public final class LogLinks {
 
   private LogLinks() {}
 
-  /** From now on, links are made in this directory, which exists. */
+  /** Sets the existing directory in which links are created from now on. */
   public static void collectIn(Path links) {
     directory = links.toAbsolutePath().toString();
   }
 
-  /** Whether the process that writes the log behind a link still runs. */
+  /** Returns whether the process that writes the linked log is still running. */
   public static boolean writerAlive(Path link) {
     long pid = Long.parseLong(parts(link)[0]);
     return pid != NO_PROCESS && ProcessHandle.of(pid).isPresent();
   }
 
-  /** The name of the process that writes the log behind a link. */
+  /** Returns the name of the process that writes the linked log. */
   public static String name(Path link) {
     return parts(link)[1];
   }
@@ -71,7 +72,8 @@ public final class LogLinks {
       try {
         Files.createLink(link, log);
       } catch (IOException otherFileSystem) {
-        Files.createSymbolicLink(link, log.toAbsolutePath()); // It serves while the log exists.
+        // This link works only as long as the log exists.
+        Files.createSymbolicLink(link, log.toAbsolutePath());
       }
     } catch (IOException e) {
       System.err.println("the log of " + name + " will not be kept if the test fails: " + e);

@@ -14,21 +14,24 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The standard output of a process. One thread copies it to the log; any thread waits for it. */
+/**
+ * Collects the standard output of a child process. One thread copies the output to the log file and
+ * into a queue. Any thread may wait for lines.
+ */
 final class OutputLines {
-  /** About a megabyte. Beyond it the oldest lines are dropped here; the log still has them. */
+  /** The queue's capacity, about a megabyte. Older lines are dropped, but remain in the log. */
   private static final int UNREAD_LINES = 10_000;
 
-  private final Predicate<String> saysReady;
+  private final Predicate<String> isReadyLine;
   private final Deque<String> unread = new ArrayDeque<>();
   private @Nullable String readyLine;
   private boolean ended;
 
-  OutputLines(Predicate<String> saysReady) {
-    this.saysReady = saysReady;
+  OutputLines(Predicate<String> isReadyLine) {
+    this.isReadyLine = isReadyLine;
   }
 
-  /** Returns at the end of the output, and closes both streams. */
+  /** Copies the output until it ends, and then closes both streams. */
   void copy(BufferedReader output, OutputStream log) {
     try (output;
         log) {
@@ -37,7 +40,7 @@ final class OutputLines {
         add(line);
       }
     } catch (IOException closed) {
-      // The process is gone.
+      // The process has ended.
     } finally {
       end();
     }
@@ -47,12 +50,12 @@ final class OutputLines {
     try {
       log.write((line + "\n").getBytes(UTF_8));
     } catch (IOException diskFull) {
-      // The output must be read on, or the process would block on its pipe.
+      // Keep reading the output, or the process would block on its full pipe.
     }
   }
 
   private synchronized void add(String line) {
-    if (readyLine == null && saysReady.test(line)) {
+    if (readyLine == null && isReadyLine.test(line)) {
       readyLine = line;
     }
     if (unread.size() == UNREAD_LINES) {
@@ -87,7 +90,7 @@ final class OutputLines {
     return await(() -> false, bound);
   }
 
-  /** True when the condition holds or the output has ended; false when the time is up. */
+  /** Waits until the condition holds or the output has ended. Returns false on a timeout. */
   private synchronized boolean await(BooleanSupplier condition, Duration bound)
       throws InterruptedException {
     long deadline = System.nanoTime() + bound.toNanos();

@@ -3,25 +3,27 @@ package io.cairn.process.launch;
 import java.io.IOException;
 import java.time.Duration;
 
-/** A POSIX signal. Java itself can send only TERM and KILL, so they are sent by {@code kill}. */
+/**
+ * A POSIX signal. Java can send only TERM and KILL, so this class runs the {@code kill} command.
+ */
 public enum Signal {
-  /** The process stands still. It keeps its connections and answers nothing. */
+  /** Suspends a process. Its connections stay open, but it does not respond. */
   STOP,
-  /** A stopped process goes on. */
+  /** Resumes a suspended process. */
   CONT,
   QUIT,
   KILL;
 
-  /** A busy machine may take long even for this. */
+  /** The time limit for {@code kill}. It is generous because the machine may be very busy. */
   private static final Duration BOUND = Duration.ofMinutes(2);
 
   /**
-   * Sends it to one process.
+   * Sends this signal to one process.
    *
-   * @throws IOException when there is no such process
+   * @throws IOException if there is no such process
    */
   public void send(long pid) throws IOException, InterruptedException {
-    if (pid <= 0) { // To kill, these numbers mean whole groups of processes.
+    if (pid <= 0) { // The kill command would interpret these numbers as whole process groups.
       throw new IOException("cannot send " + this + ": " + pid + " is not the id of a process");
     }
     Launch.of("kill", "-" + this, Long.toString(pid)).run(BOUND).requireSuccess();

@@ -8,8 +8,7 @@ import java.util.logging.SimpleFormatter;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes what is logged by {@code java.util.logging}, as JDBC drivers do, to where all else is
- * logged. Any thread.
+ * Redirects {@code java.util.logging}, which JDBC drivers use, to SLF4J. This class is thread-safe.
  */
 final class JavaLogging extends Handler {
   private final SimpleFormatter formatter = new SimpleFormatter();
@@ -18,7 +17,7 @@ final class JavaLogging extends Handler {
 
   private JavaLogging() {}
 
-  /** Until it is closed. */
+  /** Starts the redirection, which lasts until the returned handler is closed. */
   static JavaLogging begin() {
     JavaLogging begun = new JavaLogging();
     for (Handler handler : begun.before) {

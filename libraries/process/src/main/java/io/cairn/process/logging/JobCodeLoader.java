@@ -3,15 +3,18 @@ package io.cairn.process.logging;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A class loader with the code of one job. The threads of a job have it, or one below it, as their
- * context class loader, also those that the job has started itself.
+ * Marks the class loader of a job, so that log lines can be attributed to that job. Every thread of
+ * the job has this loader or a descendant of it as its context class loader. That includes threads
+ * which the job's own code has started.
  */
 public interface JobCodeLoader {
 
-  /** The job's number. */
+  /** Returns the id of the job. */
   long jobId();
 
-  /** That of this thread; null if no job's code runs here. */
+  /**
+   * Returns the job class loader of the current thread, or null if the thread belongs to no job.
+   */
   static @Nullable JobCodeLoader ofThisThread() {
     ClassLoader at = Thread.currentThread().getContextClassLoader();
     while (at != null) {

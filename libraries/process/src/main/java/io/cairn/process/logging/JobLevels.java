@@ -6,15 +6,15 @@ import ch.qos.logback.classic.LoggerContext;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a job's own classes speak from INFO on, where libraries speak from WARN on. Where they are
- * not told apart by a {@link JobCodeLoader}, by their package.
+ * Sets the log level of a job's own package to INFO, while libraries stay at WARN. It is used when
+ * the job has no {@link JobCodeLoader} by which its classes could be recognized.
  */
 public final class JobLevels {
   private JobLevels() {}
 
   /**
-   * Of all classes in the package of this one and below it, unless somebody has set a level for
-   * them.
+   * Sets the level for the entry class's package and its subpackages, unless that package already
+   * has a level.
    */
   public static void show(String entryClass) {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {

@@ -15,28 +15,28 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * The newest lines that this process has logged about jobs, for whoever looks at one from
- * elsewhere. Any thread.
+ * Keeps the most recent log lines about jobs in memory, so that they can be sent to the coordinator
+ * for {@code cairn job logs}. This class is thread-safe.
  */
 public final class JobLines implements AutoCloseable {
 
-  /** 500 x 2,000 characters: 2 MB at the very most. */
+  /** With 2,000 characters per line, these lines need at most 2 MB. */
   private static final int MAX_LINES = 500;
 
   private static final int MAX_CHARACTERS = 2_000;
 
-  /** In one go; who asks in time misses none. */
+  /** The maximum number of lines per call. A caller that polls often enough misses none. */
   private static final int MAX_AT_ONCE = 100;
 
   private final Deque<Line> lines = new ArrayDeque<>();
   private long newest;
 
   /**
-   * A line.
+   * One log line.
    *
-   * @param number from 1, without a gap
-   * @param task like {@code count/3}; empty: of none
-   * @param text with the stack trace
+   * @param number the line's sequence number, which starts at 1 and has no gaps
+   * @param task the task's name, such as {@code count/3}, or empty if the line is about no task
+   * @param text the message, followed by the stack trace if there is one
    */
   public record Line(
       long number, long jobId, long atMillis, String task, Level level, String text) {}
@@ -47,7 +47,7 @@ public final class JobLines implements AutoCloseable {
 
   private JobLines() {}
 
-  /** Begins to keep what is logged from now on. */
+  /** Starts collecting the lines that are logged from now on. */
   public static JobLines begin() {
     JobLines lines = new JobLines();
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
@@ -55,12 +55,13 @@ public final class JobLines implements AutoCloseable {
       lines.keeper.start();
       context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(lines.keeper);
       lines.loggers.start();
-      context.getTurboFilterList().add(0, lines.loggers); // before what leaves lines out
+      // This filter must run before the filters that drop lines.
+      context.getTurboFilterList().add(0, lines.loggers);
     }
     return lines;
   }
 
-  /** Keeps nothing more. */
+  /** Stops collecting lines. */
   @Override
   public void close() {
     others.close();
@@ -71,7 +72,7 @@ public final class JobLines implements AutoCloseable {
     }
   }
 
-  /** Some of the lines after this number, the oldest first. */
+  /** Returns the next batch of lines after the given sequence number, oldest first. */
   public synchronized List<Line> after(long number) {
     List<Line> some = new ArrayList<>();
     for (Line line : lines) {
@@ -101,13 +102,13 @@ public final class JobLines implements AutoCloseable {
     }
   }
 
-  /** Hears all that is logged. */
+  /** Receives every log event and keeps those that belong to a job. */
   private final class Keeper extends AppenderBase<ILoggingEvent> {
     @Override
     protected void append(ILoggingEvent event) {
       String job = field(event, LogFields.JOB);
       JobCodeLoader code = job.isEmpty() ? JobCodeLoader.ofThisThread() : null;
-      if (code != null) { // on a thread that the job has started
+      if (code != null) { // This is a thread that the job's own code has started.
         add(event, code.jobId(), "");
       } else if (!job.isEmpty()) {
         add(event, Long.parseLong(job), field(event, LogFields.TASK));

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
 /**
- * Lets all classes of a job's jar speak from INFO on, whatever their packages and loggers are
- * called, where the agent's libraries speak from WARN on. A level that somebody has set counts. Any
- * thread.
+ * A log filter that lets the classes of a job's jar log at INFO, while the agent's libraries stay
+ * at WARN. It recognizes those classes by their class loader, so their package and logger names do
+ * not matter. An explicitly configured level takes precedence. This class is thread-safe.
  */
 final class JobLoggers extends TurboFilter {
   private static final StackWalker STACK =
@@ -22,7 +22,9 @@ final class JobLoggers extends TurboFilter {
 
   private final Level shown = LogSetup.level("cairn.log.jobs", Level.INFO);
 
-  /** From which level on the loggers of a job speak, by name; OFF: it is none of its own. */
+  /**
+   * Caches each job's log levels by logger name. OFF means that the logger is not the job's own.
+   */
   private final Map<JobCodeLoader, Map<String, Level>> known = new WeakHashMap<>();
 
   @Override
@@ -34,7 +36,7 @@ final class JobLoggers extends TurboFilter {
       Object @Nullable [] params,
       @Nullable Throwable thrown) {
     if (!level.isGreaterOrEqual(shown) && !level.isGreaterOrEqual(logger.getEffectiveLevel())) {
-      return FilterReply.NEUTRAL; // nobody wants it, whoever says it
+      return FilterReply.NEUTRAL; // The line would be dropped whether or not it is from a job.
     }
     JobCodeLoader job = JobCodeLoader.ofThisThread();
     Level from = job == null ? Level.OFF : levelOf(logger, job);
@@ -57,7 +59,7 @@ final class JobLoggers extends TurboFilter {
     return from;
   }
 
-  /** Who logs is the first on the stack that does not belong to logging. */
+  /** Returns whether the first class on the stack outside the logging code belongs to the job. */
   private static boolean isCalledBy(JobCodeLoader job) {
     return STACK.walk(
         frames ->
@@ -76,7 +78,7 @@ final class JobLoggers extends TurboFilter {
         || name.startsWith(JobLoggers.class.getPackageName() + ".");
   }
 
-  /** For the logger itself or what is above it, but for the root. */
+  /** Returns whether a level is configured for the logger or any ancestor other than the root. */
   private static boolean isSet(Logger logger) {
     LoggerContext context = logger.getLoggerContext();
     String name = logger.getName();

@@ -1,17 +1,18 @@
 package io.cairn.process.logging;
 
 /**
- * What a line is about, for programs: given to SLF4J as key and value, or as MDC where all that a
- * thread says is about the same. Plain lines do not show them; they say it in words.
+ * The names of the structured fields in JSON log lines. Code passes a field to SLF4J as a key-value
+ * pair, or through the MDC if it applies to everything that a thread logs. Plain log lines omit
+ * these fields, so the message must mention the same facts.
  */
 public final class LogFields {
-  /** A job's number. */
+  /** The id of a job. */
   public static final String JOB = "job";
 
-  /** A checkpoint's id within its job. */
+  /** The id of a checkpoint within its job. */
   public static final String CHECKPOINT = "checkpoint";
 
-  /** A task, as {@code operator/instance}. */
+  /** The name of a task, as {@code operator/instance}. */
   public static final String TASK = "task";
 
   /** A Raft term. */

@@ -14,15 +14,15 @@ import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 
 /**
- * A logger with a file of its own: each message is a line of it, as it is. The file is turned over
- * when it is full, and a fixed number of older ones is kept, {@code NAME.1} being the newest. Any
- * thread.
+ * Writes lines unchanged to a dedicated log file, such as the audit log. A full file is rotated,
+ * and a fixed number of older files is kept, of which {@code NAME.1} is the newest. This class is
+ * thread-safe.
  */
 public final class LogFile implements AutoCloseable {
-  /** Of one file: some 100,000 lines. */
+  /** The size at which the file is rotated, which is about 100,000 lines. */
   public static final long MAX_BYTES = 32L << 20;
 
-  /** Older ones that are kept: with the present one 320 MiB. */
+  /** The number of older files to keep. Together with the current file, they use 320 MiB. */
   public static final int KEPT = 9;
 
   private final Logger logger;
@@ -34,9 +34,9 @@ public final class LogFile implements AutoCloseable {
   }
 
   /**
-   * Opens the file, or goes on with it.
+   * Opens a file for appending.
    *
-   * @param name of the logger, which is this file's alone in this process
+   * @param name a logger name that nothing else in this process uses
    */
   public static LogFile open(String name, Path file) {
     return open(name, file, MAX_BYTES);
@@ -74,7 +74,7 @@ public final class LogFile implements AutoCloseable {
     return new LogFile(logger, appender);
   }
 
-  /** Whether an appender writes such a file. */
+  /** Returns whether an appender belongs to an instance of this class. */
   static boolean owns(Appender<?> appender) {
     return String.valueOf(appender.getName()).startsWith(LogFile.class.getName());
   }

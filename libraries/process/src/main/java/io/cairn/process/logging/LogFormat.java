@@ -18,19 +18,19 @@ import java.util.Set;
 import net.logstash.logback.encoder.LogstashEncoder;
 import org.slf4j.LoggerFactory;
 
-/** How lines on standard error look. */
+/** The format of the log lines on standard error. */
 public enum LogFormat {
-  /** For people. */
+  /** Plain text for human readers. */
   PLAIN,
-  /** One JSON object a line, with {@link LogFields}. */
+  /** One JSON object per line, including the {@link LogFields}. */
   JSON;
 
   private static final String IGNORE = "[ignore]";
 
   /**
-   * Reads {@code log.format}; PLAIN when it is absent.
+   * Reads the setting {@code log.format}, which defaults to PLAIN.
    *
-   * @throws io.cairn.process.config.ConfigException when it is something else
+   * @throws io.cairn.process.config.ConfigException if the value is invalid
    */
   public static LogFormat read(ConfigSection top) {
     Optional<ConfigSection> log = top.sectionIfPresent("log");
@@ -44,7 +44,8 @@ public enum LogFormat {
   }
 
   /**
-   * Takes the form from a file that may be wrong elsewhere: then its faults are told in that form.
+   * Reads only the log format from a configuration file, so that errors in the rest of the file can
+   * be reported in that format.
    */
   public static void announce(Path configFile) {
     try {
@@ -53,14 +54,14 @@ public enum LogFormat {
         LastLine.asJson(top.text("id", ""));
       }
     } catch (ConfigException e) {
-      return; // whoever reads the file next says so
+      return; // The error is reported when the whole file is read.
     }
   }
 
   /**
-   * From now on the lines of this process look so. PLAIN leaves them as they are.
+   * Switches this process's log to this format. PLAIN changes nothing.
    *
-   * @param node which the JSON lines name
+   * @param node the process id to include in JSON lines
    */
   public void use(String node) {
     if (this == PLAIN || !(LoggerFactory.getILoggerFactory() instanceof LoggerContext context)) {
@@ -84,7 +85,7 @@ public enum LogFormat {
     }
   }
 
-  /** Programs read the same, and a terminal has nothing to obey. */
+  /** Escapes characters that could manipulate a terminal, without changing the JSON's meaning. */
   private static final class VisibleJson extends LogstashEncoder {
     @Override
     public byte[] encode(ILoggingEvent event) {

@@ -13,9 +13,12 @@ import ch.qos.logback.core.util.OptionHelper;
 import java.util.List;
 
 /**
- * Every process logs to standard error; standard output is for what was asked for. Logback finds
- * this class by itself. In code, as reading a file of XML took a seventh of an agent's whole start.
- * A file that somebody names, or puts on the class path, has precedence.
+ * The default Logback configuration of every process. Logs go to standard error, because standard
+ * output is reserved for a command's result. Logback discovers this class as a service. A Logback
+ * configuration file takes precedence if one is named or on the class path.
+ *
+ * <p>The configuration is written in code because parsing XML would take a seventh of an agent's
+ * start-up time.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_NORMAL_PRIORITY)
 public final class LogSetup extends ContextAwareBase implements Configurator {
@@ -29,18 +32,18 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
       return ExecutionStatus.INVOKE_NEXT_IF_ANY;
     }
     context.addTurboFilter(new RepeatedLines());
-    // Third parties speak up from WARN on.
+    // Third-party libraries log only warnings and errors.
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.setLevel(level("cairn.log.others", Level.WARN));
     root.addAppender(stderr(context, "stderr", true));
     context.getLogger("io.cairn").setLevel(level("cairn.log.level", Level.INFO));
-    // Hadoop's native library is not part of Cairn; its absence is no news.
+    // Cairn does not ship Hadoop's native library, so the warning about its absence is noise.
     context.getLogger("org.apache.hadoop.util.NativeCodeLoader").setLevel(Level.ERROR);
-    // What fails in a store we say ourselves; that of S3 adds pages of counters.
+    // Cairn reports store failures itself. The S3 client would add pages of counters.
     context.getLogger("org.apache.hadoop.fs").setLevel(Level.ERROR);
     context.getLogger("org.apache.hadoop.service").setLevel(Level.ERROR);
-    // While another coordinator is down, these two say so several times a second, at length, and
-    // jraft's node says it too. Traces of it would cost time in the middle of an election.
+    // While another coordinator is down, these two loggers report it several times a second, and
+    // jraft's node reports it too. Printing their stack traces would slow down an election.
     Logger connections = context.getLogger("com.alipay.sofa.common.log");
     connections.setLevel(Level.ERROR);
     connections.setAdditive(false);
@@ -49,7 +52,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
-  /** By a system property or, for containers, a variable of the environment. */
+  /** Returns the level set by a system property or, failing that, by an environment variable. */
   static Level level(String name, Level usual) {
     String property = OptionHelper.getSystemProperty(name);
     return Level.toLevel(property == null ? OptionHelper.getEnv(name) : property, usual);

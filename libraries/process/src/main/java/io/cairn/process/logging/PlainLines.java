@@ -6,13 +6,13 @@ import ch.qos.logback.classic.spi.ThrowableProxy;
 import io.cairn.process.VisibleText;
 
 /**
- * Lines for people: each event is one, whatever its message, thread or logger is called, and below
- * it come only those of a stack trace.
+ * Formats log events as plain text. Each event is exactly one line, optionally followed by a stack
+ * trace. Line breaks in the message, thread name or logger name are escaped.
  */
 final class PlainLines extends PatternLayout {
   private final boolean traces;
 
-  /** With or without stack traces. */
+  /** Creates a layout that prints or omits stack traces. */
   PlainLines(boolean traces) {
     this.traces = traces;
     setPattern("%d{HH:mm:ss.SSS} %-5level %logger{0} [%thread] %msg%nopex");

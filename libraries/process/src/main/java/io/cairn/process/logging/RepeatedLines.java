@@ -13,26 +13,29 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
- * Lets a line of a library pass once in ten seconds, and says how many like it were left out: while
- * a coordinator is down, jraft says so to the others a dozen times a second. Cairn's own lines all
- * pass. Lines are alike that differ only in what follows their first value. Thread-safe.
+ * A log filter that lets a repeated warning or error of a library through only once every ten
+ * seconds, and then logs how many were dropped. For example, jraft reports an unreachable
+ * coordinator a dozen times a second. Cairn's own lines are never dropped.
+ *
+ * <p>Two lines count as the same if they have the same logger, format string and first argument.
+ * This class is thread-safe.
  */
 public final class RepeatedLines extends TurboFilter {
   private static final String OWN = "io.cairn";
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** Few lines are repeated; who has so many different ones has other worries. */
-  private static final int MOST = 1_000;
+  /** The maximum number of distinct lines to track. At this limit, the tracking starts over. */
+  private static final int MAX_TRACKED = 1_000;
 
   private final LongSupplier nanoClock;
   private final Map<Line, Seen> seen = new ConcurrentHashMap<>();
 
-  /** When it passed last, and how many were left out since. */
-  private record Seen(long passedNanos, int left) {}
+  /** When a line was last let through, and how many repetitions were dropped since then. */
+  private record Seen(long passedNanos, int dropped) {}
 
   private record Line(String logger, String format, String first) {}
 
-  /** For logback. */
+  /** Creates a filter that uses the system clock. */
   public RepeatedLines() {
     this(System::nanoTime);
   }
@@ -55,27 +58,27 @@ public final class RepeatedLines extends TurboFilter {
         || !level.isGreaterOrEqual(logger.getEffectiveLevel())) {
       return FilterReply.NEUTRAL;
     }
-    if (seen.size() >= MOST) {
+    if (seen.size() >= MAX_TRACKED) {
       seen.clear();
     }
     String first = params == null || params.length == 0 ? "" : String.valueOf(params[0]);
     long now = nanoClock.getAsLong();
-    int[] left = {-1};
+    int[] dropped = {-1};
     seen.compute(
         new Line(logger.getName(), format, first),
         (line, before) -> {
           if (before != null && now - before.passedNanos() < PAUSE_NANOS) {
-            return new Seen(before.passedNanos(), before.left() + 1);
+            return new Seen(before.passedNanos(), before.dropped() + 1);
           }
-          left[0] = before == null ? 0 : before.left();
+          dropped[0] = before == null ? 0 : before.dropped();
           return new Seen(now, 0);
         });
-    if (left[0] < 0) {
+    if (dropped[0] < 0) {
       return FilterReply.DENY;
     }
-    if (left[0] > 0) {
+    if (dropped[0] > 0) {
       LoggerFactory.getLogger(RepeatedLines.class)
-          .info("{} lines like the next one were left out", left[0]);
+          .info("{} lines like the next one were left out", dropped[0]);
     }
     return FilterReply.NEUTRAL;
   }

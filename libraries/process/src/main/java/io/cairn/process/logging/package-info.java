@@ -1,10 +1,11 @@
 /**
- * How a process logs: in lines for people or in JSON, and in files of their own.
+ * Configures how a process logs: as plain text or JSON, and to dedicated files.
  *
- * <p>Knows logback; everything else logs through SLF4J alone. Must not know: what is logged.
+ * <p>This is the only package that knows Logback. All other code logs through SLF4J. This package
+ * must not know what is logged.
  *
- * <p>Begin with {@link io.cairn.process.logging.LogFormat}; {@link
- * io.cairn.process.logging.LogFields} names what JSON lines say in fields.
+ * <p>Begin reading at {@link io.cairn.process.logging.LogFormat}. {@link
+ * io.cairn.process.logging.LogFields} lists the fields of JSON lines.
  */
 @NullMarked
 package io.cairn.process.logging;

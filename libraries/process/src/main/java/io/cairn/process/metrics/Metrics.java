@@ -22,13 +22,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meters of one process. Any thread; a page is made under this object's lock, one at a time.
+ * Holds the metrics of one process and renders them as a page for Prometheus. This class is
+ * thread-safe and renders one page at a time.
  *
- * <p>Most figures are not counted as they happen but read when somebody asks: a source is told
- * before each page, and sets the meters that it has registered.
+ * <p>Most metrics are not counted continuously. Instead, a callback registered with {@link #source}
+ * updates its meters just before each page is rendered.
  */
 public final class Metrics implements AutoCloseable {
-  /** What {@link #page} returns, for the header Content-Type. */
+  /** The HTTP content type of {@link #page}. */
   public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
   private final PrometheusMeterRegistry registry =
@@ -43,7 +44,10 @@ public final class Metrics implements AutoCloseable {
     registry.config().meterFilter(new VisibleLabels());
   }
 
-  /** Labels are read in tables and lines too; the format itself minds line breaks only. */
+  /**
+   * Escapes control characters in label values, which also appear in tables and terminals. The
+   * Prometheus format itself escapes only line breaks.
+   */
   private static final class VisibleLabels implements MeterFilter {
     @Override
     public Meter.Id map(Meter.Id id) {
@@ -59,7 +63,7 @@ public final class Metrics implements AutoCloseable {
     }
   }
 
-  /** With what the JVM and the system say of this process. */
+  /** Returns an instance with the standard metrics of the JVM and the operating system. */
   public static Metrics ofThisProcess() {
     Metrics metrics = new Metrics();
     new ClassLoaderMetrics().bindTo(metrics.registry);
@@ -82,7 +86,7 @@ public final class Metrics implements AutoCloseable {
     return metrics;
   }
 
-  /** Tells when the process's own certificate ends; it is asked for each page. */
+  /** Sets the supplier of the expiry time of this process's certificate. It is called per page. */
   public void certificateEnds(Supplier<Instant> end) {
     certificateEnd = end;
   }
@@ -92,46 +96,47 @@ public final class Metrics implements AutoCloseable {
     return end.equals(Instant.MAX) ? Double.POSITIVE_INFINITY : end.getEpochSecond();
   }
 
-  /** Where meters are registered. */
+  /** Returns the registry in which meters are registered. */
   public MeterRegistry registry() {
     return registry;
   }
 
-  /** Adds the figure {@code cairn.NAME}, which is asked for each page. */
+  /** Adds the gauge {@code cairn.NAME}. Its value is read for each page. */
   public void gauge(String name, String what, Supplier<Number> value) {
     gauge(name, null, what, value);
   }
 
-  /** The same with a unit, {@code bytes} or {@code seconds}, which ends its name. */
+  /** Adds a gauge whose name ends in a unit, which is {@code bytes} or {@code seconds}. */
   public void gauge(String name, @Nullable String unit, String what, Supplier<Number> value) {
     Gauge.builder("cairn." + name, value).description(what).baseUnit(unit).register(registry);
   }
 
-  /** Adds a source; it runs on the thread that asks for a page and must be quick. */
+  /** Adds a callback that runs before each page, on the requesting thread. It must be quick. */
   public synchronized void source(Runnable beforePage) {
     sources.add(beforePage);
   }
 
   /**
-   * Adds figures that others name: they have no meters here, as one name with two meanings breaks
-   * the whole page. In the same format, for its end.
+   * Adds text in the Prometheus format to the end of each page. This is for metrics with
+   * user-defined names. They are kept out of the registry, where one name with two meanings would
+   * break the whole page.
    */
-  public synchronized void append(Supplier<String> figures) {
-    others.add(figures);
+  public synchronized void append(Supplier<String> text) {
+    others.add(text);
   }
 
-  /** All figures as they are now, in Prometheus' text format 0.0.4. */
+  /** Returns the current values of all metrics in the Prometheus text format 0.0.4. */
   public synchronized String page() {
     if (closed) {
       return "";
     }
     sources.forEach(Runnable::run);
     StringBuilder page = new StringBuilder(registry.scrape());
-    others.forEach(figures -> page.append(figures.get()));
+    others.forEach(text -> page.append(text.get()));
     return page.toString();
   }
 
-  /** Waits for a page that is being made; later ones are empty. Idempotent. */
+  /** Waits for any page being rendered. Later pages are empty. Closing twice has no effect. */
   @Override
   public synchronized void close() {
     closed = true;

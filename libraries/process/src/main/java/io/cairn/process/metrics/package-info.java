@@ -1,10 +1,10 @@
 /**
- * The figures of a process, and how they are read: Micrometer meters, in Prometheus' text format.
+ * Holds a process's metrics as Micrometer meters and renders them in the Prometheus text format.
  *
- * <p>Knows: the registry, what the JVM says of itself, and a page for processes without another
- * HTTP server. Must not know: what is measured; each module names its own meters.
+ * <p>This package knows the registry and the JVM's standard metrics. It must not know what else is
+ * measured, because each module registers its own meters.
  *
- * <p>Begin with {@link io.cairn.process.metrics.Metrics}.
+ * <p>Begin reading at {@link io.cairn.process.metrics.Metrics}.
  */
 @NullMarked
 package io.cairn.process.metrics;

@@ -5,11 +5,11 @@ import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out who asks: by a token, by the secret of coordinators, or by a certificate that TLS has
- * verified. Any thread.
+ * Identifies the sender of a request by a bearer token, by the coordinators' shared secret, or by a
+ * client certificate that TLS has verified. This class is thread-safe.
  */
 public final class Authentication {
-  /** For programs that show why. */
+  /** Advice on how to authenticate, for use in error messages. */
   public static final String HINT =
       "send a token as 'Authorization: Bearer TOKEN' (cairn: --token-file or CAIRN_TOKEN_FILE)";
 
@@ -22,9 +22,11 @@ public final class Authentication {
   private final CertificateGrants certificates;
 
   /**
-   * Who it is, or why that is not known.
+   * The result of authenticating a request.
    *
-   * @param refusal a line for the one who asked, which says nothing of what is known here
+   * @param principal the authenticated caller, or empty if the request was refused
+   * @param refusal the message for a refused caller. It reveals nothing about the valid
+   *     credentials.
    */
   public record Verdict(Optional<Principal> principal, String refusal) {
     static Verdict known(Principal principal) {
@@ -47,12 +49,12 @@ public final class Authentication {
     this.certificates = certificates;
   }
 
-  /** Nobody is asked who they are. */
+  /** Returns an instance that accepts every request without credentials. */
   public static Authentication off() {
     return new Authentication(false, null, null, CertificateGrants.none());
   }
 
-  /** Everybody is asked. */
+  /** Returns an instance that requires one of the given kinds of credentials. */
   public static Authentication by(
       @Nullable TokenFile tokens,
       @Nullable SecretFile coordinators,
@@ -60,16 +62,12 @@ public final class Authentication {
     return new Authentication(true, tokens, coordinators, certificates);
   }
 
-  /** Whether anybody is asked. */
-  public boolean isRequired() {
-    return required;
-  }
-
   /**
-   * Judges a request. A token that is sent decides; a certificate counts when there is none.
+   * Authenticates a request. The certificate is considered only if the request has no token.
    *
-   * @param authorization the header of this name; null when it is absent
-   * @param certificate subject of the certificate that TLS has verified; null when there is none
+   * @param authorization the value of the Authorization header, or null if there is none
+   * @param certificate the subject of the client certificate that TLS has verified, or null if
+   *     there is none
    */
   public Verdict judge(@Nullable String authorization, @Nullable X500Principal certificate) {
     if (!required) {

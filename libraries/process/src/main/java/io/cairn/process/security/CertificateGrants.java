@@ -12,75 +12,78 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * What the holders of verified certificates may do, by the whole subject. Pure and immutable. The
- * certificate must have been verified by TLS before: a subject alone proves nothing.
+ * Maps the subjects of client certificates to roles. A subject must match completely. TLS must have
+ * verified the certificate first, because a subject alone proves nothing. This class is immutable.
  */
 public final class CertificateGrants {
-  /** The word for coordinators. */
+  /** The configuration value that marks a subject as a coordinator. */
   public static final String COORDINATOR = "coordinator";
 
-  private static final Set<String> WORDS = Set.of("viewer", "operator", "admin", COORDINATOR);
+  private static final Set<String> ROLE_NAMES = Set.of("viewer", "operator", "admin", COORDINATOR);
 
-  private final Map<String, String> words;
+  private final Map<String, String> roles;
 
-  private CertificateGrants(Map<String, String> words) {
-    this.words = words;
+  private CertificateGrants(Map<String, String> roles) {
+    this.roles = roles;
   }
 
-  /** Nobody is known by a certificate. */
+  /** Returns an instance that grants no role to any subject. */
   public static CertificateGrants none() {
     return new CertificateGrants(Map.of());
   }
 
   /**
-   * Takes subjects, as RFC 4514 writes them ({@code CN=ada,O=example}), each with what it may:
-   * viewer, operator, admin or coordinator. Agents have no business here, and coordinators that TLS
-   * knows as such need not be named.
+   * Creates the grants from a map of subjects to roles. A subject is written as in RFC 4514, such
+   * as {@code CN=ada,O=example}. The role is viewer, operator, admin or coordinator. Certificates
+   * that already identify a coordinator by their OU do not have to be listed. Agents need no grant.
    *
-   * @throws IllegalArgumentException that names the subject which is wrong
+   * @throws IllegalArgumentException if an entry is invalid. The message names its subject.
    */
   public static CertificateGrants of(Map<String, String> bySubject) {
-    Map<String, String> words = new LinkedHashMap<>();
+    Map<String, String> roles = new LinkedHashMap<>();
     bySubject.forEach(
-        (subject, word) -> {
-          if (!WORDS.contains(word)) {
+        (subject, granted) -> {
+          if (!ROLE_NAMES.contains(granted)) {
             throw new IllegalArgumentException(
                 "'"
                     + subject
                     + "': should be viewer, operator, admin or coordinator, not '"
-                    + word
+                    + granted
                     + "'");
           }
-          if (words.put(canonical(subject), word) != null) {
+          if (roles.put(canonical(subject), granted) != null) {
             throw new IllegalArgumentException("'" + subject + "' is there twice");
           }
         });
-    return new CertificateGrants(words);
+    return new CertificateGrants(roles);
   }
 
-  /** Whether no subject is known. */
+  /** Returns whether no subject is listed. */
   public boolean isEmpty() {
-    return words.isEmpty();
+    return roles.isEmpty();
   }
 
-  /** The person, script or coordinator of this subject; empty when it is none of those. */
+  /** Returns the user, script or coordinator with this subject, or empty if it has no grant. */
   public Optional<Principal> principal(X500Principal subject) {
-    String word = words.getOrDefault(canonical(subject), "");
-    if (word.equals(COORDINATOR)) {
+    String granted = roles.getOrDefault(canonical(subject), "");
+    if (granted.equals(COORDINATOR)) {
       return Optional.of(Principal.coordinator(name(subject)));
     }
-    if (word.isEmpty() && PeerName.COORDINATOR.equals(PeerName.of(subject).kind())) {
+    if (granted.isEmpty() && PeerName.COORDINATOR.equals(PeerName.of(subject).kind())) {
       return Optional.of(Principal.coordinator(name(subject)));
     }
-    return Role.of(word).map(role -> Principal.person(name(subject), role));
+    return Role.of(granted).map(role -> Principal.person(name(subject), role));
   }
 
-  /** Whether some subject may speak so. */
-  public boolean names(String word) {
-    return words.containsValue(word);
+  /** Returns whether any subject has been granted the given role. */
+  public boolean names(String granted) {
+    return roles.containsValue(granted);
   }
 
-  /** Its common name if that can be a name, else the whole subject, made to one. */
+  /**
+   * Returns a valid principal name made from the subject's common name, or from the whole subject
+   * if it has none.
+   */
   static String name(X500Principal subject) {
     String whole = subject.getName(X500Principal.RFC2253);
     String name = commonName(whole).orElse(whole);
@@ -99,7 +102,7 @@ public final class CertificateGrants {
         }
       }
     } catch (InvalidNameException e) {
-      // then the whole subject will do
+      // The caller falls back to the whole subject.
     }
     return Optional.empty();
   }

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether a process may listen where it is told to: beyond loopback only with TLS and with
- * authentication, or when somebody has said in so many words that it may. Pure but for the names
- * that it looks up.
+ * Checks whether a process may listen on its configured addresses. Any address other than loopback
+ * requires both TLS and authentication, unless the configuration explicitly allows insecure
+ * operation. Apart from DNS lookups, this class has no side effects.
  */
 public final class Exposure {
   private Exposure() {}
 
   /**
-   * What speaks against listening at these addresses; empty when nothing does.
+   * Returns the reason why the process must not listen on these addresses, or empty if it may.
    *
-   * @param tls whether every port of the process speaks TLS
-   * @param missing what is missing of authentication, as keys to set; empty when nothing is
+   * @param tls whether every port of the process uses TLS
+   * @param missing the configuration keys that must still be set for authentication
    */
   public static Optional<String> refusal(
       List<HostPort> addresses, boolean tls, List<String> missing, boolean allowed) {
@@ -41,7 +41,7 @@ public final class Exposure {
             + " 'security: {allowInsecure: true}'");
   }
 
-  /** On a name that cannot be looked up nothing can listen; the start says so. */
+  /** Returns false for an unknown host name, because binding to it will fail with its own error. */
   private static boolean isBeyondLoopback(HostPort address) {
     InetSocketAddress resolved = address.resolve();
     InetAddress ip = resolved.getAddress();

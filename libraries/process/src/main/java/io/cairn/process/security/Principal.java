@@ -3,42 +3,42 @@ package io.cairn.process.security;
 import java.util.regex.Pattern;
 
 /**
- * Who asks, once that is proved.
+ * The authenticated sender of a request.
  *
- * @param name as histories and the audit log show it; empty for {@link #ANYBODY}
- * @param kind how far it is believed beyond its own role
+ * @param name the name shown in histories and the audit log. It is empty for {@link #ANYBODY}.
+ * @param kind how the sender was identified, which decides whether it may act on behalf of others
  */
 public record Principal(String name, Role role, Kind kind) {
 
-  /** Names of people and scripts: safe in a file, in a header and in a line of a log. */
+  /** The pattern for names of users and scripts. They are safe in files, headers and log lines. */
   public static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
 
-  /** Where nobody has to say who they are, everybody may do everything. */
+  /** The principal of every request while authentication is off. It has all permissions. */
   public static final Principal ANYBODY = new Principal("", Role.ADMIN, Kind.ANYBODY);
 
-  /** What stands behind a name. */
+  /** The kinds of principals. */
   public enum Kind {
-    /** Nothing: there is no authentication. */
+    /** An unidentified caller, while authentication is off. */
     ANYBODY,
 
-    /** A token or a certificate of a person or a script. */
+    /** A user or a script, identified by a token or a certificate. */
     PERSON,
 
-    /** Another coordinator: it may say on whose behalf it asks. */
+    /** Another coordinator, which may forward requests on behalf of a user. */
     COORDINATOR
   }
 
-  /** A person or a script. */
+  /** Returns the principal of a user or a script. */
   public static Principal person(String name, Role role) {
     return new Principal(name, role, Kind.PERSON);
   }
 
-  /** A coordinator, which by itself only looks. */
+  /** Returns the principal of a coordinator, which has only read access on its own behalf. */
   public static Principal coordinator(String name) {
     return new Principal(name, Role.VIEWER, Kind.COORDINATOR);
   }
 
-  /** Whether it was proved who this is. */
+  /** Returns whether the sender's identity has been verified. */
   public boolean isKnown() {
     return kind != Kind.ANYBODY;
   }

@@ -3,28 +3,28 @@ package io.cairn.process.security;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What somebody may do. Each may do what the one before it may. */
+/** The permission level of a user or script. Each role includes the roles before it. */
 public enum Role {
-  /** Look at everything, change nothing. */
+  /** May read everything but change nothing. */
   VIEWER,
 
-  /** All about jobs: whoever submits one runs code on the agents. */
+  /** May also manage jobs. This includes submitting jobs, and so running code on the agents. */
   OPERATOR,
 
-  /** The cluster itself: its members, its files, jobs of other clusters. */
+  /** May also manage the cluster itself: its members, its files, and jobs of other clusters. */
   ADMIN;
 
-  /** Whether this role may do what needs that one. */
+  /** Returns whether this role has all permissions of the given one. */
   public boolean includes(Role needed) {
     return compareTo(needed) >= 0;
   }
 
-  /** As a person writes it: in lower case. */
+  /** Returns the role's name as users write it, in lower case. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** By its word, empty when there is none. */
+  /** Returns the role with the given lower-case name, or empty if there is none. */
   public static Optional<Role> of(String word) {
     for (Role role : values()) {
       if (role.word().equals(word)) {

@@ -12,18 +12,20 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * Which arguments of a job are secrets, to be given by reference: those that its code asks for with
- * {@code arguments.secret("password")}. Agents refuse a password that stands there itself, but by
- * then it is in the log. So the class files are asked before: that call is a constant that is
- * loaded right before the method is invoked. A name that is put together at run time is not found.
+ * Finds the names of a job's secret arguments by scanning its jar for calls like {@code
+ * arguments.secret("password")}. Such arguments must be passed as references to a file or an
+ * environment variable. An agent would reject a plain password too, but by then it would already be
+ * stored in the Raft log.
  *
- * <p>Format: The Java Virtual Machine Specification, chapters 4.4 and 6.5.
+ * <p>The scan looks for a string constant that is loaded right before the method call, so it misses
+ * names that are computed at run time. The class file format is defined in sections 4.4 and 6.5 of
+ * the Java Virtual Machine Specification.
  */
 public final class SecretArguments {
   private static final String OWNER = "io/cairn/api/JobArguments";
   private static final String METHOD = "secret";
 
-  /** The names of classes and constants stand before the code; larger ones hold data. */
+  /** Only this much of each class file is scanned. Larger classes mostly contain data. */
   private static final int MAX_CLASS_BYTES = 4 << 20;
 
   private static final int MAGIC = 0xCAFEBABE;
@@ -37,16 +39,18 @@ public final class SecretArguments {
 
   private SecretArguments(byte[] file) {
     this.file = file;
-    this.bytes = ByteBuffer.wrap(file).position(8); // behind magic and version
+    this.bytes = ByteBuffer.wrap(file).position(8); // Skip the magic number and the version.
     this.constants = new int[Short.toUnsignedInt(bytes.getShort())];
   }
 
-  /** Whether the value only says where the secret is, as {@code io.cairn.api.Secret} wants it. */
+  /**
+   * Returns whether a value is a reference to a secret, as {@code io.cairn.api.Secret} requires.
+   */
   public static boolean isReference(String value) {
     return value.startsWith("file:") || value.startsWith("env:");
   }
 
-  /** Their names, by all classes of a jar. What is no jar has none. */
+  /** Returns the names of all secret arguments in a jar, or an empty set if it is not a jar. */
   public static SortedSet<String> in(InputStream jar) throws IOException {
     SortedSet<String> names = new TreeSet<>();
     ZipInputStream entries = new ZipInputStream(new BufferedInputStream(jar, 1 << 16));
@@ -66,7 +70,7 @@ public final class SecretArguments {
     } catch (BufferUnderflowException
         | IndexOutOfBoundsException
         | IllegalArgumentException damaged) {
-      // Java will not load it either, or only what follows the part that was read.
+      // The class is either too damaged to load or longer than the part that was read.
     }
   }
 
@@ -82,7 +86,7 @@ public final class SecretArguments {
             default -> tag == 5 || tag == 6 ? 8 : 4;
           };
       bytes.position(bytes.position() + length);
-      i += tag == 5 || tag == 6 ? 1 : 0; // a long or a double takes two places
+      i += tag == 5 || tag == 6 ? 1 : 0; // A long or a double takes two pool entries.
     }
     int code = bytes.position();
     for (int i = 1; i < constants.length; i++) {
@@ -118,7 +122,7 @@ public final class SecretArguments {
     return constants[index] > 0 && bytes.get(constants[index]) == tag;
   }
 
-  /** The index that stands so many bytes behind the beginning of a constant. */
+  /** Returns the pool index that is stored at the given offset within a constant. */
   private int reference(int index, int offset) {
     return Short.toUnsignedInt(bytes.getShort(constants[index] + offset));
   }

@@ -7,9 +7,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What processes know one another by, from a {@linkplain WatchedFile watched} file with a secret a
- * line. This process proves with the first that it belongs here, and takes each of them from
- * others: so one can be exchanged while everything runs. Any thread.
+ * The shared secrets with which processes authenticate each other, read from a {@linkplain
+ * WatchedFile watched} file with one secret per line. A process presents the first secret and
+ * accepts any of them, so a secret can be rotated without downtime. This class is thread-safe.
  */
 public final class SecretFile {
   private final Supplier<List<SharedSecret>> secrets;
@@ -19,9 +19,9 @@ public final class SecretFile {
   }
 
   /**
-   * Reads the file.
+   * Reads a file and starts watching it.
    *
-   * @throws IOException with a line for people that names it
+   * @throws IOException if the file is unusable. The message names the file and is meant for users.
    */
   public static SecretFile open(Path file) throws IOException {
     return open(file, System::nanoTime);
@@ -31,12 +31,12 @@ public final class SecretFile {
     return new SecretFile(new WatchedFile<>(file, SharedSecret::readAll, nanoClock)::current);
   }
 
-  /** One that is known already, and never changes. */
+  /** Returns an instance with one fixed secret. */
   public static SecretFile of(SharedSecret secret) {
     return new SecretFile(() -> List.of(secret));
   }
 
-  /** Whether it is one of them, in a time that does not depend on which, or where it differs. */
+  /** Returns whether the presented text equals any of the secrets. It runs in constant time. */
   public boolean matches(String presented) {
     boolean found = false;
     for (SharedSecret secret : secrets.get()) {
@@ -45,12 +45,12 @@ public final class SecretFile {
     return found;
   }
 
-  /** The first, for a header of one's own request. */
+  /** Returns the first secret as plain text, for the header of an outgoing request. */
   public String reveal() {
     return secrets.get().get(0).reveal();
   }
 
-  /** The keys for computing proofs: one's own first. */
+  /** Returns the secrets as keys for authentication codes. This process signs with the first. */
   public List<byte[]> keys() {
     return secrets.get().stream().map(SharedSecret::key).toList();
   }

@@ -8,16 +8,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The section {@code security} of a configuration file, with its files read. Without the section
- * everything is off.
+ * The section {@code security} of a configuration file, with the files that it names already read.
+ * Without that section, authentication is off.
  *
- * @param tokens of people and scripts
- * @param agentSecret what agents and coordinators prove to one another on sessions, and agents on
- *     data channels
- * @param coordinatorSecret what coordinators show one another on the admin port
- * @param certificates who is known by a certificate
- * @param openMetrics whether figures are served to everybody
- * @param allowInsecure whether to listen beyond loopback without TLS or without authentication
+ * @param tokens the tokens of users and scripts
+ * @param agentSecret the secret that authenticates sessions between agents and coordinators, and
+ *     data channels between agents
+ * @param coordinatorSecret the secret that authenticates coordinators to each other on the admin
+ *     port
+ * @param certificates the roles granted to client certificates
+ * @param openMetrics whether metrics are served without authentication
+ * @param allowInsecure whether the process may listen beyond loopback without TLS or authentication
  */
 public record SecuritySettings(
     Optional<TokenFile> tokens,
@@ -30,15 +31,15 @@ public record SecuritySettings(
   private static final String SECTION = "security";
   private static final String TLS = "tls";
 
-  /** Which keys a process knows. */
+  /** The kind of process, which determines the keys that the section may contain. */
   public enum Kind {
-    /** Knows all. */
+    /** A coordinator accepts all keys. */
     COORDINATOR,
-    /** Knows no secret of coordinators, and asks nobody for a certificate for its figures. */
+    /** An agent accepts neither {@code coordinatorSecret} nor {@code certificates}. */
     AGENT
   }
 
-  /** Everything off, and nothing listens beyond loopback. */
+  /** Returns settings without authentication, which allow listening only on loopback. */
   public static SecuritySettings none() {
     return new SecuritySettings(
         Optional.empty(),
@@ -50,10 +51,10 @@ public record SecuritySettings(
   }
 
   /**
-   * Reads the section, if it is there.
+   * Reads the section, or returns {@link #none} if it is absent.
    *
-   * @param top the outermost section of the file
-   * @throws ConfigException with file, line and key, also when a file that it names cannot be used
+   * @param top the top-level section of the file
+   * @throws ConfigException if a value is invalid or names an unusable file
    */
   public static SecuritySettings read(ConfigSection top, Kind kind) {
     return top.sectionIfPresent(SECTION)
@@ -80,7 +81,7 @@ public record SecuritySettings(
     boolean people = tokens.isPresent() || asksPeople(certificates);
     if (kind == Kind.COORDINATOR
         && people
-        && !tls // then they have certificates
+        && !tls // With TLS, coordinators are identified by their certificates.
         && coordinators.isEmpty()
         && !certificates.names(CertificateGrants.COORDINATOR)) {
       throw section.invalid(
@@ -106,17 +107,17 @@ public record SecuritySettings(
     return false;
   }
 
-  /** Whether people and scripts have to say who they are. */
+  /** Returns whether users and scripts must authenticate. */
   public boolean asksPeople() {
     return tokens.isPresent() || asksPeople(certificates);
   }
 
-  /** Whether agents have to prove that they know a secret. */
+  /** Returns whether agents must prove that they know the shared secret. */
   public boolean asksAgents() {
     return agentSecret.isPresent();
   }
 
-  /** How people and scripts are judged. */
+  /** Returns the authentication for requests from users and scripts. */
   public Authentication authentication() {
     @Nullable TokenFile file = tokens.orElse(null);
     return asksPeople()
@@ -124,7 +125,7 @@ public record SecuritySettings(
         : Authentication.off();
   }
 
-  /** How those are judged who ask for figures. */
+  /** Returns the authentication for requests for metrics. */
   public Authentication figures() {
     return openMetrics ? Authentication.off() : authentication();
   }

@@ -21,16 +21,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A secret that processes share, a line of a {@link SecretFile}. Long enough that nobody who has
- * seen what is computed from it can try all. Never shown.
+ * A secret that several processes share, which is one line of a {@link SecretFile}. It must be long
+ * enough to resist a brute-force attack on values derived from it. {@link #toString} never reveals
+ * it.
  */
 public final class SharedSecret {
-  /** 43 characters of {@code cairn token secret} have 256 bits; 32 of any alphabet have 128. */
+  /**
+   * The minimum length. Even 32 hexadecimal digits hold 128 bits. The secrets that {@code cairn
+   * token secret} creates hold 256 bits.
+   */
   public static final int MIN_LENGTH = 32;
 
   private static final int MAX_LENGTH = 1_024;
 
-  /** The old one, the new one, and two for whoever has lost count. */
+  /** The maximum number of secrets in a file. A rotation needs two, and two more are tolerated. */
   private static final int MAX_SECRETS = 4;
 
   private static final Pattern WORD = Pattern.compile("[!-~]+");
@@ -43,9 +47,10 @@ public final class SharedSecret {
   }
 
   /**
-   * Takes a text; white space around it does not count.
+   * Creates a secret from a text, ignoring surrounding white space.
    *
-   * @throws IllegalArgumentException when it is too short, too long, or no one word of ASCII
+   * @throws IllegalArgumentException if the text is too short, too long, or not a single word of
+   *     printable ASCII
    */
   public static SharedSecret of(String text) {
     String word = text.strip();
@@ -61,11 +66,11 @@ public final class SharedSecret {
   }
 
   /**
-   * Reads a file with a secret a line, and complains in the log if everybody may. Empty lines do
-   * not count.
+   * Reads a file with one secret per line, ignoring blank lines. It logs a warning if all users can
+   * read the file.
    *
-   * @return one at least
-   * @throws IOException with a line for people that names the file
+   * @return at least one secret
+   * @throws IOException if the file is unusable. The message names the file and is meant for users.
    */
   static List<SharedSecret> readAll(Path file) throws IOException {
     try {
@@ -94,10 +99,10 @@ public final class SharedSecret {
   }
 
   /**
-   * Writes a new one into a new file, readable by its owner only.
+   * Creates a file with a new random secret. Only the file's owner can read it.
    *
-   * @throws java.nio.file.FileAlreadyExistsException when it is there; it stays as it is
-   * @throws IOException when it cannot be written
+   * @throws java.nio.file.FileAlreadyExistsException if the file exists. It is left unchanged.
+   * @throws IOException if the file cannot be written
    */
   public static void create(Path file) throws IOException {
     byte[] text = (Token.create() + "\n").getBytes(StandardCharsets.US_ASCII);
@@ -120,21 +125,21 @@ public final class SharedSecret {
         LOG.warn("{} holds a secret and may be read by every user; chmod o-rwx it", file);
       }
     } catch (UnsupportedOperationException e) {
-      // this file system has no such permissions
+      // This file system has no POSIX permissions.
     }
   }
 
-  /** Whether it is this one, in a time that does not depend on where it differs. */
+  /** Returns whether the presented text equals this secret. It runs in constant time. */
   public boolean matches(String presented) {
     return MessageDigest.isEqual(Token.digest(text), Token.digest(presented));
   }
 
-  /** The key for computing proofs. */
+  /** Returns this secret as a key for authentication codes. */
   public byte[] key() {
     return text.getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** For a header of one's own request. */
+  /** Returns this secret as plain text, for the header of an outgoing request. */
   public String reveal() {
     return text;
   }

@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of a token file: {@code NAME ROLE sha256:HASH [CREATED[--ENDS]]}. Version 0.2.0 reads it
- * too, and takes the end for a part of a time that is for people.
+ * One line of a token file, in the form {@code NAME ROLE sha256:HASH [CREATED[--ENDS]]}. Release
+ * 0.2.0 can read such a line too, but it does not enforce the expiry time.
  *
- * @param hash 64 hexadecimal digits, of the token's SHA-256
- * @param times when it was made, as ISO 8601, for people; after two hyphens, when it ends; empty
- *     when the line does not say
+ * @param hash the token's SHA-256 hash, as 64 hexadecimal digits
+ * @param times the creation time in ISO 8601, optionally followed by two hyphens and the expiry
+ *     time. It is empty if the line has no times.
  */
 public record StoredToken(String name, Role role, String hash, String times) {
   private static final String UNTIL = "--";
@@ -26,7 +26,7 @@ public record StoredToken(String name, Role role, String hash, String times) {
   private static final Pattern TIMES = Pattern.compile("[0-9TZ:.+-]{0,40}");
   private static final int ID_DIGITS = 8;
 
-  /** Checks the forms. */
+  /** Checks the format of each field. */
   public StoredToken {
     if (!Principal.NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
@@ -40,7 +40,7 @@ public record StoredToken(String name, Role role, String hash, String times) {
     }
   }
 
-  /** Of a new token. */
+  /** Returns the entry for a newly created token, which expires after {@code valid} if given. */
   public static StoredToken made(
       String name, Role role, String token, Instant now, Optional<Duration> valid) {
     String made = now.truncatedTo(ChronoUnit.SECONDS).toString();
@@ -61,12 +61,12 @@ public record StoredToken(String name, Role role, String hash, String times) {
     }
   }
 
-  /** When it was made, for people; empty when that is not known. */
+  /** Returns the creation time for display, or an empty string if it is unknown. */
   public String created() {
     return times.split(UNTIL, 2)[0];
   }
 
-  /** From when it counts no more; empty: it is valid until it is revoked. */
+  /** Returns the expiry time, or empty if the token is valid until it is revoked. */
   public Optional<Instant> ends() {
     return times.contains(UNTIL) ? Optional.ofNullable(end(times)) : Optional.empty();
   }
@@ -75,7 +75,7 @@ public record StoredToken(String name, Role role, String hash, String times) {
     return ends().map(now::isBefore).orElse(true);
   }
 
-  /** Reads a line. Never says what the line holds: it could be a token by mistake. */
+  /** Parses a line. Errors avoid quoting the line, because it might hold a token by mistake. */
   static StoredToken parse(String line) {
     String[] words = line.strip().split("\\s+", -1);
     if (words.length < 3 || words.length > 4) {
@@ -95,12 +95,12 @@ public record StoredToken(String name, Role role, String hash, String times) {
         words.length == 4 ? words[3] : "");
   }
 
-  /** The first digits of the hash, which tell tokens of one name apart. */
+  /** Returns the first digits of the hash, which distinguish tokens with the same name. */
   public String id() {
     return hash.substring(0, ID_DIGITS);
   }
 
-  /** As it stands in the file. */
+  /** Returns this entry as a line for the token file. */
   public String line() {
     String line = name + " " + role.word() + " " + ALGORITHM + hash;
     return times.isEmpty() ? line : line + " " + times;

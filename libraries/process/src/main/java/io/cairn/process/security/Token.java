@@ -8,11 +8,12 @@ import java.util.Base64;
 import java.util.HexFormat;
 
 /**
- * Bearer tokens: {@code cairn_} and 256 random bits. They are not chosen by people, so nobody
- * guesses one from its hash, and one round of SHA-256 is enough to store them.
+ * Creates and hashes bearer tokens. A token consists of {@code cairn_} and 256 random bits. Unlike
+ * a password it cannot be guessed from its hash, so a single round of SHA-256 is enough to store it
+ * safely.
  */
 public final class Token {
-  /** By which scanners for leaked secrets find one. */
+  /** The prefix of every token, by which secret scanners can recognize a leaked one. */
   public static final String PREFIX = "cairn_";
 
   private static final int RANDOM_BYTES = 32;
@@ -20,14 +21,14 @@ public final class Token {
 
   private Token() {}
 
-  /** A new one. */
+  /** Returns a new random token. */
   public static String create() {
     byte[] bytes = new byte[RANDOM_BYTES];
     RANDOM.nextBytes(bytes);
     return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }
 
-  /** What is stored of it: SHA-256, in 64 hexadecimal digits. */
+  /** Returns the form in which a token is stored: its SHA-256 hash as 64 hexadecimal digits. */
   public static String hash(String token) {
     return HexFormat.of().formatHex(digest(token));
   }
@@ -36,7 +37,7 @@ public final class Token {
     try {
       return MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every JDK has it
+      throw new IllegalStateException(e); // Every JDK supports SHA-256.
     }
   }
 }

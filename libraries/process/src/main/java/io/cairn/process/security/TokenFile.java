@@ -6,7 +6,10 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** A token file as a running process uses it: {@linkplain WatchedFile watched}. Any thread. */
+/**
+ * Looks up tokens in a token file, which it {@linkplain WatchedFile reloads} when it changes. This
+ * class is thread-safe.
+ */
 public final class TokenFile {
   private final WatchedFile<TokenList> tokens;
 
@@ -15,9 +18,9 @@ public final class TokenFile {
   }
 
   /**
-   * Reads the file.
+   * Reads a file and starts watching it.
    *
-   * @throws IOException with a line for people that names it
+   * @throws IOException if the file is unusable. The message names the file and is meant for users.
    */
   public static TokenFile open(Path file) throws IOException {
     return open(file, System::nanoTime);
@@ -27,7 +30,7 @@ public final class TokenFile {
     return new TokenFile(new WatchedFile<>(file, TokenList::read, nanoClock));
   }
 
-  /** Whose token this is, by the file as it was within the last second. */
+  /** Returns the owner of a valid token. Changes to the file take effect within a second. */
   public Optional<Principal> find(String presented) {
     return tokens.current().find(presented, Instant.now());
   }

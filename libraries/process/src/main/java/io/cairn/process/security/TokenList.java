@@ -18,23 +18,23 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a token file holds: a token a line, empty lines and those that begin with {@code #} aside.
- * Immutable.
+ * The immutable content of a token file. The file has one token per line. Blank lines and lines
+ * that begin with {@code #} are ignored.
  *
- * @param tokens at most {@value #MAX_TOKENS}; a name may have several
+ * @param tokens at most {@value #MAX_TOKENS} tokens. Several of them may have the same name.
  */
 public record TokenList(List<StoredToken> tokens) {
-  /** Each costs some 150 bytes and a comparison per request. */
+  /** The maximum number of tokens. Each needs about 150 bytes and one comparison per request. */
   public static final int MAX_TOKENS = 1_000;
 
-  /** Nobody's. */
+  /** The list without tokens. */
   public static final TokenList EMPTY = new TokenList(List.of());
 
   private static final long MAX_BYTES = 1 << 20;
   private static final String HEADING =
       "# Tokens of people and scripts: NAME ROLE sha256:HASH CREATED. Made by 'cairn token'.\n";
 
-  /** Copies. */
+  /** Copies the list and checks its size. */
   public TokenList {
     tokens = List.copyOf(tokens);
     if (tokens.size() > MAX_TOKENS) {
@@ -44,9 +44,9 @@ public record TokenList(List<StoredToken> tokens) {
   }
 
   /**
-   * Reads a file.
+   * Reads a token file.
    *
-   * @throws IOException with a line for people that names the file, and its line
+   * @throws IOException if the file is unusable. The message names the file and the faulty line.
    */
   public static TokenList read(Path file) throws IOException {
     String text;
@@ -82,9 +82,8 @@ public record TokenList(List<StoredToken> tokens) {
   }
 
   /**
-   * Writes the file anew, so that no reader sees half of it. A new one is readable by its owner
-   * only; one that is there keeps its owner, group and rights, lest a coordinator can read it no
-   * more.
+   * Replaces the file atomically. A new file is readable only by its owner. An existing file keeps
+   * its owner, group and permissions, so that the coordinator can still read it.
    */
   public void write(Path file) throws IOException {
     Path directory = file.toAbsolutePath().getParent();
@@ -95,7 +94,8 @@ public record TokenList(List<StoredToken> tokens) {
         tokens.stream()
             .map(token -> token.line() + "\n")
             .collect(Collectors.joining("", HEADING, ""));
-    Path made = Files.createTempFile(directory, ".tokens", ".new"); // its owner's only
+    // Only its owner can read this file.
+    Path made = Files.createTempFile(directory, ".tokens", ".new");
     try {
       Files.writeString(made, text);
       if (Files.exists(file) && Files.getFileStore(file).supportsFileAttributeView("posix")) {
@@ -120,14 +120,17 @@ public record TokenList(List<StoredToken> tokens) {
     }
   }
 
-  /** With one more. */
+  /** Returns a copy with the given token added. */
   public TokenList with(StoredToken token) {
     List<StoredToken> more = new ArrayList<>(tokens);
     more.add(token);
     return new TokenList(more);
   }
 
-  /** Without those of a name; with an id, only those whose hash begins so. */
+  /**
+   * Returns a copy without the tokens that have this name and whose hash begins with {@code id}. An
+   * empty id matches all tokens of that name.
+   */
   public TokenList without(String name, String id) {
     return new TokenList(
         tokens.stream()
@@ -136,10 +139,10 @@ public record TokenList(List<StoredToken> tokens) {
   }
 
   /**
-   * Whose token this is, unless it has expired. Compares with each, in a time that does not depend
-   * on what is equal.
+   * Returns the owner of a token, or empty if the token is unknown or has expired. To prevent
+   * timing attacks, it compares the token with every entry in constant time.
    *
-   * @param presented what somebody sent, of any length
+   * @param presented the text that the client sent, of any length
    */
   public Optional<Principal> find(String presented, Instant now) {
     byte[] digest = Token.digest(presented);

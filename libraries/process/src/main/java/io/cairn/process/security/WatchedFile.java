@@ -12,15 +12,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small file as a running process uses it: read again when it has changed, looked at once a
- * second at most. One that cannot be read, or holds a line that is wrong, leaves what was in force,
- * with one log line: a slip of the pen must not lock everybody out, nor revive anybody. Any thread.
+ * Holds the parsed content of a small file and reloads it when the file changes. It checks for
+ * changes at most once a second. This class is thread-safe.
  *
- * @param <T> what is in it; immutable
+ * <p>If the changed file is unreadable or invalid, the previous content stays in effect and one
+ * warning is logged. A typing error must neither lock all users out nor restore revoked access.
+ *
+ * @param <T> the type of the parsed content, which must be immutable
  */
 final class WatchedFile<T> {
   private static final Logger LOG = LoggerFactory.getLogger(WatchedFile.class);
-  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Path file;
   private final Reader<T> reader;
@@ -28,15 +30,15 @@ final class WatchedFile<T> {
   private T content;
   private Stamp stamp;
   private @Nullable Stamp complained;
-  private long lookedNanos;
+  private long checkedNanos;
 
-  /** Reads the file. */
+  /** Parses the file. */
   interface Reader<T> {
-    /** Throws with a line for people that names the file. */
+    /** Returns the file's content. An exception's message must name the file for the user. */
     T read(Path file) throws IOException;
   }
 
-  /** By which a change is seen: writers replace the file, so that its key differs. */
+  /** The attributes that reveal a change. The file key differs when the file has been replaced. */
   private record Stamp(FileTime modified, long size, @Nullable Object key) {
     static final Stamp NONE = new Stamp(FileTime.fromMillis(0), -1, null);
 
@@ -50,21 +52,22 @@ final class WatchedFile<T> {
     }
   }
 
-  /** Reads it for the first time. */
+  /** Reads the file for the first time. */
   WatchedFile(Path file, Reader<T> reader, LongSupplier nanoClock) throws IOException {
     this.file = file;
     this.reader = reader;
     this.nanoClock = nanoClock;
-    this.stamp = Stamp.of(file); // first: a change while reading is seen afterwards
+    // Take the stamp first, so that a change during the read is noticed later.
+    this.stamp = Stamp.of(file);
     this.content = reader.read(file);
-    this.lookedNanos = nanoClock.getAsLong();
+    this.checkedNanos = nanoClock.getAsLong();
   }
 
-  /** What was in it within the last second. */
+  /** Returns the content, which is at most one second out of date. */
   synchronized T current() {
     long now = nanoClock.getAsLong();
-    if (now - lookedNanos >= LOOK_NANOS) {
-      lookedNanos = now;
+    if (now - checkedNanos >= CHECK_NANOS) {
+      checkedNanos = now;
       look();
     }
     return content;
@@ -80,7 +83,8 @@ final class WatchedFile<T> {
       stamp = seen;
       complained = null;
       LOG.info("{} has changed, and was read again", file);
-    } catch (IOException e) { // tried again at the next look: it may have been a matter of rights
+      // Retry at the next check, because fixing the permissions would not change the stamp.
+    } catch (IOException e) {
       if (!seen.equals(complained)) {
         complained = seen;
         LOG.warn("what {} said before stays in force: {}", file, e.getMessage());

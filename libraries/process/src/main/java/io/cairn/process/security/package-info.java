@@ -1,9 +1,9 @@
 /**
- * Who may do what: roles, bearer tokens and the file that holds their hashes, secrets that
- * processes share, certificates as names. Of a request it sees texts only; HTTP, TLS and sockets
- * are others' business.
+ * Authentication and authorization: roles, bearer tokens and the file with their hashes, secrets
+ * that processes share, and roles for client certificates. This package receives credentials as
+ * plain values and must not know HTTP or sockets.
  *
- * <p>Nothing here prints, logs or throws a secret. Begin reading at {@link
+ * <p>No class here puts a secret into a log line or an exception. Begin reading at {@link
  * io.cairn.process.security.SecuritySettings} and {@link io.cairn.process.security.Authentication}.
  */
 @NullMarked

@@ -19,19 +19,19 @@ import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Issues certificates (RFC 5280) for a cluster: keys on the curve P-256, signed with ECDSA and
- * SHA-256. It keeps no list of what it issued, revokes nothing and makes no intermediate
- * authorities: it is for clusters without an authority of their own. Safe for use by any thread.
+ * A minimal certificate authority (RFC 5280) for clusters that do not have one. It creates P-256
+ * keys and signs with ECDSA and SHA-256. It does not record or revoke certificates, and does not
+ * create intermediate authorities. This class is thread-safe.
  *
- * <p>The JDK reads, signs and verifies certificates, but has no public interface that makes one.
- * BouncyCastle would add 10.8 MB for one command; {@code keytool} would be a process for each step,
- * speaks in messages for people, and a JRE may lack it. So this writes the few fields that are
- * needed; reading is left to the JDK, and tests compare what is written with what it makes of that.
+ * <p>The JDK has no public API for creating certificates. BouncyCastle would add 10.8 MB for one
+ * command. {@code keytool} would need a process per step, has no machine-readable errors, and may
+ * be missing from a JRE. This class therefore encodes the few necessary fields itself. The JDK does
+ * all parsing, and tests check that it reads these certificates as intended.
  */
 public final class CertificateAuthority {
   private static final String SIGNATURE = "SHA256withECDSA";
   private static final byte[] SIGNATURE_ID = Der.sequence(Der.oid("1.2.840.10045.4.3.2"));
-  private static final int SERIAL_BITS = 127; // positive, at most 20 bytes
+  private static final int SERIAL_BITS = 127; // Must be positive and at most 20 bytes long.
   private static final int KEY_ID_BYTES = 20; // RFC 7093, section 2, method 1
   private static final int SIGNS_CERTIFICATES = 0b0000_0110;
   private static final int SIGNS = 0b1000_0000;
@@ -42,9 +42,9 @@ public final class CertificateAuthority {
     this.self = self;
   }
 
-  /** A certificate and its key. */
+  /** A certificate and its private key. */
   public record Issued(X509Certificate certificate, PrivateKey key) {
-    /** The certificate as text. */
+    /** Returns the certificate in PEM format. */
     public String certificatePem() {
       try {
         return Pem.block(Pem.CERTIFICATE, certificate.getEncoded());
@@ -53,16 +53,16 @@ public final class CertificateAuthority {
       }
     }
 
-    /** The key as text: whoever has it is the one whom the certificate names. */
+    /** Returns the private key in PEM format. Anyone who has it can impersonate the subject. */
     public String keyPem() {
       return Pem.block(Pem.KEY, key.getEncoded());
     }
   }
 
-  /** From when until when. */
+  /** The validity period of a certificate. */
   public record Validity(Instant from, Instant until) {}
 
-  /** A new authority, which vouches for itself. */
+  /** Creates a new authority with a self-signed certificate. */
   public static CertificateAuthority create(String name, Validity validity) {
     KeyPair pair = newKey();
     X500Principal subject = new X500Principal("CN=" + name);
@@ -76,9 +76,9 @@ public final class CertificateAuthority {
   }
 
   /**
-   * One that was created before.
+   * Reads an existing authority from its files.
    *
-   * @throws TlsFileException when the files hold no authority of this kind
+   * @throws TlsFileException if the files do not contain an authority that this class can use
    */
   public static CertificateAuthority read(Path certificate, Path key) throws TlsFileException {
     Credentials own = Credentials.read(certificate, key, certificate);
@@ -93,17 +93,17 @@ public final class CertificateAuthority {
     return new CertificateAuthority(new Issued(first, secret));
   }
 
-  /** Its own certificate and key. */
+  /** Returns the authority's own certificate and key. */
   public Issued self() {
     return self;
   }
 
   /**
-   * Issues one.
+   * Issues a certificate with a new key.
    *
-   * @param names host names and IP addresses under which others connect to the subject; one with
-   *     none is only a client
-   * @throws IllegalArgumentException when the subject or a name cannot stand in a certificate
+   * @param names the host names and IP addresses at which the subject is reached. Without any, the
+   *     certificate is valid only for a client.
+   * @throws IllegalArgumentException if the subject or a name is not allowed in a certificate
    */
   public Issued issue(PeerName peer, List<String> names, Validity validity) {
     X500Principal subject = new X500Principal(peer.subject());

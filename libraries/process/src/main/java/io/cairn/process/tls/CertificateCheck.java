@@ -8,7 +8,10 @@ import java.time.Instant;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
-/** Whether a process could use its own certificate: what its peers would say, said at the start. */
+/**
+ * Checks a process's own certificate when it is loaded, for every problem that would later make
+ * peers reject it.
+ */
 final class CertificateCheck {
   private CertificateCheck() {}
 
@@ -42,11 +45,14 @@ final class CertificateCheck {
             settings, "does not name " + host + ", by which others call this process; issue one");
       }
     }
-    believe(credentials, settings);
+    checkTrusted(credentials, settings);
     rehearse(credentials, settings);
   }
 
-  /** Also with itself: a certificate may be limited to one of the two sides. */
+  /**
+   * Performs a handshake with itself, because the certificate may be restricted to only client use
+   * or only server use.
+   */
   private static void rehearse(Credentials credentials, TlsSettings settings)
       throws TlsFileException {
     if (settings.hosts().isEmpty()) {
@@ -64,7 +70,7 @@ final class CertificateCheck {
     }
   }
 
-  private static void believe(Credentials credentials, TlsSettings settings)
+  private static void checkTrusted(Credentials credentials, TlsSettings settings)
       throws TlsFileException {
     X509Certificate[] chain = credentials.chain().toArray(X509Certificate[]::new);
     String type = chain[0].getPublicKey().getAlgorithm();

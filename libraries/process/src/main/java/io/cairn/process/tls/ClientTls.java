@@ -7,24 +7,24 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/** TLS of a command that runs and ends. */
+/** Creates TLS contexts for short-lived clients such as the CLI. The files are read only once. */
 public final class ClientTls {
   private ClientTls() {}
 
   /**
-   * Whom a certificate file shows, and with which key.
+   * The files of a client's own certificate.
    *
-   * @param certificate PEM, with those between it and its authority
-   * @param key PEM, PKCS #8 without password
+   * @param certificate a PEM file with the certificate and any intermediate certificates
+   * @param key a PEM file with the unencrypted PKCS #8 key
    */
   public record Own(Path certificate, Path key) {}
 
   /**
-   * Reads the files.
+   * Reads the files and returns a context.
    *
-   * @param authorities whose certificates of servers count, PEM
-   * @param own the client's own, if it shows one
-   * @throws TlsFileException when a file cannot be used
+   * @param authorities a PEM file with the authorities that are trusted to sign server certificates
+   * @param own the client's certificate, if it presents one
+   * @throws TlsFileException if a file cannot be used
    */
   public static SSLContext context(Path authorities, Optional<Own> own) throws TlsFileException {
     Credentials credentials =
@@ -35,8 +35,9 @@ public final class ClientTls {
   }
 
   /**
-   * For an HTTP client that speaks no TLS. It would make the JDK's context all the same, which
-   * reads every authority that the JDK knows: a tenth of a coordinator's whole start.
+   * Returns an empty context for an HTTP client that never uses TLS. Otherwise the client would
+   * create the JDK's default context, whose loading of all public authorities takes a tenth of a
+   * coordinator's start-up time.
    */
   public static SSLContext unused() {
     try {

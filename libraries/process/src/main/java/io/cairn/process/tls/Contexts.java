@@ -13,9 +13,9 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Makes contexts of credentials. */
+/** Creates an {@link SSLContext} from {@link Credentials}. */
 final class Contexts {
-  /** How long an end may take up a session again without verifying certificates anew. */
+  /** How long a TLS session can be resumed without verifying the certificates again. */
   private static final int SESSION_SECONDS = 300;
 
   private static final char[] NO_PASSWORD = {};
@@ -26,7 +26,7 @@ final class Contexts {
     return of(credentials, peers, new ExpiredPeers());
   }
 
-  /** {@code expired}: told of clients whose certificates have ended. */
+  /** Creates a context that reports clients with expired certificates to {@code expired}. */
   static SSLContext of(Credentials credentials, Peers peers, ExpiredPeers expired) {
     try {
       SSLContext context = SSLContext.getInstance("TLS");

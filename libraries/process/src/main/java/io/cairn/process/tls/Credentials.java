@@ -21,16 +21,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the files hold. Immutable.
+ * The immutable, parsed content of a process's TLS files.
  *
- * @param chain the own certificate, then those between it and its authority; empty for a client
- *     without one
- * @param key of the own certificate; null without one
- * @param authorities whose certificates are believed; at least one
+ * @param chain the process's certificate followed by any intermediate certificates, or empty for a
+ *     client without a certificate
+ * @param key the certificate's private key, or null if there is no certificate
+ * @param authorities the trusted authorities, of which there is at least one
  */
 record Credentials(
     List<X509Certificate> chain, @Nullable PrivateKey key, List<X509Certificate> authorities) {
-  /** Bundles of public authorities have 250 KiB. */
+  /** The maximum file size. Even a bundle of all public authorities has only 250 KiB. */
   private static final long MAX_BYTES = 1 << 20;
 
   private static final byte[] PROBE = {1, 2, 3, 4};
@@ -40,7 +40,7 @@ record Credentials(
     authorities = List.copyOf(authorities);
   }
 
-  /** Reads the three files; whether the certificate is valid is not looked at. */
+  /** Reads the three files. It checks that the key fits the certificate, but not their validity. */
   static Credentials read(Path certificate, Path key, Path authorities) throws TlsFileException {
     List<X509Certificate> chain = certificates("certificate", certificate);
     PrivateKey secret = key("key", key, chain.get(0).getPublicKey().getAlgorithm());
@@ -51,7 +51,7 @@ record Credentials(
     return new Credentials(chain, secret, certificates("authorities", authorities));
   }
 
-  /** For a client that shows no certificate. */
+  /** Reads the credentials of a client that presents no certificate. */
   static Credentials trustOnly(Path authorities) throws TlsFileException {
     return new Credentials(List.of(), null, certificates("authorities", authorities));
   }
@@ -141,7 +141,7 @@ record Credentials(
     return switch (keyAlgorithm) {
       case "EC" -> "SHA256withECDSA";
       case "RSA" -> "SHA256withRSA";
-      default -> keyAlgorithm; // Ed25519, Ed448: the key's name is the signature's
+      default -> keyAlgorithm; // For Ed25519 and Ed448, the two names are the same.
     };
   }
 }

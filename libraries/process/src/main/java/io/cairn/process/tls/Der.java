@@ -9,8 +9,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * Writes the values of ASN.1 that a certificate is made of, in DER (ITU-T X.690, sections 8 and
- * 10). Only writes: what comes from elsewhere is read by the JDK. Pure.
+ * Encodes the ASN.1 values of a certificate in DER (ITU-T X.690, sections 8 and 10). There is no
+ * decoder, because the JDK parses all input. This class has no side effects.
  */
 final class Der {
   private static final int SHORT_LENGTH = 0x80;
@@ -36,21 +36,21 @@ final class Der {
     return value(0x02, value.toByteArray());
   }
 
-  /** Whole bytes. */
+  /** Encodes a BIT STRING that consists of whole bytes. */
   static byte[] bits(byte[] bytes) {
     return value(0x03, join(new byte[1], bytes));
   }
 
-  /** Named bits: the first is the byte's highest. */
-  static byte[] flags(int octet) {
-    return value(0x03, new byte[] {(byte) Integer.numberOfTrailingZeros(octet), (byte) octet});
+  /** Encodes a BIT STRING of up to eight named bits. The first flag is the byte's highest bit. */
+  static byte[] flags(int value) {
+    return value(0x03, new byte[] {(byte) Integer.numberOfTrailingZeros(value), (byte) value});
   }
 
   static byte[] bytes(byte[] bytes) {
     return value(0x04, bytes);
   }
 
-  /** Of a dotted name. */
+  /** Encodes an OBJECT IDENTIFIER that is given in dotted form. */
   static byte[] oid(String dotted) {
     String[] arcs = dotted.split("\\.", -1);
     ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -73,12 +73,12 @@ final class Der {
     return value(utc ? 0x17 : 0x18, text.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** A whole value inside the tag {@code [number]}. */
+  /** Wraps an encoded value in the explicit tag {@code [number]}. */
   static byte[] explicit(int number, byte[] inner) {
     return value(CONTEXT | CONSTRUCTED | number, inner);
   }
 
-  /** Content with the tag {@code [number]} instead of its own. */
+  /** Encodes content with the implicit tag {@code [number]} instead of its own tag. */
   static byte[] implicit(int number, byte[] content) {
     return value(CONTEXT | number, content);
   }

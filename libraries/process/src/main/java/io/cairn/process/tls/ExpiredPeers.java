@@ -9,15 +9,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Peers that have come lately with a certificate that had ended: who looks after a cluster sees
- * only that they are silent. Thread-safe, bounded.
+ * Remembers the peers that recently tried to connect with an expired certificate. Without this, an
+ * administrator would see only that they are unreachable. This class is thread-safe and tracks a
+ * limited number of peers.
  */
 public final class ExpiredPeers {
-  private static final int MOST = 100;
+  private static final int MAX_TRACKED = 100;
 
   /**
-   * Who is turned away comes again within 4 s. Kept for longer, an old certificate would be blamed
-   * for the next silence of a process that has a new one.
+   * How long a peer is remembered. A rejected peer retries within 4 s. With a longer time, an old
+   * certificate could be blamed for an outage after it has been replaced.
    */
   private static final long KEPT_SECONDS = 12;
 
@@ -26,14 +27,14 @@ public final class ExpiredPeers {
   private record Seen(Instant end, Instant at) {}
 
   /**
-   * One of them.
+   * A peer with an expired certificate.
    *
-   * @param name as its certificate says, which nobody has verified
-   * @param end of the certificate
+   * @param name the name in the certificate, which has not been verified
+   * @param end the certificate's expiry time
    */
   public record Expired(PeerName name, Instant end) {}
 
-  /** Those of the last seconds. */
+  /** Returns the peers that were rejected in the last few seconds. */
   public List<Expired> lately() {
     forget();
     List<Expired> all = new ArrayList<>();
@@ -46,13 +47,13 @@ public final class ExpiredPeers {
     rows.values().removeIf(seen -> seen.at().isBefore(oldest));
   }
 
-  /** A certificate was refused. */
+  /** Records a rejected certificate if the reason was that it has expired. */
   void refused(X509Certificate certificate, Throwable why) {
     for (Throwable cause = why; cause != null; cause = cause.getCause()) {
       if (cause instanceof CertificateExpiredException) {
         forget();
         PeerName name = PeerName.of(certificate);
-        if (rows.size() < MOST || rows.containsKey(name)) {
+        if (rows.size() < MAX_TRACKED || rows.containsKey(name)) {
           rows.put(name, new Seen(certificate.getNotAfter().toInstant(), Instant.now()));
         }
         return;

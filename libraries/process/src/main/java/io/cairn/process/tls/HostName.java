@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SNIHostName;
 
-/** Host names and IP addresses in certificates (RFC 5280, section 4.2.1.6). Never asks the DNS. */
+/**
+ * Encodes and matches the host names and IP addresses in certificates (RFC 5280, section 4.2.1.6).
+ * This class never queries the DNS.
+ */
 public final class HostName {
   private static final int DNS = 2;
   private static final int IP = 7;
@@ -22,8 +25,8 @@ public final class HostName {
   private HostName() {}
 
   /**
-   * What a certificate says of a host: a name without the dot at its end, an address without its
-   * zone, which is each machine's own.
+   * Returns a host in the form that is compared with a certificate. It removes a name's trailing
+   * dot and an IPv6 address's zone, which is specific to each machine.
    */
   public static String verified(String host) {
     int zone = host.indexOf(':') < 0 ? -1 : host.indexOf('%');
@@ -31,14 +34,16 @@ public final class HostName {
     return bare.endsWith(".") ? bare.substring(0, bare.length() - 1) : bare;
   }
 
-  /** Why TLS cannot be spoken with a host of this name, for a person; empty when it can. */
+  /**
+   * Returns a message that explains why this host name cannot be used with TLS, or empty if it can.
+   */
   public static Optional<String> refusal(String host) {
     String name = verified(host);
     if (ADDRESS.matcher(name).matches()) {
       return Optional.empty();
     }
     try {
-      SNIHostName unused = new SNIHostName(name); // as the JDK's own check of certificates does
+      SNIHostName unused = new SNIHostName(name); // The JDK's certificate check does the same.
       return Optional.empty();
     } catch (IllegalArgumentException e) {
       return Optional.of(
@@ -50,9 +55,9 @@ public final class HostName {
   }
 
   /**
-   * As it stands in a certificate.
+   * Encodes a host as a subject alternative name.
    *
-   * @throws IllegalArgumentException when it is neither
+   * @throws IllegalArgumentException if the text is neither a host name nor an IP address
    */
   static byte[] encoded(String typed) {
     String host = verified(typed);
@@ -65,7 +70,7 @@ public final class HostName {
     return Der.implicit(DNS, host.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Whether a certificate is one for this host. */
+  /** Returns whether a certificate is valid for this host. */
   static boolean isNamedBy(X509Certificate certificate, String typed) {
     String host = verified(typed);
     try {

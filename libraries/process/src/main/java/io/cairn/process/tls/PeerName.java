@@ -12,11 +12,12 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Whom a certificate names: the subject's one OU says what it is, its one CN which.
+ * The identity in a certificate's subject. The OU gives the kind of peer and the CN its id.
  *
- * @param kind {@link #COORDINATOR}, {@link #AGENT} or {@link #PERSON} for those that Cairn issues;
- *     empty when the subject has no OU or several
- * @param id of the coordinator or agent, or a person's name; empty when there is no CN or several
+ * @param kind the OU, or empty unless there is exactly one. Certificates that Cairn issues use
+ *     {@link #COORDINATOR}, {@link #AGENT} or {@link #PERSON}.
+ * @param id the CN, or empty unless there is exactly one. It is the id of a coordinator or agent,
+ *     or the name of a user.
  */
 public record PeerName(String kind, String id) {
   /** The OU of a coordinator. */
@@ -25,15 +26,15 @@ public record PeerName(String kind, String id) {
   /** The OU of an agent. */
   public static final String AGENT = "agent";
 
-  /** The OU of somebody, or a program, that uses the admin port. */
+  /** The OU of a user or a program that calls the admin port. */
   public static final String PERSON = "person";
 
-  /** Of a certificate that has been verified, or is one's own. */
+  /** Returns the identity in a certificate. Trust it only if the certificate has been verified. */
   public static PeerName of(X509Certificate certificate) {
     return of(certificate.getSubjectX500Principal());
   }
 
-  /** Of such a certificate's subject. */
+  /** Returns the identity in a certificate's subject. */
   public static PeerName of(X500Principal subject) {
     try {
       LdapName name = new LdapName(subject.getName());
@@ -62,9 +63,10 @@ public record PeerName(String kind, String id) {
   }
 
   /**
-   * The subject to be issued.
+   * Returns the subject for a new certificate with this identity.
    *
-   * @throws IllegalArgumentException when a part is empty or holds what has a meaning in names
+   * @throws IllegalArgumentException if the kind or id is empty, or contains characters that are
+   *     special in a distinguished name
    */
   String subject() {
     String subject = "CN=" + id + ",OU=" + kind;
@@ -74,7 +76,7 @@ public record PeerName(String kind, String id) {
         return subject;
       }
     } catch (InvalidNameException e) {
-      // The answer is the same as for a name that means something else.
+      // A malformed name is reported below, like a name with special characters.
     } catch (NamingException e) {
       throw new IllegalStateException(e);
     }

@@ -7,8 +7,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * The JDK's verification (chain to an authority, dates, usage, and of a server the host name), then
- * the kind of the peer. What it refuses ends the handshake. Safe for use by any thread.
+ * Verifies a peer's certificate during a TLS handshake. The JDK first checks the chain, the
+ * validity period, the key usage and, for a server, the host name. This class then checks that the
+ * peer is of the expected {@linkplain Peers kind}. This class is thread-safe.
  */
 final class PeerTrust extends X509ExtendedTrustManager {
   private final X509ExtendedTrustManager chains;

@@ -3,13 +3,13 @@ package io.cairn.process.tls;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 
-/** Who may be at the other end of a connection, as its certificate says. */
+/** The kinds of peers that a TLS connection accepts, identified by their certificates. */
 public enum Peers {
-  /** Coordinators only: between coordinators, and where agents call. */
+  /** Accepts only coordinators. Agents and coordinators use this to connect to a coordinator. */
   COORDINATORS(PeerName.COORDINATOR),
-  /** Agents only: between agents, and where coordinators are called by agents. */
+  /** Accepts only agents. This is used between agents and on a coordinator's session port. */
   AGENTS(PeerName.AGENT),
-  /** Everybody whom the authorities know. */
+  /** Accepts any certificate that a trusted authority has signed. */
   ANY("");
 
   private final String kind;
@@ -18,7 +18,7 @@ public enum Peers {
     this.kind = kind;
   }
 
-  /** Refuses a certificate of another kind; that it is genuine has been verified. */
+  /** Rejects a certificate of another kind. The certificate must already have been verified. */
   void check(X509Certificate certificate) throws CertificateException {
     PeerName peer = PeerName.of(certificate);
     if (!kind.isEmpty() && !peer.kind().equals(kind)) {
@@ -27,7 +27,7 @@ public enum Peers {
     }
   }
 
-  /** A name comes from elsewhere, and goes into a log line. */
+  /** Shortens and sanitizes a name, because it comes from the peer and ends up in the log. */
   private static String printed(PeerName peer) {
     String text = "of " + peer;
     return (text.length() > 100 ? text.substring(0, 100) : text).replaceAll("[^ -~]", "?");

@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The text form of keys and certificates (RFC 7468). Pure. */
+/**
+ * Parses and formats PEM, the text format of keys and certificates (RFC 7468). This class has no
+ * side effects.
+ */
 final class Pem {
   static final String CERTIFICATE = "CERTIFICATE";
 
-  /** PKCS #8, not encrypted. */
+  /** The label of an unencrypted PKCS #8 key. */
   static final String KEY = "PRIVATE KEY";
 
   private static final int LINE = 64;
@@ -20,7 +23,7 @@ final class Pem {
 
   private Pem() {}
 
-  /** What stands between a BEGIN and its END. */
+  /** The label and content between a BEGIN line and its END line. */
   record Block(String label, String base64) {
     byte[] content() {
       return Base64.getDecoder().decode(base64);
@@ -28,16 +31,16 @@ final class Pem {
   }
 
   /**
-   * All blocks of a text; what stands between them is a comment.
+   * Returns all blocks of a text, and ignores any text between them.
    *
-   * @throws IllegalArgumentException when one is not base64
+   * @throws IllegalArgumentException if a block is not valid Base64
    */
   static List<Block> blocks(String text) {
     List<Block> found = new ArrayList<>();
     Matcher matcher = BLOCK.matcher(text);
     while (matcher.find()) {
       Block block = new Block(matcher.group(1), matcher.group(2).replaceAll("\\s", ""));
-      byte[] unused = block.content(); // whether it is base64
+      byte[] unused = block.content(); // Decode now, to detect invalid Base64.
       found.add(block);
     }
     return found;

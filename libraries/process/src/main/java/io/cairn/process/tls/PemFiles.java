@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Writes certificates and keys, each whole or not at all, in place of what was there. Keys may be
- * read by their owner only. Any thread; not two at once on one file.
+ * Writes certificate and key files atomically, replacing existing ones. Key files are readable only
+ * by their owner. Two threads must not write the same file at the same time.
  */
 public final class PemFiles {
   private PemFiles() {}
 
   /**
-   * Writes {@code ID.pem} and {@code ID.key} into a directory, which is made if it is missing.
+   * Writes {@code ID.pem} and {@code ID.key} into a directory, and creates it if necessary.
    *
-   * @return the two files, the certificate first
+   * @return the paths of the certificate and the key, in that order
    */
   public static List<Path> write(String id, Issued issued, Path to) throws IOException {
     Files.createDirectories(to);
@@ -31,27 +31,29 @@ public final class PemFiles {
     return List.of(certificate, key);
   }
 
-  /** Writes what everybody may read. */
+  /** Writes a public file with default permissions. */
   public static void write(Path file, String text) throws IOException {
-    Path half = half(file);
-    Files.writeString(half, text);
-    Files.move(half, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    Path temporary = temporary(file);
+    Files.writeString(temporary, text);
+    Files.move(
+        temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Writes what only its owner may read; at no time can another. */
+  /** Writes a file that only its owner can read, even while it is being written. */
   public static void writeKey(Path file, String text) throws IOException {
-    Path half = half(file);
+    Path temporary = temporary(file);
     if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       Set<PosixFilePermission> owner = PosixFilePermissions.fromString("rw-------");
-      Files.createFile(half, PosixFilePermissions.asFileAttribute(owner));
+      Files.createFile(temporary, PosixFilePermissions.asFileAttribute(owner));
     }
-    Files.writeString(half, text);
-    Files.move(half, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    Files.writeString(temporary, text);
+    Files.move(
+        temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  private static Path half(Path file) throws IOException {
-    Path half = file.resolveSibling(file.getFileName() + ".new");
-    Files.deleteIfExists(half);
-    return half;
+  private static Path temporary(Path file) throws IOException {
+    Path temporary = file.resolveSibling(file.getFileName() + ".new");
+    Files.deleteIfExists(temporary);
+    return temporary;
   }
 }

@@ -6,14 +6,15 @@ import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
 
 /**
- * A handshake of two engines in memory. It shows whether a certificate can be used on both sides,
- * and loads what the first handshake of a process needs, which takes as long as an election may.
+ * Runs a TLS handshake between two engines in memory. This shows whether a certificate works for
+ * both client and server. It also warms up the JDK's TLS code, because the first handshake of a
+ * process can take as long as an election timeout.
  */
 final class Rehearsal {
-  /** One needs four. */
+  /** A safety limit. A normal handshake needs four rounds. */
   private static final int MAX_ROUNDS = 100;
 
-  /** Both sides' certificates and more fit. */
+  /** The buffer size, which is ample for the certificates of both sides. */
   private static final int BUFFER_BYTES = 1 << 18;
 
   private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -21,9 +22,9 @@ final class Rehearsal {
   private Rehearsal() {}
 
   /**
-   * Passes what one says to the other until neither has anything to say.
+   * Exchanges messages between the two engines until the handshake is complete.
    *
-   * @throws SSLException when one refuses the other
+   * @throws SSLException if either side rejects the other
    */
   static void handshake(SSLEngine client, SSLEngine server) throws SSLException {
     ByteBuffer toServer = ByteBuffer.allocate(BUFFER_BYTES);
@@ -31,11 +32,11 @@ final class Rehearsal {
     client.beginHandshake();
     server.beginHandshake();
     for (int round = 0; round < MAX_ROUNDS; round++) {
-      speak(client, toServer);
-      speak(server, toClient);
-      boolean heard = listen(server, toServer);
-      heard |= listen(client, toClient);
-      if (!heard && isOver(client) && isOver(server)) {
+      send(client, toServer);
+      send(server, toClient);
+      boolean received = receive(server, toServer);
+      received |= receive(client, toClient);
+      if (!received && isOver(client) && isOver(server)) {
         return;
       }
     }
@@ -46,7 +47,7 @@ final class Rehearsal {
     return engine.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING;
   }
 
-  private static void speak(SSLEngine engine, ByteBuffer out) throws SSLException {
+  private static void send(SSLEngine engine, ByteBuffer out) throws SSLException {
     runTasks(engine);
     while (engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
       engine.wrap(NOTHING, out);
@@ -54,16 +55,16 @@ final class Rehearsal {
     }
   }
 
-  /** Whether there was anything to hear. */
-  private static boolean listen(SSLEngine engine, ByteBuffer in) throws SSLException {
+  /** Feeds the buffered bytes to an engine, and returns whether there were any. */
+  private static boolean receive(SSLEngine engine, ByteBuffer in) throws SSLException {
     in.flip();
-    boolean heard = in.hasRemaining();
+    boolean received = in.hasRemaining();
     while (in.hasRemaining() && engine.getHandshakeStatus() != HandshakeStatus.NEED_WRAP) {
       engine.unwrap(in, ByteBuffer.allocate(BUFFER_BYTES));
       runTasks(engine);
     }
     in.compact();
-    return heard;
+    return received;
   }
 
   private static void runTasks(SSLEngine engine) {

@@ -20,16 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a process needs to speak TLS, on all its ports and to all its peers. After {@link #watch}
- * its files are read again when they change; connections that are open stay as they are. Safe for
- * use by any thread.
+ * Provides the TLS contexts and engines for all ports and outgoing connections of a process. After
+ * {@link #watch}, it reloads the certificate files when they change. Open connections are not
+ * affected by a reload. This class is thread-safe.
  */
 public final class Tls implements AutoCloseable {
-  /** The only versions that are spoken. */
+  /** The TLS versions that are enabled. */
   public static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
   private static final Logger log = LoggerFactory.getLogger(Tls.class);
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(10);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
   private static final Duration WARN_BEFORE = Duration.ofDays(14);
   private static final Duration WARN_EVERY = Duration.ofDays(1);
 
@@ -66,9 +66,9 @@ public final class Tls implements AutoCloseable {
   }
 
   /**
-   * Reads the files.
+   * Reads and checks the certificate files.
    *
-   * @throws IOException with one line, when they cannot be used
+   * @throws IOException with a one-line message, if the files cannot be used
    */
   public static Tls open(TlsSettings settings) throws IOException {
     try {
@@ -78,30 +78,30 @@ public final class Tls implements AutoCloseable {
     }
   }
 
-  /** From now on the files are looked at every ten seconds. Once. */
+  /** Starts checking the files for changes every ten seconds. Call this only once. */
   public void watch() {
     var unused =
         watching.scheduleWithFixedDelay(
             new Repeated("look at the certificates", this::look),
             0,
-            LOOK_EVERY.toMillis(),
+            CHECK_INTERVAL.toMillis(),
             TimeUnit.MILLISECONDS);
   }
 
-  /** The present context: for new connections, not to be kept. */
+  /** Returns the current context. Get it again for each connection, because it can be replaced. */
   public SSLContext context(Peers peers) {
     return current.context(peers);
   }
 
-  /** For a connection that was accepted: the peer must show a certificate. */
+  /** Returns an engine for an accepted connection. The client must present a certificate. */
   public SSLEngine serverEngine(Peers peers) {
     return server(context(peers));
   }
 
   /**
-   * For a connection to a server, whose certificate must name the host.
+   * Returns an engine for an outgoing connection. The server's certificate must name the host.
    *
-   * @param host as it is configured or told: a name or an address
+   * @param host the server's host name or IP address, as configured or announced
    */
   public SSLEngine clientEngine(Peers peers, String host, int port) {
     return client(context(peers), host, port);
@@ -131,27 +131,30 @@ public final class Tls implements AutoCloseable {
     return parameters;
   }
 
-  /** Clients whose certificates have ended. */
+  /** Returns the record of clients that were rejected for an expired certificate. */
   public ExpiredPeers expiredPeers() {
     return expired;
   }
 
-  /** When the own certificate ends to count. */
+  /** Returns the expiry time of this process's certificate. */
   public Instant expires() {
     return current.credentials().chain().get(0).getNotAfter().toInstant();
   }
 
-  /** Told, on another thread, when contexts have changed: for whoever must keep one. */
+  /**
+   * Adds a listener for callers that must keep a context. It runs on another thread after the
+   * contexts have been replaced.
+   */
   public void onChange(Runnable listener) {
     listeners.add(listener);
   }
 
-  /** Looks at the files now. */
+  /** Checks the files for changes now. */
   public void look() {
     look(Instant.now());
   }
 
-  /** Looks at the files once. What cannot be used changes nothing. */
+  /** Checks the files for changes. If the new files are unusable, the old ones stay in effect. */
   synchronized void look(Instant now) {
     try {
       Credentials found = settings.read();
@@ -168,7 +171,10 @@ public final class Tls implements AutoCloseable {
     warnOfExpiry(now);
   }
 
-  /** Not at the first look: whoever replaces three files does it one after the other. */
+  /**
+   * Logs a problem once, when it is seen for the second time in a row. The first time, an
+   * administrator may just be replacing the three files one after another.
+   */
   private void complain(String what) {
     if (what.equals(problem)) {
       log.warn("{}; what was read before is used on", what);
@@ -187,7 +193,7 @@ public final class Tls implements AutoCloseable {
     }
   }
 
-  /** Does not look any more; contexts may still be used. */
+  /** Stops watching the files. The contexts remain usable. */
   @Override
   public void close() {
     watching.shutdownNow();

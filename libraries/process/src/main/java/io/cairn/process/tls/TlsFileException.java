@@ -1,6 +1,9 @@
 package io.cairn.process.tls;
 
-/** A file of the section {@code tls} that cannot be used. The message is one line for a person. */
+/**
+ * Thrown when a file named in the configuration section {@code tls} cannot be used. The message is
+ * one line for the user.
+ */
 public final class TlsFileException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -11,7 +14,9 @@ public final class TlsFileException extends Exception {
     this.key = key;
   }
 
-  /** The key in the section: {@code certificate}, {@code key} or {@code authorities}. */
+  /**
+   * Returns the key that names the file: {@code certificate}, {@code key} or {@code authorities}.
+   */
   public String key() {
     return key;
   }

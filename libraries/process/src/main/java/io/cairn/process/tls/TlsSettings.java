@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The section {@code tls} of a process.
+ * The section {@code tls} of a process's configuration.
  *
- * @param certificate its own, PEM, with those between it and its authority
- * @param key of the certificate: PEM, PKCS #8 without password
- * @param authorities whose certificates count: PEM, one or more
- * @param self whom the certificate must name
- * @param hosts under which others connect to this process: the certificate must name each
+ * @param certificate a PEM file with the process's certificate and any intermediate certificates
+ * @param key a PEM file with the certificate's unencrypted PKCS #8 key
+ * @param authorities a PEM file with one or more trusted authorities
+ * @param self the identity that the certificate must have
+ * @param hosts the hosts at which this process is reached. The certificate must name all of them.
  */
 public record TlsSettings(
     Path certificate, Path key, Path authorities, PeerName self, List<String> hosts) {
@@ -25,22 +25,21 @@ public record TlsSettings(
   }
 
   /**
-   * Reads the section and the files, if the section is there.
+   * Reads the section and checks its files, or returns empty if the section is absent.
    *
-   * @param top the outermost section
-   * @throws ConfigException with the key, when a file is missing or holds something else, the key
-   *     is another certificate's, or the certificate is not valid now, is not of the authorities,
-   *     or names somebody else
+   * @param top the top-level section of the configuration
+   * @throws ConfigException if a file is unusable, the key does not fit the certificate, or the
+   *     certificate is not currently valid, not trusted or issued to another identity
    */
   public static Optional<TlsSettings> read(ConfigSection top, PeerName self, List<String> hosts) {
     return top.sectionIfPresent("tls").map(section -> read(section, self, hosts, Instant.now()));
   }
 
   /**
-   * Refuses hosts for which no certificate can be verified, if TLS is to be spoken.
+   * If TLS is configured, rejects host names for which Java cannot verify a certificate.
    *
-   * @param key that names them
-   * @throws ConfigException with the way out
+   * @param key the configuration key that names the hosts
+   * @throws ConfigException with advice on how to rename the host
    */
   public static void requireVerifiable(ConfigSection top, String key, Collection<String> hosts) {
     if (top.has("tls")) {
@@ -71,14 +70,14 @@ public record TlsSettings(
     }
   }
 
-  /** Reads the files and checks them. */
+  /** Reads the files and checks the certificate. */
   Credentials load(Instant now) throws TlsFileException {
     Credentials credentials = read();
     CertificateCheck.check(credentials, this, now);
     return credentials;
   }
 
-  /** Reads the files. */
+  /** Reads the files without checking the certificate. */
   Credentials read() throws TlsFileException {
     return Credentials.read(certificate, key, authorities);
   }

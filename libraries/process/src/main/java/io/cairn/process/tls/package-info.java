@@ -1,10 +1,11 @@
 /**
- * TLS between the processes of a cluster, and to people: the files of the section {@code tls},
- * checked ({@link io.cairn.process.tls.TlsSettings}); contexts made from them, and again when they
- * change ({@link io.cairn.process.tls.Tls}); who a certificate names ({@link
- * io.cairn.process.tls.PeerName}); and a small authority that issues certificates ({@link
- * io.cairn.process.tls.CertificateAuthority}). It knows no port and no network library. Begin with
- * {@code Tls}.
+ * TLS between the processes of a cluster, and between the cluster and its users. This package knows
+ * no ports and no network library.
+ *
+ * <p>Begin reading at {@link io.cairn.process.tls.Tls}, which creates the TLS contexts and reloads
+ * them when the files change. {@link io.cairn.process.tls.TlsSettings} reads and checks those
+ * files. {@link io.cairn.process.tls.PeerName} is the identity in a certificate, and {@link
+ * io.cairn.process.tls.CertificateAuthority} issues certificates.
  */
 @NullMarked
 package io.cairn.process.tls;

@@ -116,7 +116,7 @@ final class LaunchTest {
     Launch failing = shell("echo 'the disk is full' >&2; exit 3").endingWithParent(Signal.KILL);
     try (ChildProcess child = start(failing)) {
       assertEquals(
-          "child ended with code 3 before it was ready; its last words:\n    the disk is full",
+          "child ended with code 3 before it was ready; the end of its log:\n    the disk is full",
           assertThrows(IOException.class, () -> child.awaitReady(BOUND)).getMessage());
     }
   }
