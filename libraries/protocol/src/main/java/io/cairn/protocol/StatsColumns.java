@@ -12,18 +12,19 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The columns of an {@link AckRun} that its message does not list: one for each field of {@link
- * SnapshotStats}, in their order. So a new figure needs no word here or there.
+ * Writes and reads the statistics columns of an {@link AckRun}. There is one column for each field
+ * of {@link SnapshotStats}, in field order. The columns are stored as protobuf fields that the
+ * message does not declare, so a new statistic needs no change to the message or to this class.
  */
 public final class StatsColumns {
   private static final int FIRST = AckRun.INLINES_FIELD_NUMBER + 1;
 
-  /** The columns of so many figures are there also when they are all zeros. */
+  /** The first four columns are always written. Later ones are omitted if they are all zero. */
   private static final int ALWAYS = 4;
 
   private StatsColumns() {}
 
-  /** Writes them; {@code columns} has for each figure a value of each ack. */
+  /** Adds the columns to a run. Each column has one value per ack. */
   public static void put(long[][] columns, AckRun.Builder run) {
     UnknownFieldSet.Builder fields = UnknownFieldSet.newBuilder();
     for (int i = 0; i < columns.length; i++) {
@@ -38,9 +39,9 @@ public final class StatsColumns {
   }
 
   /**
-   * The column of one figure, counted from 0.
+   * Returns the column with the given zero-based index.
    *
-   * @throws IOException when it has more or fewer values than the run has acks
+   * @throws IOException if the column does not have exactly one value per ack
    */
   public static long[] get(AckRun run, int figure) throws IOException {
     long[] column = new long[run.getTasksCount()];

@@ -1,4 +1,7 @@
-/** Wire and log messages, and the framed channel. */
+/**
+ * The protobuf messages that Cairn's processes exchange and log. The subpackage {@code channel}
+ * sends such messages over TCP.
+ */
 @NullMarked
 package io.cairn.protocol;
 

@@ -9,8 +9,9 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 
 /**
- * S3 promises that of several writes on one condition one succeeds. This server looks first and
- * writes later, so such writes come to it one by one.
+ * A servlet filter that makes conditional writes atomic in the S3 test server. Real S3 lets only
+ * one of several concurrent conditional writes succeed. The test server checks the condition and
+ * writes in separate steps, so this filter runs such requests one at a time.
  */
 public final class AtomicWrites implements Filter {
   private final Object one = new Object();

@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A broker of Kafka at a port of the loopback address. It can be killed, and goes on with what is
- * on its disk. Of one thread.
+ * Runs a Kafka broker for tests, in its own process on a loopback port. A test can kill the broker
+ * and restart it with the same data. This class is not thread-safe.
  */
 public final class KafkaServer implements Closeable {
-  /** Of the user {@code cairn} at {@link #securedAddress}, and of {@link #keys}. */
+  /** The password of the user {@code cairn} at {@link #securedAddress}, and of {@link #keys}. */
   public static final String PASSWORD = "for-tests";
 
   private static final int HEAP_MIB = 400;
@@ -42,28 +42,28 @@ public final class KafkaServer implements Closeable {
   }
 
   /**
-   * Starts it and returns when it serves, after some ten seconds.
+   * Starts a broker and waits until it is ready, which takes about ten seconds.
    *
-   * @param directory for its data and its log; exists
+   * @param directory an existing directory for the broker's data and log
    */
   public static KafkaServer start(Path directory) throws IOException {
     return start(directory, Map.of());
   }
 
   /**
-   * Starts it with broker settings that are added to the usual ones, or replace them.
+   * Starts a broker with settings that add to or override the defaults.
    *
-   * @param directory for its data and its log; exists
+   * @param directory an existing directory for the broker's data and log
    */
   public static KafkaServer start(Path directory, Map<String, String> settings) throws IOException {
     return new KafkaServer(directory, FreePorts.find(3), settings);
   }
 
   /**
-   * Starts another broker in the cluster of this one, which stays its only controller.
+   * Starts another broker in the same cluster. This broker remains the only controller.
    *
-   * @param directory for the new broker's data and log; exists
-   * @param nodeId 2 or more
+   * @param directory an existing directory for the new broker's data and log
+   * @param nodeId the new broker's id, which must be 2 or more
    */
   public KafkaServer addBroker(Path directory, int nodeId) throws IOException {
     List<Integer> free = FreePorts.find(2);
@@ -97,37 +97,37 @@ public final class KafkaServer implements Closeable {
         .awaitSuccess(ServerProcess.START_BOUND);
   }
 
-  /** What clients are given as {@code bootstrap.servers}. */
+  /** Returns the address to use as {@code bootstrap.servers}. */
   public String address() {
     return "127.0.0.1:" + port;
   }
 
-  /** The same for clients that speak TLS, and log in by SCRAM-SHA-512. */
+  /** Returns the address for clients that use TLS and log in with SCRAM-SHA-512. */
   public String securedAddress() {
     return "127.0.0.1:" + securedPort;
   }
 
-  /** A store with its certificate, for such clients to trust. */
+  /** Returns the key store with the broker's certificate, which TLS clients must trust. */
   public Path keys() {
     return directory.resolve("kafka.p12");
   }
 
-  /** Ends it as a power failure of its process would. */
+  /** Kills the broker with SIGKILL. */
   public void kill() throws InterruptedException {
     process.kill();
   }
 
-  /** Starts it again, at the same address. */
+  /** Starts the broker again at the same address. */
   public void restart() throws IOException {
     process = run();
   }
 
-  /** Stops all its threads, for a while. */
+  /** Suspends the broker's process until {@link #thaw} is called. */
   public void freeze() throws IOException, InterruptedException {
     process.signal(Signal.STOP);
   }
 
-  /** Lets it go on. */
+  /** Resumes the suspended broker. */
   public void thaw() throws IOException, InterruptedException {
     process.signal(Signal.CONT);
   }

@@ -10,8 +10,9 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.storage.Formatter;
 
 /**
- * Kafka's broker and controller in one process. Arguments: a directory, three ports, the file of
- * its keys, and any further settings as {@code name=value}. Only node 1 is a controller.
+ * The main class of the process that {@link KafkaServer} starts. It runs a Kafka broker, and on
+ * node 1 also the controller. The arguments are the data directory, three ports, the key store, and
+ * any further settings as {@code name=value}.
  */
 final class KafkaServerMain {
   private static final String CLUSTER = "cairnTestsCairnTests00";

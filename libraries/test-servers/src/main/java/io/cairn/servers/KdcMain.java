@@ -6,7 +6,10 @@ import java.util.Arrays;
 import java.util.Properties;
 import org.apache.hadoop.minikdc.MiniKdc;
 
-/** A KDC. Arguments: a directory, the life of its tickets in seconds, the names that it knows. */
+/**
+ * The main class of the Kerberos KDC that {@link SecureHdfs} starts. The arguments are a directory,
+ * the ticket lifetime in seconds, and the principals to create.
+ */
 final class KdcMain {
   private KdcMain() {}
 

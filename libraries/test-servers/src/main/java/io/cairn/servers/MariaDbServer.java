@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The MariaDB that is installed here, at a port of the loopback address, with a database of its
- * own. It ends with this process. One thread uses it.
+ * Runs the locally installed MariaDB for tests, with a fresh database on a loopback port. The
+ * server ends together with this process. This class is not thread-safe.
  */
 public final class MariaDbServer implements Closeable {
   private static final Path SERVER = Path.of("/usr/sbin/mariadbd");
@@ -31,15 +31,15 @@ public final class MariaDbServer implements Closeable {
     this.process = run();
   }
 
-  /** Whether it is installed. */
+  /** Returns whether MariaDB is installed. */
   public static boolean possible() {
     return Files.isExecutable(SERVER);
   }
 
   /**
-   * Makes a database and serves it when this returns.
+   * Creates a database, starts the server and waits until it is ready.
    *
-   * @param parent of its directory and its log
+   * @param parent the directory in which the data directory and the log are created
    */
   public static MariaDbServer start(Path parent) throws IOException, InterruptedException {
     Path data = Files.createDirectory(parent.resolve("mariadb"));
@@ -67,7 +67,7 @@ public final class MariaDbServer implements Closeable {
         List.of(
             "--bind-address=127.0.0.1",
             "--port=" + port,
-            "--socket=socket", // It is relative, because the path of a socket must be short.
+            "--socket=socket", // A relative path, because the path of a socket must be short.
             "--skip-name-resolve",
             "--init-file=" + data.resolve("init.sql")));
     Launch launch =
@@ -78,12 +78,12 @@ public final class MariaDbServer implements Closeable {
     return ServerProcess.start(launch, "mariadb", parent);
   }
 
-  /** Where drivers find its database {@code cairn}; the user is root, without a password. */
+  /** Returns the JDBC URL of the database {@code cairn}, for the user root without a password. */
   public String url() {
     return "jdbc:mariadb://127.0.0.1:" + port + "/cairn?user=root";
   }
 
-  /** Kills the server, and starts it again. */
+  /** Kills the server and starts it again. */
   public void crash() throws IOException {
     close();
     process = run();

@@ -11,7 +11,10 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The objects of one bucket, and the uploads that are not complete. Any thread. */
+/**
+ * Holds the objects and unfinished multipart uploads of {@link MemoryS3}'s bucket. This class is
+ * thread-safe.
+ */
 final class MemoryBucket {
 
   private final SortedMap<String, byte[]> objects = new TreeMap<>();
@@ -25,7 +28,7 @@ final class MemoryBucket {
     return List.copyOf(objects.keySet());
   }
 
-  /** False, and nothing is changed, when the name should be free and is not. */
+  /** Stores an object. Returns false instead if {@code onlyIfFree} is set and the key exists. */
   synchronized boolean put(String key, byte[] content, boolean onlyIfFree) {
     if (onlyIfFree && objects.containsKey(key)) {
       return false;
@@ -38,14 +41,14 @@ final class MemoryBucket {
     objects.remove(key);
   }
 
-  /** Begins an object of parts, and answers the upload's id. */
+  /** Starts a multipart upload and returns its id. */
   synchronized String begin() {
     String upload = UUID.randomUUID().toString();
     uploads.put(upload, new TreeMap<>());
     return upload;
   }
 
-  /** False when there is no such upload, as after it was completed. */
+  /** Stores one part. Returns false if the upload does not exist or has been completed. */
   synchronized boolean part(String upload, int number, byte[] content) {
     SortedMap<Integer, byte[]> parts = uploads.get(upload);
     if (parts == null) {
@@ -55,7 +58,7 @@ final class MemoryBucket {
     return true;
   }
 
-  /** All parts, one after the other; null when there is no such upload. */
+  /** Returns the concatenated parts of an upload, or null if the upload does not exist. */
   synchronized byte @Nullable [] whole(String upload) {
     SortedMap<Integer, byte[]> parts = uploads.get(upload);
     if (parts == null) {
@@ -70,7 +73,7 @@ final class MemoryBucket {
     uploads.remove(upload);
   }
 
-  /** The answer to ListObjectsV2, in one page however long. */
+  /** Returns the XML response to ListObjectsV2. It always has a single page. */
   synchronized String list(String prefix, String delimiter) {
     StringBuilder entries = new StringBuilder();
     TreeSet<String> directories = new TreeSet<>();

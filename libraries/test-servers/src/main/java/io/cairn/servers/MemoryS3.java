@@ -26,11 +26,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A small S3 in this process, with one bucket in memory, at a port of the loopback address. It says
- * no, answers late or loses its answers, as a test tells it. What S3 really does otherwise, {@link
- * S3Server} does better.
+ * A minimal S3 server for fault injection. It runs in this process on a loopback port and keeps one
+ * bucket in memory. A test can make it reject requests, delay them or lose their responses. For
+ * more faithful S3 behavior, use {@link S3Server}.
  *
- * <p>Any thread.
+ * <p>This class is thread-safe.
  */
 public final class MemoryS3 implements Closeable {
   /** The name of the bucket. */
@@ -40,7 +40,8 @@ public final class MemoryS3 implements Closeable {
   private static final Pattern RANGE = Pattern.compile("bytes=(\\d+)-(\\d*)");
 
   static {
-    // Else each answer with a body waits 40 ms for the client's kernel; read once, when it starts.
+    // Without this, each response with a body waits 40 ms for a delayed TCP ACK. The JDK reads the
+    // property only once.
     System.setProperty("sun.net.httpserver.nodelay", "true");
   }
 
@@ -52,31 +53,31 @@ public final class MemoryS3 implements Closeable {
   private volatile Function<String, Fault> faults = request -> Fault.NONE;
 
   /**
-   * What goes wrong with a request.
+   * The fault to inject into one request.
    *
-   * @param status the answer instead of what was asked for; 0: it is done
-   * @param answerLost it is done, but the connection ends before the answer
-   * @param delay time before anything happens
+   * @param status the HTTP error to return instead of executing the request, or 0 to execute it
+   * @param answerLost whether the connection is closed instead of sending the response
+   * @param delay how long to wait before handling the request
    */
   public record Fault(int status, boolean answerLost, Duration delay) {
-    /** Nothing. */
+    /** Handles the request normally. */
     public static final Fault NONE = new Fault(0, false, Duration.ZERO);
 
-    /** An answer that is lost. */
+    /** Executes the request, but loses its response. */
     public static final Fault ANSWER_LOST = new Fault(0, true, Duration.ZERO);
 
-    /** Nothing is done, and it says so. */
+    /** Returns a fault that rejects the request with an HTTP error. */
     public static Fault refusal(int status) {
       return new Fault(status, false, Duration.ZERO);
     }
 
-    /** All is well, but slow. */
+    /** Returns a fault that only delays the request. */
     public static Fault slow(Duration delay) {
       return new Fault(0, false, delay);
     }
   }
 
-  @SuppressWarnings("ArrayRecordComponent") // never compared
+  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
   private record Reply(int status, byte[] body) {
     static Reply empty(int status) {
       return new Reply(status, new byte[0]);
@@ -96,7 +97,7 @@ public final class MemoryS3 implements Closeable {
     this.server = server;
   }
 
-  /** Starts it; it serves when this returns. */
+  /** Starts a server, which is ready when this method returns. */
   public static MemoryS3 start() throws IOException {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -113,22 +114,25 @@ public final class MemoryS3 implements Closeable {
     return thread;
   }
 
-  /** Decides on each request from now on, given as {@code PUT path/of/object?query}. */
+  /**
+   * Sets the function that chooses the fault for each request. It receives the request in the form
+   * {@code PUT path/of/object?query}.
+   */
   public void faults(Function<String, Fault> decision) {
     faults = decision;
   }
 
-  /** The names of all objects. */
+  /** Returns the keys of all objects. */
   public List<String> keys() {
     return bucket.keys();
   }
 
-  /** How many connections were made to it so far. */
+  /** Returns how many connections clients have opened so far. */
   public int connections() {
     return clients.size();
   }
 
-  /** Hadoop's properties by which a client finds it. */
+  /** Returns the Hadoop properties that a client needs to connect to this server. */
   public Map<String, String> client() {
     return Map.of(
         "fs.s3a.endpoint", "http://localhost:" + server.getAddress().getPort(),
@@ -226,7 +230,7 @@ public final class MemoryS3 implements Closeable {
     }
     String upload = asked.getOrDefault("uploadId", "");
     byte[] whole = bucket.whole(upload);
-    if (whole == null) { // as many stores say when it was completed before
+    if (whole == null) { // Many stores answer this way for an upload that is already completed.
       return Reply.error(404, "NoSuchUpload");
     }
     if (!bucket.put(key, whole, onlyIfFree)) {
@@ -274,7 +278,10 @@ public final class MemoryS3 implements Closeable {
     return parameters;
   }
 
-  /** Without HTTPS a client signs chunks, each with its length in hexadecimal digits before it. */
+  /**
+   * Returns the request body. Without HTTPS, clients send it in signed chunks, each preceded by its
+   * length in hexadecimal, and this method decodes them.
+   */
   private static byte[] body(HttpExchange exchange) throws IOException {
     byte[] raw = exchange.getRequestBody().readAllBytes();
     if (!exchange.getRequestHeaders().containsKey("x-amz-decoded-content-length")) {

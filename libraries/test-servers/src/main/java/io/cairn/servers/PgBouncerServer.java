@@ -10,8 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The PgBouncer that is installed here, in front of a {@link PostgresServer}. All clients share one
- * connection to the server, which each has for one transaction. It ends with this process.
+ * Runs the locally installed PgBouncer for tests, in front of a {@link PostgresServer}. It uses
+ * transaction pooling with a single server connection, which all clients share. PgBouncer ends
+ * together with this process.
  */
 public final class PgBouncerServer implements Closeable {
   private static final Path PROGRAM = Path.of("/usr/sbin/pgbouncer");
@@ -25,15 +26,15 @@ public final class PgBouncerServer implements Closeable {
     this.port = port;
   }
 
-  /** Whether it is installed. */
+  /** Returns whether PgBouncer is installed. */
   public static boolean possible() {
     return Files.isExecutable(PROGRAM);
   }
 
   /**
-   * Serves when this returns.
+   * Starts PgBouncer and waits until it is ready.
    *
-   * @param directory for its settings, which everybody can enter
+   * @param directory the directory for its configuration, which must be accessible to all users
    */
   public static PgBouncerServer start(Path directory, PostgresServer behind) throws IOException {
     int port = FreePorts.find(1).get(0);
@@ -63,7 +64,7 @@ public final class PgBouncerServer implements Closeable {
         ServerProcess.start(PostgresServer.asUser(launch), "pgbouncer", directory), port);
   }
 
-  /** Where drivers find the server's database through the pool. */
+  /** Returns the JDBC URL that reaches the database through the pool. */
   public String url() {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=cairn";
   }

@@ -12,8 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The PostgreSQL that is installed here, at a port of the loopback address, with a database of its
- * own. It refuses to run as root, so then it runs as its own user. Of one thread.
+ * Runs the locally installed PostgreSQL for tests, with a fresh database on a loopback port.
+ * PostgreSQL refuses to run as root, so root starts it as the user {@code postgres}. This class is
+ * not thread-safe.
  */
 public final class PostgresServer implements Closeable {
   private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
@@ -31,15 +32,16 @@ public final class PostgresServer implements Closeable {
     this.process = run();
   }
 
-  /** Whether it is installed. */
+  /** Returns whether PostgreSQL is installed. */
   public static boolean possible() {
     return Files.isDirectory(VERSIONS);
   }
 
   /**
-   * Makes a database and serves it when this returns.
+   * Creates a database, starts the server and waits until it is ready.
    *
-   * @param parent of its directory and its log, which everybody can enter
+   * @param parent the directory in which the data directory and the log are created. It must be
+   *     accessible to all users.
    */
   public static PostgresServer start(Path parent) throws IOException, InterruptedException {
     Path data = Files.createDirectory(parent.resolve("postgres"));
@@ -67,7 +69,7 @@ public final class PostgresServer implements Closeable {
     throw new IOException("there is no PostgreSQL in " + VERSIONS);
   }
 
-  /** Runs a program as PostgreSQL's user, in a directory that this user can enter. */
+  /** Makes a program run as PostgreSQL's user, in a working directory that this user can access. */
   static Launch asUser(Launch launch) {
     launch.in(Path.of("/"));
     return isRoot() ? launch.through(List.of("runuser", "-u", "postgres", "--")) : launch;
@@ -86,22 +88,22 @@ public final class PostgresServer implements Closeable {
             "-c",
             "listen_addresses=127.0.0.1",
             "-c",
-            "wal_level=logical"); // so that connectors can read its changes
+            "wal_level=logical"); // CDC connectors need this.
     launch.endingWithParent(Signal.QUIT).errorsAsOutput().readyWhen(line -> line.contains(READY));
     return ServerProcess.start(asUser(launch), "postgres", parent);
   }
 
-  /** Where drivers find its database; the user is {@code cairn}, without a password. */
+  /** Returns the JDBC URL of the database, for the user {@code cairn} without a password. */
   public String url() {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=cairn";
   }
 
-  /** Its port at 127.0.0.1. */
+  /** Returns the server's port on 127.0.0.1. */
   public int port() {
     return port;
   }
 
-  /** Ends all connections and transactions, as a crash does, and starts it again. */
+  /** Simulates a crash, which aborts all connections and transactions, and restarts the server. */
   public void crash() throws IOException, InterruptedException {
     close();
     process = run();

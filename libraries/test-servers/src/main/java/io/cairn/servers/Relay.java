@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 
-/** Two connections that are one: what comes from either goes to the other, until either ends. */
+/** Forwards bytes in both directions between two connections, until either of them closes. */
 final class Relay implements Closeable {
   private static final int BUFFER_BYTES = 64 << 10;
 
@@ -19,7 +19,7 @@ final class Relay implements Closeable {
     this.other = other;
   }
 
-  /** Joins them on two threads of its own. */
+  /** Starts forwarding, with one new thread for each direction. */
   static Relay join(SocketChannel one, SocketChannel other) throws IOException {
     for (SocketChannel channel : List.of(one, other)) {
       if (channel.supportedOptions().contains(StandardSocketOptions.TCP_NODELAY)) {
@@ -49,7 +49,7 @@ final class Relay implements Closeable {
         buffer.clear();
       }
     } catch (IOException e) {
-      return; // either side has ended, which is how a connection ends
+      return; // One side has closed, which is the normal way for a relay to end.
     }
   }
 

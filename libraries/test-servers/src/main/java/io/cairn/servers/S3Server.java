@@ -19,10 +19,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * An S3 server with one bucket, reached at a port of the loopback address through this class, which
- * can cut it off. Linux only: it runs in a network namespace of its own.
+ * Runs an S3 server with one bucket for tests. Clients connect to a loopback port of this class,
+ * which forwards their traffic and can cut it off. The server runs in its own network namespace, so
+ * this class works only on Linux.
  *
- * <p>Any thread. Closing ends the server; what it held is gone.
+ * <p>This class is thread-safe. Closing it stops the server and discards its data.
  */
 public final class S3Server implements Closeable {
   /** The name of the bucket. */
@@ -42,15 +43,16 @@ public final class S3Server implements Closeable {
     this.door = door;
   }
 
-  /** Whether this machine lets us make a network namespace. */
+  /** Returns whether this machine allows creating a network namespace. */
   public static boolean possible() throws IOException, InterruptedException {
     return Launch.of(inNamespace("true")).run(ServerProcess.START_BOUND).succeeded();
   }
 
   /**
-   * Starts it and returns when it serves.
+   * Starts the server and waits until it is ready.
    *
-   * @param directory for its log and its socket, whose path should be short; exists
+   * @param directory an existing directory for the log and the Unix socket. Its path should be
+   *     short.
    */
   public static S3Server start(Path directory) throws IOException {
     Path socket = directory.resolve("s3.socket");
@@ -103,7 +105,7 @@ public final class S3Server implements Closeable {
     }
   }
 
-  /** Ends all connections, and each new one, until {@link #mend}. */
+  /** Closes all connections, and closes each new one until {@link #mend} is called. */
   public void cut() throws IOException {
     cut = true;
     for (Relay relay : relays) {
@@ -111,12 +113,12 @@ public final class S3Server implements Closeable {
     }
   }
 
-  /** Lets clients in again. */
+  /** Accepts connections again after {@link #cut}. */
   public void mend() {
     cut = false;
   }
 
-  /** Hadoop's properties by which a client finds it. */
+  /** Returns the Hadoop properties that a client needs to connect to this server. */
   public Map<String, String> client() throws IOException {
     int port = ((InetSocketAddress) door.getLocalAddress()).getPort();
     return Map.of(

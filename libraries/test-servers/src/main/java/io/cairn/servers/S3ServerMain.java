@@ -12,11 +12,12 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 
 /**
- * Adobe's S3 server in a network namespace that has a loopback device only, as it listens on every
- * address; whoever is outside comes through a socket in the file system. Arguments: that socket.
+ * The main class of the process that {@link S3Server} starts. It runs Adobe's S3Mock, which listens
+ * on all addresses and is therefore confined to a network namespace with only a loopback device.
+ * Connections from outside arrive through a Unix socket, whose path is the only argument.
  */
 final class S3ServerMain {
-  /** The server's own default for HTTP. */
+  /** S3Mock's default HTTP port. */
   private static final int PORT = 9090;
 
   private S3ServerMain() {}

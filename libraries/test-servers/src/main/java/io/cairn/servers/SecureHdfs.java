@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An HDFS that asks for Kerberos, and its KDC, each in a process of its own on the loopback
- * address. Of one thread.
+ * Runs an HDFS cluster that requires Kerberos, and its KDC, for tests. Each runs in its own process
+ * on the loopback address. This class is not thread-safe.
  */
 public final class SecureHdfs implements Closeable {
-  /** Whom the KDC knows besides the servers. */
+  /** The principal of clients. */
   private static final String CLIENT = "cairn";
 
   private static final String SERVER = "hdfs/localhost";
@@ -40,10 +40,10 @@ public final class SecureHdfs implements Closeable {
   }
 
   /**
-   * Starts both and returns when files can be written.
+   * Starts the KDC and HDFS, and waits until files can be written.
    *
-   * @param directory for everything; exists
-   * @param ticketSeconds for how long a ticket counts
+   * @param directory an existing directory for all data, configuration files and logs
+   * @param ticketSeconds the lifetime of a Kerberos ticket
    */
   public static SecureHdfs start(Path directory, int ticketSeconds) throws IOException {
     List<String> arguments =
@@ -116,32 +116,32 @@ public final class SecureHdfs implements Closeable {
     return xml.append("</configuration>\n").toString();
   }
 
-  /** The root of the file system. */
+  /** Returns the root URI of the file system. */
   public URI uri() {
     return URI.create(ServerProcess.said(hdfs));
   }
 
-  /** For {@code java.security.krb5.conf}. */
+  /** Returns the file to set as {@code java.security.krb5.conf}. */
   public Path krb5() {
     return krb5;
   }
 
-  /** Where clients find {@code core-site.xml}. */
+  /** Returns the directory that contains the clients' {@code core-site.xml}. */
   public Path confDir() {
     return directory;
   }
 
-  /** Who clients are. */
+  /** Returns the principal that clients log in as. */
   public String principal() {
     return CLIENT + "@" + realm;
   }
 
-  /** The file with their key. */
+  /** Returns the keytab file with the clients' key. */
   public Path keytab() {
     return directory.resolve("all.keytab");
   }
 
-  /** Makes the KDC hang, or go on. */
+  /** Suspends or resumes the KDC's process. */
   public void hangKdc(boolean hang) throws IOException, InterruptedException {
     kdc.signal(hang ? Signal.STOP : Signal.CONT);
   }

@@ -8,7 +8,10 @@ import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.hdfs.MiniDFSCluster;
 import org.apache.hadoop.security.UserGroupInformation;
 
-/** A NameNode and a DataNode that ask for Kerberos. Arguments: a directory, the configuration. */
+/**
+ * The main class of the HDFS process that {@link SecureHdfs} starts. It runs a NameNode and a
+ * DataNode that require Kerberos. The arguments are the data directory and the configuration file.
+ */
 final class SecureHdfsMain {
   private SecureHdfsMain() {}
 

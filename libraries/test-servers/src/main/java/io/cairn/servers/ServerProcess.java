@@ -12,9 +12,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** What the servers have in common: their time limits, and the class path of those in Java. */
+/**
+ * Starts and stops the processes of test servers. It holds their common time limits and builds the
+ * class path for the servers that are written in Java.
+ */
 final class ServerProcess {
-  /** A start takes some seconds on an idle machine, and many times that on a busy one. */
+  /** The time limit for a start, which takes seconds normally but far longer on a busy machine. */
   static final Duration START_BOUND = Duration.ofMinutes(8);
 
   /** A server that has not ended after this time is killed. */
@@ -25,16 +28,17 @@ final class ServerProcess {
   private ServerProcess() {}
 
   /**
-   * The launch of a server in Java. It ends with this process.
+   * Returns the launch of a Java server that ends together with this process.
    *
-   * @param main the name of a class of this package, which cannot be loaded here
+   * @param main the simple name of a main class in this package. It is a string because the class's
+   *     libraries are not on this process's class path.
    */
   static Launch of(Jvm jvm, String main, List<String> arguments) throws IOException {
     String name = ServerProcess.class.getPackageName() + "." + main;
     return Launch.of(jvm.watchingParent().classPath(classPath()).command(name, arguments));
   }
 
-  /** Starts a server with the log {@code NAME.log}, and returns when it serves. */
+  /** Starts a server that logs to {@code NAME.log}, and waits until it is ready. */
   static ChildProcess start(Launch launch, String name, Path directory) throws IOException {
     ChildProcess server = launch.inOwnSession().start(name, directory.resolve(name + ".log"));
     server.awaitReady(START_BOUND);
@@ -49,7 +53,7 @@ final class ServerProcess {
     }
   }
 
-  /** The libraries of the servers, which are not on our class path, and these classes. */
+  /** Returns the class path of a server: this module's classes and the servers' libraries. */
   private static String classPath() throws IOException {
     try (InputStream in = ServerProcess.class.getResourceAsStream("classpath.txt")) {
       if (in == null) {
@@ -61,12 +65,12 @@ final class ServerProcess {
     }
   }
 
-  /** For the mains: says that the server is ready, and what its starter wants to know. */
+  /** Announces that the server is ready, with details for its parent. Main classes call this. */
   static void ready(String what) {
     System.out.println(READY + what);
   }
 
-  /** What a server has passed to {@link #ready}. */
+  /** Returns the details that a server has passed to {@link #ready}. */
   static String said(ChildProcess server) {
     return server.readyLine().orElseThrow().substring(READY.length());
   }

@@ -1,6 +1,7 @@
 /**
- * Servers that tests run against: those of others, each in processes of its own, and a small S3 in
- * memory that fails as told. Knows nothing of Cairn. Begin reading at {@link
+ * Servers for tests to run against. Third-party servers such as Kafka, PostgreSQL and HDFS run in
+ * their own processes. There is also a small in-memory S3 server for fault injection. This package
+ * knows nothing about Cairn's coordinators or agents. Begin reading at {@link
  * io.cairn.servers.S3Server}.
  */
 @NullMarked

@@ -7,11 +7,14 @@ import com.alipay.sofa.jraft.rpc.impl.core.AppendEntriesRequestProcessor;
 import com.google.protobuf.Message;
 import java.util.concurrent.Executor;
 
-/** Takes what the leader sends, heartbeats too, and notes that it was heard. Thread-safe. */
+/**
+ * Handles the leader's AppendEntries requests, including heartbeats, and reports each one to a
+ * listener. This class is thread-safe.
+ */
 final class AppendRequests extends AppendEntriesRequestProcessor {
   private final Heard heard;
 
-  /** Told of each message of a leader; must not block. */
+  /** Is notified of each message from a leader. It must not block. */
   interface Heard {
     void from(long term, String peer);
   }

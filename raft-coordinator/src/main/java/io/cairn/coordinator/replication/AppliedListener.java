@@ -5,30 +5,32 @@ import io.cairn.coordinator.checkpoint.event.Batch;
 import io.cairn.coordinator.checkpoint.state.ClusterState;
 
 /**
- * Told of each batch that this replica applies: live ones and, after a start, replayed ones.
+ * Is notified of each batch of events that this replica applies, including those replayed after a
+ * start.
  *
- * <p>Thread rule: called on the apply thread, in log order; must only enqueue. Batches that came as
- * a snapshot of another replica are not told; {@link #onReplaced} is.
+ * <p>The methods are called on the apply thread, in log order. They must not block, and should only
+ * enqueue work. Batches that are covered by a loaded snapshot are not reported individually. {@link
+ * #onReplaced} is called instead.
  */
 @FunctionalInterface
 public interface AppliedListener {
-  /** A batch has been applied. The futures of its proposers are completed after this. */
+  /** Called after a batch has been applied, and before the futures of its proposers complete. */
   void onApplied(Applied applied);
 
-  /** The whole state was replaced: a snapshot was loaded, at start or sent by the leader. */
+  /** Called after a snapshot has replaced the whole state, at start-up or sent by the leader. */
   default void onReplaced(long index, ClusterState state) {}
 
   /**
    * One applied batch.
    *
-   * @param index its place in the log
-   * @param term the term of the leader that proposed it
-   * @param before the state before it
-   * @param batch what was applied
-   * @param step what it led to, change by change
+   * @param index the batch's index in the log
+   * @param term the term of the leader that proposed the batch
+   * @param before the state before the batch
+   * @param batch the events that were applied
+   * @param step the resulting state and the individual changes
    */
   record Applied(long index, Term term, ClusterState before, Batch batch, Step step) {
-    /** The state after it. */
+    /** Returns the state after the batch. */
     public ClusterState after() {
       return step.next();
     }

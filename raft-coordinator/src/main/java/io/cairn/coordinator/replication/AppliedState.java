@@ -8,15 +8,18 @@ import io.cairn.coordinator.checkpoint.state.Outcome;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The state as applied here. Written by the apply thread only; read by any. */
+/**
+ * Holds the latest cluster state that this replica has applied, and notifies the {@link
+ * AppliedListener}s. Only the apply thread changes the state, and any thread may read it.
+ */
 final class AppliedState {
   private final List<AppliedListener> listeners = new CopyOnWriteArrayList<>();
   private volatile At current = new At(0, ClusterState.empty());
 
   /**
-   * A state and its place in the log.
+   * A state and its position in the log.
    *
-   * @param index of the last batch in it
+   * @param index the log index of the last batch that the state includes
    */
   record At(long index, ClusterState state) {}
 
@@ -28,7 +31,7 @@ final class AppliedState {
     listeners.add(listener);
   }
 
-  /** Applies a batch and tells the listeners. */
+  /** Applies a batch and notifies the listeners. */
   List<Outcome> apply(long index, Term term, Batch batch) {
     ClusterState before = current.state();
     Step step = StateMachine.apply(before, batch);
@@ -40,7 +43,7 @@ final class AppliedState {
     return step.outcomes();
   }
 
-  /** Puts the state of a snapshot in the place of the current one. */
+  /** Replaces the current state with that of a snapshot. */
   void replace(long index, ClusterState state) {
     current = new At(index, state);
     for (AppliedListener listener : listeners) {

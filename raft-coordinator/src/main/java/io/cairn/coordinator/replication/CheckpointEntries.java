@@ -3,11 +3,11 @@ package io.cairn.coordinator.replication;
 import io.cairn.coordinator.checkpoint.event.Event;
 import java.util.List;
 
-/** Which entries of the log are boundaries between the phases of a checkpoint; for failpoints. */
+/** Recognizes the log entries that advance a checkpoint. Some failpoints fire only for those. */
 final class CheckpointEntries {
   private CheckpointEntries() {}
 
-  /** Whether one of the events moves a checkpoint. */
+  /** Returns whether any of the events advances a checkpoint. */
   static boolean isOne(List<Event> events) {
     for (Event event : events) {
       if (event instanceof Event.CheckpointRequest

@@ -3,11 +3,11 @@ package io.cairn.coordinator.replication;
 import io.cairn.process.HostPort;
 
 /**
- * One coordinator of the cluster, as configured.
+ * The id and addresses of one coordinator of the cluster.
  *
- * @param id its configured id
- * @param raft where it talks to the other coordinators
- * @param session where it serves agents
- * @param admin where it serves HTTP
+ * @param id the coordinator's configured id
+ * @param raft the address at which the other coordinators reach it
+ * @param session the address at which agents reach it
+ * @param admin the address of its HTTP API
  */
 public record ClusterMember(String id, HostPort raft, HostPort session, HostPort admin) {}

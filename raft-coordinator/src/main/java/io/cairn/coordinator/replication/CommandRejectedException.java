@@ -1,10 +1,13 @@
 package io.cairn.coordinator.replication;
 
-/** The proposal surely did not happen, and may be tried again later: this replica is full. */
+/**
+ * Signals that a proposal was rejected because the leader is overloaded. The proposal definitely
+ * had no effect and may be retried later.
+ */
 public final class CommandRejectedException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** Says which limit was met. */
+  /** Creates an exception whose message names the limit that was reached. */
   public CommandRejectedException(String message) {
     super(message, null, false, false);
   }

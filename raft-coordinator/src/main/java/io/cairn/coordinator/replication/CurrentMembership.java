@@ -10,35 +10,36 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The coordinators as this replica knows them now: those of the configuration, until the log
- * describes them; from then on the log alone. Safe for use by any thread; does not block.
+ * Provides the current list of coordinators as this replica knows it. The list comes from the
+ * configuration file until the log records the members, and only from the log after that. This
+ * class is thread-safe and does not block.
  */
 public final class CurrentMembership {
   private final Membership configured;
   private final Supplier<ClusterState> state;
   private volatile Known known;
 
-  /** What a directory says; kept, as it seldom changes. */
+  /** Caches the members parsed from the state's member directory, which rarely changes. */
   private record Known(MemberDirectory directory, List<ClusterMember> members) {}
 
-  /** Of a replica with that configuration and that state. */
+  /** Creates an instance from the configured members and a supplier of the replica's state. */
   public CurrentMembership(Membership configured, Supplier<ClusterState> state) {
     this.configured = configured;
     this.state = state;
     this.known = new Known(MemberDirectory.EMPTY, configured.members());
   }
 
-  /** The configured id of this process. */
+  /** Returns the configured id of this process. */
   public String selfId() {
     return configured.selfId();
   }
 
-  /** This process, as configured: it may have been removed. */
+  /** Returns this process as configured, even if it has been removed from the cluster. */
   public ClusterMember self() {
     return configured.self();
   }
 
-  /** Everyone; the same list while nothing changes. */
+  /** Returns all members. It returns the same list object as long as the members do not change. */
   public List<ClusterMember> members() {
     MemberDirectory directory = state.get().members();
     Known current = known;
@@ -49,17 +50,17 @@ public final class CurrentMembership {
     return current.members();
   }
 
-  /** The member of that id. */
+  /** Returns the member with the given id. */
   public Optional<ClusterMember> member(String id) {
     return members().stream().filter(member -> member.id().equals(id)).findFirst();
   }
 
-  /** Who leads, if that is known and not this replica. */
+  /** Returns the leader, or empty if the leader is unknown or is this replica. */
   public Optional<ClusterMember> otherLeader(Leadership leadership) {
     return leadership.leaderId().filter(id -> !id.equals(selfId())).flatMap(this::member);
   }
 
-  /** The member of that Raft address. */
+  /** Returns the member with the given Raft address. */
   public Optional<ClusterMember> at(HostPort raft) {
     return members().stream().filter(member -> member.raft().equals(raft)).findFirst();
   }
@@ -75,7 +76,10 @@ public final class CurrentMembership {
     return List.copyOf(members);
   }
 
-  /** What is no address was checked by nobody, and cannot be reached; nothing may stop here. */
+  /**
+   * Parses a member's addresses. A member with an invalid address is unreachable anyway, so it is
+   * skipped. An exception here would stop the replica.
+   */
   private static Optional<ClusterMember> parse(MemberState member) {
     try {
       return Optional.of(

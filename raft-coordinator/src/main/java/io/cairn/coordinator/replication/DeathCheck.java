@@ -15,21 +15,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether a leader is dead, so that nobody waits for the silence of one who is.
+ * Detects that the leader's process has died, so that followers can start an election without
+ * waiting for the election timeout.
  *
- * <p>The kernel closes the connections of a process that ends, and refuses new ones in its name.
- * Either alone proves nothing: a connection may break though both ends live, and a port may refuse
- * though messages come another way. Both together, and not a word since, are taken for proof. A
- * leader that is merely slow, or behind a cut cable, refuses nobody.
+ * <p>When a process ends, the kernel closes its connections and refuses new ones. Neither sign is
+ * proof on its own: a connection can break between live processes, and a port can refuse
+ * connections while messages arrive by another route. The leader counts as dead if both happen and
+ * no message from it has arrived since. A slow or partitioned leader does not refuse connections.
  *
- * <p>And whether one that was given up for its silence lives: then this replica was too impatient.
+ * <p>This class also checks whether a leader that timed out is in fact alive. If so, the election
+ * timeout was too short and is increased.
  *
- * <p>One thread of its own probes, as that may take a while; the rest may be called by any.
+ * <p>Probing can be slow, so it runs on a separate thread. This class is thread-safe.
  */
 final class DeathCheck implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DeathCheck.class);
 
-  /** The kernel closes one socket after the other: the listening one may be the last. */
+  /** How often the port is probed. A dying process may close its listening socket last. */
   private static final int ATTEMPTS = 10;
 
   private static final long PAUSE_MILLIS = 20;
@@ -42,7 +44,7 @@ final class DeathCheck implements AutoCloseable {
   private final ExecutorService thread;
   private volatile Led led = new Led(0, Optional.empty());
 
-  /** Who leads in a term; empty: this replica. */
+  /** The leader of a term. The address is empty if this replica is the leader. */
   private record Led(long term, Optional<HostPort> leader) {}
 
   /** Tries to connect to an address. */
@@ -51,9 +53,9 @@ final class DeathCheck implements AutoCloseable {
   }
 
   /**
-   * Knows no leader yet.
+   * Creates an instance that knows no leader yet.
    *
-   * @param died told when the leader is proved dead
+   * @param died runs when the leader has been proved dead
    */
   DeathCheck(String id, LeaderWatch watch, PortProbe probe, Runnable died, LongSupplier nanoClock) {
     this.watch = watch;
@@ -64,9 +66,9 @@ final class DeathCheck implements AutoCloseable {
   }
 
   /**
-   * The leader of that term has spoken.
+   * Records a message from the leader of a term.
    *
-   * @param leader asked once a term
+   * @param leader supplies the leader's address, and is called once per term
    */
   void heard(long term, Supplier<Optional<HostPort>> leader) {
     boolean givenUp = watch.heard(term, nanoClock.getAsLong());
@@ -79,7 +81,7 @@ final class DeathCheck implements AutoCloseable {
     }
   }
 
-  /** This replica leads in that term. */
+  /** Records that this replica is the leader of a term. */
   void leads(long term) {
     boolean givenUp = watch.leads(term, nanoClock.getAsLong());
     Led before = led;
@@ -89,12 +91,12 @@ final class DeathCheck implements AutoCloseable {
     }
   }
 
-  /** Who led last, if it was another. */
+  /** Returns the most recent leader, or empty if it is unknown or was this replica. */
   Optional<HostPort> leader() {
     return led.leader();
   }
 
-  /** A connection of another coordinator has ended; perhaps the leader's. */
+  /** Starts probing the leader, because the connection of some coordinator has closed. */
   void connectionLost() {
     Led now = led;
     watch.connectionLost(nanoClock.getAsLong());

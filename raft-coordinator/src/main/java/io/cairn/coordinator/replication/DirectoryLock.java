@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Ownership of a data directory: two replicas on one log would destroy it. The kernel gives the
- * lock up when the process ends, however it ends.
+ * An exclusive lock on a data directory. Two replicas that used the same log would destroy it. The
+ * kernel releases the lock when the process ends for any reason.
  */
 public final class DirectoryLock implements AutoCloseable {
   private static final String FILE = "LOCK";
@@ -23,9 +23,10 @@ public final class DirectoryLock implements AutoCloseable {
   }
 
   /**
-   * Makes the directory if need be, and takes it.
+   * Locks a directory, and creates it first if necessary.
    *
-   * @throws ReplicaStartException when another process has it, or it cannot be written
+   * @throws ReplicaStartException if another process holds the lock or the directory is not
+   *     writable
    */
   public static DirectoryLock take(Path directory) throws ReplicaStartException {
     FileChannel channel;
@@ -41,10 +42,10 @@ public final class DirectoryLock implements AutoCloseable {
     DirectoryLock lock = new DirectoryLock(channel);
     try {
       if (channel.tryLock() != null) {
-        return lock; // held by the channel: closing that gives it up
+        return lock; // The lock is held until the channel is closed.
       }
     } catch (OverlappingFileLockException e) {
-      // another replica in this very process has it
+      // Another replica in this same process holds the lock.
     } catch (IOException e) {
       lock.close();
       throw new ReplicaStartException(

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** How much room a directory's disk has, for the message about a write that failed. */
+/** Describes the free space on a directory's disk, for the error message about a failed write. */
 final class DiskSpace {
   private static final long MEBIBYTE = 1 << 20;
 

@@ -4,27 +4,28 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the time from the leader's readiness, or its last batch, to its next batch, without
- * losing fractions of a millisecond. Guarded by the proposer's lock.
+ * Measures the time that passes between the leader's batches, which each batch carries into the
+ * log. Fractions of a millisecond are carried over to the next batch. The {@link Proposer}'s lock
+ * guards this class.
  */
 final class ElapsedMeter {
   private final LongSupplier nanoClock;
   private long sinceNanos;
   private long givenBackMillis;
 
-  /** Measures by a monotonic clock. */
+  /** Creates a meter. The clock must be monotonic. */
   ElapsedMeter(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
     this.sinceNanos = nanoClock.getAsLong();
   }
 
-  /** Forgets what has passed: what went on before readiness must not time anything out. */
+  /** Resets the meter, because time before the leader was ready must not count towards timeouts. */
   void restart() {
     sinceNanos = nanoClock.getAsLong();
     givenBackMillis = 0;
   }
 
-  /** Takes the whole milliseconds that have passed. */
+  /** Returns the whole milliseconds since the previous call, and consumes them. */
   long take() {
     long passed = TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - sinceNanos);
     sinceNanos += TimeUnit.MILLISECONDS.toNanos(passed);
@@ -33,7 +34,7 @@ final class ElapsedMeter {
     return total;
   }
 
-  /** Returns what was taken for a batch that surely did not happen. */
+  /** Adds back the time of a batch that definitely did not reach the log. */
   void giveBack(long millis) {
     givenBackMillis += millis;
   }

@@ -8,9 +8,10 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 
 /**
- * Asks another coordinator for its vote in term 0, in which none votes any more once there was a
- * leader. The first such question of a young process, and the first answer, take ten times as long
- * as the next; an election is not the time for that. Thread-safe.
+ * Warms up the election code by asking another coordinator for its vote in term 0. Such a request
+ * has no effect once any leader has existed. In a new process, the first vote request and the first
+ * response take ten times as long as later ones, which would delay a real election. This class is
+ * thread-safe.
  */
 final class ElectionRehearsal {
   private final String group;
@@ -46,7 +47,7 @@ final class ElectionRehearsal {
             new RpcResponseClosureAdapter<RequestVoteResponse>() {
               @Override
               public void run(Status status) {
-                // whatever it says: nobody stands for election
+                // The response is ignored, because this is not a real election.
               }
             });
   }

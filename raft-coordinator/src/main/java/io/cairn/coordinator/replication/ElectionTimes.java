@@ -9,9 +9,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the election timers of one node of jraft when to come: a follower looks when its {@link
- * LeaderWatch} says so, a candidate waits for votes as long as the {@link Patience} is, and twice
- * as long each time after two elections in vain. Thread-safe.
+ * Decides when the election timers of one jraft node fire. A follower's timer fires when its {@link
+ * LeaderWatch} says that an election is due. A candidate waits for votes for a random time of up to
+ * the current {@link Patience}. After two failed elections, that wait doubles with each further
+ * one. This class is thread-safe.
  */
 final class ElectionTimes {
   private static final int MAX_DOUBLINGS = 5;
@@ -21,15 +22,18 @@ final class ElectionTimes {
   private final LongSupplier nanoClock;
   private volatile @Nullable SleepingTimer following;
 
-  /** Elections since a leader was heard last; written by the vote timer's thread only. */
+  /**
+   * The number of failed elections since the last message from a leader. Only the vote timer's
+   * thread writes this field.
+   */
   private volatile int vain;
 
   private volatile long vainNanos;
 
   /**
-   * Of one node.
+   * Creates the timing for one node.
    *
-   * @param rank how many stand for election before it
+   * @param rank supplies the number of replicas that start an election before this one
    */
   ElectionTimes(LeaderWatch watch, IntSupplier rank, LongSupplier nanoClock) {
     this.watch = watch;
@@ -47,7 +51,7 @@ final class ElectionTimes {
     return new SleepingTimer(name, new Standing());
   }
 
-  /** Something has changed that may make this node stand for election sooner. */
+  /** Reschedules the follower's timer, because an election may now be due sooner. */
   void look() {
     SleepingTimer timer = following;
     if (timer != null) {
@@ -66,7 +70,7 @@ final class ElectionTimes {
       if (due > 0 || occasion != Occasion.REPEATED) {
         return Math.max(0, due);
       }
-      watch.stood(now); // it has just looked, and found it so
+      watch.stood(now); // The timer has just fired and started an election.
       return watch.againNanos(now);
     }
 

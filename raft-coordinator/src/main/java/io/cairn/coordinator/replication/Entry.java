@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A batch of proposals on its way through the log. jraft hands it back as the entry's closure:
- * either the state machine calls {@link #applied}, or jraft calls {@link #run} with an error.
+ * A batch of proposals that the leader has submitted as one log entry. It is also the entry's jraft
+ * callback. On success the state machine calls {@link #applied}, and on failure jraft calls {@link
+ * #run} with an error.
  */
 record Entry(
     Proposer proposer,
@@ -22,27 +23,27 @@ record Entry(
     implements Closure {
 
   /**
-   * Whether all of the batch is acks: then its bytes say exactly the same and need not be read
-   * again. Texts of people might come back changed from UTF-8, so others are read as the followers
-   * read them.
+   * Returns whether the batch consists only of acks. The leader can then apply it without decoding
+   * the entry's bytes. Other batches are decoded as on the followers, because text from users might
+   * change when it is encoded as UTF-8.
    */
   boolean isAcks() {
     return batch.events().stream().allMatch(Event.Acked.class::isInstance);
   }
 
-  /** Whether this is the first entry of its term, which makes the leader ready. */
+  /** Returns whether this is the first entry of its term, which makes the leader ready. */
   boolean isOpening() {
     return proposals.get(0).opening();
   }
 
-  /** On the apply thread, after the listeners were told. */
+  /** Reports that the entry was applied. The apply thread calls this after the listeners. */
   void applied(List<Outcome> outcomes) {
     if (ended.compareAndSet(false, true)) {
       proposer.onApplied(this, outcomes);
     }
   }
 
-  /** By jraft, on any thread, when the entry was refused or leadership was lost. */
+  /** Reports that the entry was rejected or leadership was lost. jraft calls this on any thread. */
   @Override
   public void run(Status status) {
     if (!status.isOk() && ended.compareAndSet(false, true)) {

@@ -2,12 +2,15 @@ package io.cairn.coordinator.replication;
 
 import java.nio.ByteBuffer;
 
-/** The end of the Raft log, as the proposer sees it. Thread-safe, does not block. */
+/**
+ * The append operation of the Raft log, which the {@link Proposer} uses. Implementations are
+ * thread-safe and do not block.
+ */
 @FunctionalInterface
 interface EntryLog {
   /**
-   * Appends the bytes if this replica leads in the entry's term. Ends in {@link Entry#applied} or
-   * in {@link Entry#run}.
+   * Appends the data if this replica is the leader in the entry's term. The result is reported
+   * through {@link Entry#applied} or {@link Entry#run}.
    */
   void append(ByteBuffer data, Entry entry);
 }

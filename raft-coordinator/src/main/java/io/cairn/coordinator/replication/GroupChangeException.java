@@ -1,36 +1,39 @@
 package io.cairn.coordinator.replication;
 
-/** The set of replicas, or its leader, surely was not changed. The message is for a person. */
+/**
+ * Signals that a change of the members or of the leader was refused and definitely did not happen.
+ * The message is meant for users.
+ */
 public final class GroupChangeException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** Why, for programs. */
+  /** The machine-readable reasons for a refusal. */
   public enum Reason {
-    /** Another change is under way. */
+    /** Another change is in progress. */
     BUSY,
-    /** The new replica does not answer, or cannot take the log. */
+    /** The new replica does not respond or cannot catch up with the log. */
     UNREACHABLE,
-    /** Too few of those that would remain are alive. */
+    /** Too few of the remaining replicas are alive to form a majority. */
     QUORUM,
     /** There is no such member. */
     NO_SUCH_MEMBER,
-    /** It makes no sense as it was asked. */
+    /** The request is invalid. */
     INVALID,
-    /** It contradicts what the cluster knows. */
+    /** The request conflicts with the cluster's current state. */
     CONFLICT,
-    /** There are too many. */
+    /** The maximum number of members has been reached. */
     LIMIT
   }
 
   private final Reason reason;
 
-  /** With the line that a person shall see. */
+  /** Creates an exception with a one-line message for the user. */
   public GroupChangeException(Reason reason, String message) {
     super(message, null, false, false);
     this.reason = reason;
   }
 
-  /** Why, for programs. */
+  /** Returns the machine-readable reason. */
   public Reason reason() {
     return reason;
   }

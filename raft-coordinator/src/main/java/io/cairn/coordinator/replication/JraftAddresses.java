@@ -5,7 +5,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.cairn.process.HostPort;
 
-/** How jraft names our addresses. */
+/** Converts between {@link HostPort} and jraft's address types. */
 final class JraftAddresses {
   private JraftAddresses() {}
 
@@ -13,7 +13,10 @@ final class JraftAddresses {
     return new PeerId(endpoint(raft), 0);
   }
 
-  /** An IPv6 address has its brackets: jraft and Bolt write it as it is, and read it again. */
+  /**
+   * Converts an address. An IPv6 host gets brackets, because jraft and its network library Bolt
+   * format the endpoint as text and parse it again.
+   */
   static Endpoint endpoint(HostPort raft) {
     String host = raft.host();
     return new Endpoint(host.indexOf(':') < 0 ? host : "[" + host + "]", raft.port());

@@ -16,11 +16,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The group as jraft runs it. Safe for use by any thread. */
+/** Implements {@link ReplicaGroup} with jraft. This class is thread-safe. */
 final class JraftGroup implements ReplicaGroup {
   /**
-   * jraft gives a new replica up that is silent for one election timeout, as one is whose process
-   * has just started, or whose machine is busy.
+   * How long adding a replica is retried. jraft gives up after one election timeout without a
+   * response, which is too short for a process that has just started or is on a busy machine.
    */
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -35,7 +35,8 @@ final class JraftGroup implements ReplicaGroup {
   private volatile @Nullable ReplicaStatus lastStatus;
 
   /**
-   * A change, until when a new replica may be silent, and whether it was looked twice who lives.
+   * A requested change, with the deadline for a new replica to respond. {@code sure} is true once
+   * the check for live replicas has been repeated after a pause.
    */
   private record Change(
       Optional<HostPort> removing, Optional<HostPort> adding, long deadlineNanos, boolean sure) {
@@ -44,12 +45,12 @@ final class JraftGroup implements ReplicaGroup {
     }
   }
 
-  /** The node while it runs. */
+  /** Supplies the jraft node, or null while it is not running. */
   interface Source {
     @Nullable Node get();
   }
 
-  /** What a replica has besides its node: its hashes, its memory of votes, and a thread. */
+  /** The other parts of the replica that this class needs. */
   record Beside(StateHashes hashes, Rebuilding rebuilding, Executor answers) {}
 
   JraftGroup(Source node, LogStateMachine fsm, LeadershipTracker leadership, Beside beside) {
@@ -69,7 +70,7 @@ final class JraftGroup implements ReplicaGroup {
       return new ReplicaStatus(term, 0, 0, 0, List.of());
     }
     try {
-      // In this order: what is applied by then is in the hashes.
+      // Read the index first, so that its hash has already been recorded.
       long applied = current.getLastAppliedLogIndex();
       long hash = hashes.at(applied).orElse(0);
       ReplicaStatus status =
@@ -77,8 +78,9 @@ final class JraftGroup implements ReplicaGroup {
       lastStatus = status;
       return status;
     } catch (IllegalStateException failed) {
-      // A node that has failed says nothing; the others still ask, to hear its last word. That it
-      // was empty a while ago they must not hear: they would found a cluster on that.
+      // A failed node throws, but the other coordinators still ask for its status, so return the
+      // last known one. Never return an old empty status, because the others might then bootstrap a
+      // new cluster.
       ReplicaStatus last = lastStatus;
       if (last == null || last.isEmpty()) {
         throw failed;
@@ -92,14 +94,14 @@ final class JraftGroup implements ReplicaGroup {
       try {
         return addresses(current.listPeers());
       } catch (IllegalStateException over) {
-        // It leads no longer: as any other.
+        // The node has just lost leadership. Continue as for a follower.
       }
     }
     List<HostPort> changed = fsm.voters();
     if (!changed.isEmpty() || current.getLastLogIndex() == 0) {
       return changed;
     }
-    // jraft tells of changes only. Without one, those vote with whom the cluster was founded.
+    // jraft reports only changes of the voters. If there was none, the initial members still vote.
     return fsm.members().members().stream().map(ClusterMember::raft).toList();
   }
 
@@ -133,7 +135,7 @@ final class JraftGroup implements ReplicaGroup {
         return;
       }
       if (removing.isPresent() && !change.sure()) {
-        // One that died a moment ago still counts as living.
+        // A replica that has only just died still counts as alive, so check again later.
         later(
             current.getOptions().getLeaderLeaseTimeoutMs() + PAUSE_MILLIS, change.looked(), answer);
         return;
@@ -142,7 +144,7 @@ final class JraftGroup implements ReplicaGroup {
       removing.map(JraftAddresses::peer).ifPresent(wanted::removePeer);
       adding.map(JraftAddresses::peer).ifPresent(wanted::addPeer);
       current.changePeers(wanted, status -> answers.execute(() -> end(status, change, answer)));
-    } catch (IllegalStateException over) { // jraft's way to say that it leads no longer
+    } catch (IllegalStateException over) { // jraft throws this if the node is no longer the leader.
       answer.completeExceptionally(new NotLeaderException(String.valueOf(over.getMessage())));
     }
   }
@@ -204,7 +206,8 @@ final class JraftGroup implements ReplicaGroup {
     }
     Configuration first = new Configuration();
     voters.forEach(address -> first.addPeer(JraftAddresses.peer(address)));
-    // COMMIT POINT: it holds nothing and takes part in a founding: it has forgotten nothing.
+    // COMMIT POINT: an empty replica that helps to bootstrap a cluster cannot have lost any votes,
+    // so it may vote.
     return rebuilding.cleared() && current.resetPeers(first).isOk();
   }
 

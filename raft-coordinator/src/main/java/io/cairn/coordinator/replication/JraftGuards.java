@@ -5,29 +5,29 @@ import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import io.cairn.coordinator.replication.disk.LogOptions;
 
 /**
- * Settings that jraft and Bolt hold in static tables, for the whole process. To be made before the
- * first node or connection.
+ * Installs the process-wide settings of jraft and its network library Bolt, which keep them in
+ * static tables. This must happen before the first node or connection is created.
  */
 final class JraftGuards {
   private static boolean installed;
 
   private JraftGuards() {}
 
-  /** Makes them, once. */
+  /** Installs the settings, unless that has already been done. */
   static synchronized void install() {
     if (installed) {
       return;
     }
     LogOptions.install();
-    // Bolt picks the deserialiser by a byte of the peer's message; 1 is Hessian, which makes
-    // objects of any class. Messages of jraft are protobuf and do not come this way.
+    // Bolt chooses the deserializer by a byte in the peer's message. Number 1 is Hessian, which can
+    // instantiate any class. jraft's messages are protobuf and never need it.
     SerializerManager.addSerializer(RefusingSerializer.HESSIAN, new RefusingSerializer());
     if (!(RpcFactoryHelper.rpcFactory() instanceof RaftRpcClients)) {
       throw new IllegalStateException(
           "jraft found another factory of connections than ours, which would not speak TLS: "
               + RpcFactoryHelper.rpcFactory().getClass().getName());
     }
-    // And frames are looked at before Bolt does: their length, their type, their time.
+    // Check each frame's length, type and arrival time before Bolt decodes it.
     RaftProtocol.install();
     installed = true;
   }

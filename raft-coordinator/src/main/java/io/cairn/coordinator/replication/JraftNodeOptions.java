@@ -5,7 +5,7 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 
-/** jraft's options, with our reasons. */
+/** Fills in jraft's node options from Cairn's {@link ReplicationSettings}. */
 final class JraftNodeOptions {
   private JraftNodeOptions() {}
 
@@ -22,8 +22,9 @@ final class JraftNodeOptions {
     options.setLogUri(storages.files().log().toString());
     options.setRaftMetaUri(storages.files().vote().toString());
     options.setSnapshotUri(storages.files().snapshots().toString());
-    // With an empty configuration an empty replica neither votes nor stands for election. One that
-    // lost its disk must not help to elect a leader that lacks what it had acknowledged.
+    // Without an initial configuration, an empty replica neither votes nor starts elections. A
+    // replica that lost its disk must not help to elect a leader that lacks entries which it had
+    // acknowledged.
     options.setInitialConf(
         settings.bootstrap()
             ? JraftAddresses.configuration(settings.membership())
@@ -34,10 +35,10 @@ final class JraftNodeOptions {
 
   private static RaftOptions raftOptions(ReplicationSettings settings) {
     RaftOptions options = new RaftOptions();
-    options.setSync(true); // fsync of each append
-    options.setSyncMeta(true); // fsync of term and vote
+    options.setSync(true); // Sync every append to disk.
+    options.setSyncMeta(true); // Sync the term and the vote to disk.
     options.setMaxElectionDelayMs(Math.toIntExact(settings.maxElectionDelay().toMillis()));
-    // Lease-based reads depend on clocks; a round of heartbeats does not.
+    // Confirm reads with a round of heartbeats, because lease-based reads depend on clocks.
     options.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
     return options;
   }

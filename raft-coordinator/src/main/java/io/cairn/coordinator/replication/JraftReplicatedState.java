@@ -30,11 +30,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica on SOFAJRaft. Made, subscribed to, then {@linkplain #start started} once; a closed one
- * is not started again.
+ * Implements {@link ReplicatedState} with SOFAJRaft. Create an instance, subscribe the listeners,
+ * and then {@linkplain #start start} it. It cannot be restarted after it is closed.
  *
- * <p>Its threads: jraft's own, one that appends ({@link Proposer}), one that answers futures, one
- * that writes snapshots.
+ * <p>Besides jraft's own threads, it has three: one appends entries (see {@link Proposer}), one
+ * completes futures, and one writes snapshots.
  */
 public final class JraftReplicatedState implements ReplicatedState {
   private static final String GROUP = "cairn";
@@ -65,20 +65,20 @@ public final class JraftReplicatedState implements ReplicatedState {
   private volatile @Nullable LinearizableReads reads;
 
   /**
-   * Makes a replica that is not started.
+   * Creates a replica that will listen on its member's Raft address, without TLS.
    *
-   * @param faults told when this replica must not go on
+   * @param faults is called when this replica has to halt
    */
   public JraftReplicatedState(ReplicationSettings settings, FaultHandler faults) {
     this(settings, settings.membership().self().raft(), Optional.empty(), faults);
   }
 
   /**
-   * Makes a replica that is not started.
+   * Creates a replica, which is not started yet.
    *
-   * @param bind where it listens, if not at its member's Raft address
-   * @param tls for all connections with the others, if given
-   * @param faults told when this replica must not go on
+   * @param bind the address to listen on, which may differ from the member's Raft address
+   * @param tls if present, secures all connections with other replicas
+   * @param faults is called when this replica has to halt
    */
   public JraftReplicatedState(
       ReplicationSettings settings, HostPort bind, Optional<TlsEngines> tls, FaultHandler faults) {
@@ -124,9 +124,9 @@ public final class JraftReplicatedState implements ReplicatedState {
   }
 
   /**
-   * Takes the directory, binds the Raft address, and reads what the disk holds.
+   * Locks the directory, binds the Raft address and loads the stored log and snapshot.
    *
-   * @throws ReplicaStartException when any of that fails; everything is given back then
+   * @throws ReplicaStartException if any of that fails. All resources are then released.
    */
   public synchronized void start() throws ReplicaStartException {
     JraftGuards.install();
@@ -157,7 +157,7 @@ public final class JraftReplicatedState implements ReplicatedState {
     }
   }
 
-  /** What the others' messages tell of the leader, and of this replica's own disk. */
+  /** Passes on what the Raft port learns about the leader and about this replica's snapshot. */
   private final class Incoming implements RaftRpc.Events {
     @Override
     public void heard(long term, String peer) {
@@ -188,7 +188,7 @@ public final class JraftReplicatedState implements ReplicatedState {
 
     @Override
     public void onLeaderLost(Term term) {
-      // it is heard of the next one
+      // Nothing to do. The lookout learns of the next leader from its messages.
     }
   }
 
@@ -237,12 +237,12 @@ public final class JraftReplicatedState implements ReplicatedState {
     }
   }
 
-  /** Who votes, and how that is changed. */
+  /** Returns the interface for inspecting and changing the set of voters. */
   public ReplicaGroup group() {
     return group;
   }
 
-  /** The coordinators, as this replica knows them now. */
+  /** Returns the coordinators as this replica currently knows them. */
   public CurrentMembership members() {
     return fsm.members();
   }
@@ -281,7 +281,7 @@ public final class JraftReplicatedState implements ReplicatedState {
     return lookout.lateness();
   }
 
-  /** Longer than an election takes, on a busy machine too. */
+  /** Returns the time limit for a read. It is longer than an election, even on a busy machine. */
   private Duration readLimit() {
     return LinearizableReads.LIMIT.plus(lateness().extra().multipliedBy(ELECTIONS_PER_READ));
   }
@@ -304,7 +304,7 @@ public final class JraftReplicatedState implements ReplicatedState {
     leadership.subscribe(listener);
   }
 
-  /** Writes a snapshot now; completed when it is durable, exceptionally when it is not. */
+  /** Writes a snapshot now. The future completes when the snapshot is durable, or fails. */
   public CompletableFuture<Void> snapshot() {
     CompletableFuture<Void> answer = new CompletableFuture<>();
     Node current = node;
@@ -371,7 +371,10 @@ public final class JraftReplicatedState implements ReplicatedState {
     }
   }
 
-  /** Somebody waits for what an exception there has left undone. */
+  /**
+   * Creates a thread whose uncaught exceptions halt the replica. Otherwise, callers would wait
+   * forever for its work.
+   */
   private static Thread vital(Runnable task, String name, FaultHandler faults) {
     Thread thread = Daemons.of(name, task);
     thread.setUncaughtExceptionHandler(

@@ -15,8 +15,8 @@ import io.cairn.coordinator.replication.disk.ReplicaFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes jraft's storages of one node. jraft opens the log first; vote and snapshot are checked
- * against it.
+ * Creates the storages of one jraft node for its log, its vote and its snapshots. jraft opens the
+ * log first, and the other two check their files against it.
  */
 final class JraftStorages extends DefaultJRaftServiceFactory {
   private final ReplicaFiles files;
@@ -33,12 +33,12 @@ final class JraftStorages extends DefaultJRaftServiceFactory {
     return files;
   }
 
-  /** What did not open. */
+  /** Returns the record of why a storage failed to open. */
   Refusals refusals() {
     return refusals;
   }
 
-  /** Gives the files back after a start that failed: jraft does not close what it has opened. */
+  /** Closes the log after a failed start, because jraft does not close what it has opened. */
   void abandon() {
     GuardedLogStorage opened = log;
     if (opened != null) {

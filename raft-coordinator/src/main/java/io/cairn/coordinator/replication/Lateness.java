@@ -3,23 +3,27 @@ package io.cairn.coordinator.replication;
 import java.time.Duration;
 
 /**
- * How late the other replicas are heard here, and what follows from it.
+ * Describes how much the messages of other replicas are delayed, and the resulting election
+ * timeout.
  *
- * @param patience how long the leader may be silent now
- * @param extra how much longer that is than usual; zero where all is calm. Whoever waits for an
- *     answer of the cluster adds some of it
- * @param latest the longest that another was heard late in the last minute
+ * @param patience the current election timeout
+ * @param extra how much that exceeds the configured timeout, which is zero in a healthy cluster.
+ *     Callers that wait for the cluster extend their own timeouts by a multiple of it.
+ * @param latest the longest delay of a message in the last minute
  */
 public record Lateness(Duration patience, Duration extra, Duration latest) {
-  /** Nothing is known to be late. */
+  /** The value for a replica that has seen no delays. */
   public static final Lateness NONE = new Lateness(Duration.ZERO, Duration.ZERO, Duration.ZERO);
 
-  /** Three waits of that length are what {@link io.cairn.process.Patience} allows a leader. */
+  /**
+   * A delay is significant if it exceeds a third of the timeout, the same ratio that {@link
+   * io.cairn.process.Patience} uses.
+   */
   private static final int LATE = 3;
 
   /**
-   * Whether somebody may have been given up for being late: the patience has grown, or one wait
-   * took a good part of it.
+   * Returns whether delays may have caused a false timeout. That is the case if the timeout has
+   * grown, or if one delay took more than a third of it.
    */
   public boolean isUnusual() {
     return !extra.isZero() || latest.multipliedBy(LATE).compareTo(patience) > 0;

@@ -17,11 +17,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * How one replica notices that its leader is lost: what it hears of it goes in here, and jraft's
- * timers and options, which are made here, act on it. Thread-safe.
+ * Connects the parts with which a replica detects the loss of its leader. It passes messages and
+ * closed connections to {@link LeaderWatch} and {@link DeathCheck}. It also creates the jraft
+ * timers and options that act on their results. This class is thread-safe.
  */
 final class LeaderLookout implements AutoCloseable {
-  /** A machine on the same network answers within milliseconds, if it answers at all. */
+  /** The connect timeout of a probe. A reachable machine responds within milliseconds. */
   private static final int PROBE_MILLIS = 200;
 
   private final NodeId node;
@@ -33,9 +34,9 @@ final class LeaderLookout implements AutoCloseable {
   private final DeathCheck deaths;
 
   /**
-   * Of one node, which is not made yet.
+   * Creates the lookout for a node, which must not have been created yet.
    *
-   * @param voters Raft addresses of all, as known now
+   * @param voters supplies the current Raft addresses of all members
    */
   LeaderLookout(ReplicationSettings settings, NodeId node, Supplier<List<HostPort>> voters) {
     this.node = node;
@@ -59,12 +60,12 @@ final class LeaderLookout implements AutoCloseable {
     RaftTimers.register(node, times);
   }
 
-  /** Options of the node, which ask this. */
+  /** Returns node options whose timeouts come from this lookout. */
   ReplicaOptions options(Optional<TlsEngines> tls) {
     return new ReplicaOptions(tls, watch, deaths::leader);
   }
 
-  /** How late the others are heard. */
+  /** Returns the current message delays and election timeout. */
   Lateness lateness() {
     long now = System.nanoTime();
     Duration patience = Duration.ofNanos(watch.patience().nanos(now));
@@ -72,22 +73,22 @@ final class LeaderLookout implements AutoCloseable {
         patience, patience.minus(usual), Duration.ofNanos(watch.patience().latestNanos(now)));
   }
 
-  /** A leader has sent something. */
+  /** Records a message from a leader. */
   void heard(long term, String peer) {
     deaths.heard(term, () -> address(peer));
   }
 
-  /** This replica leads. */
+  /** Records that this replica has become the leader. */
   void leads(long term) {
     deaths.leads(term);
   }
 
-  /** A connection of another coordinator has ended. */
+  /** Records that the connection of another coordinator has closed. */
   void connectionLost() {
     deaths.connectionLost();
   }
 
-  /** Keeps this replica and another from standing at the same time. */
+  /** Returns the pre-vote policy that keeps two replicas from being candidates at the same time. */
   VoteRequests.Candidates candidates() {
     return new VoteRequests.Candidates() {
       @Override
@@ -106,7 +107,7 @@ final class LeaderLookout implements AutoCloseable {
     };
   }
 
-  /** How many of those that are left stand for election before this one. */
+  /** Returns how many replicas, not counting the last leader, start an election before this one. */
   private int rank() {
     return rankOf(self);
   }
@@ -139,7 +140,7 @@ final class LeaderLookout implements AutoCloseable {
     }
   }
 
-  /** The same exception says that there is no route, or that the system gave up. */
+  /** Tells a refused connection from a missing route or a timeout, which have the same type. */
   private static boolean isRefusal(ConnectException e) {
     return String.valueOf(e.getMessage()).contains("refused");
   }

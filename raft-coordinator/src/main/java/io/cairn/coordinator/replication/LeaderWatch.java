@@ -4,28 +4,28 @@ import io.cairn.process.Patience;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether this replica still counts on its leader, and when it looks next. A leader is given up
- * when it was silent for longer than the {@link Patience}, or at once when it is proved dead (see
- * {@link DeathCheck}).
+ * Decides when a follower should start an election. That is when the leader has sent nothing for
+ * longer than the {@link Patience}, or immediately when {@link DeathCheck} has proved it dead.
  *
- * <p>So that two replicas do not stand for election at the same time and both in vain, each has a
- * rank. It waits so many times the spread longer than the first, lets another try first whom it has
- * promised its vote, and promises none to those behind it while it tries itself.
+ * <p>To avoid split votes, each replica has a rank. It waits longer than the first replica by its
+ * rank times a fixed spread. After granting a pre-vote, it gives that candidate time to win. While
+ * it is a candidate itself, it denies pre-votes to replicas of a later rank.
  *
- * <p>Pure but for its memory; thread-safe. Times are those of one monotonic clock, in nanoseconds.
+ * <p>This class is thread-safe and does not read a clock itself. All times are nanoseconds of one
+ * monotonic clock.
  */
 public final class LeaderWatch {
   private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private static final int AGAIN_PER_PATIENCE = 6;
 
-  /** What becomes of an attempt to connect to somebody's address. */
+  /** The result of trying to connect to a replica's port. */
   public enum ProbeResult {
-    /** Somebody listens there, be it a process that stands still. */
+    /** A process is listening on the port, although it may be frozen. */
     ACCEPTS,
-    /** The machine answers that nobody listens there. */
+    /** The machine reports that no process is listening on the port. */
     REFUSES,
-    /** No answer came in time. */
+    /** There was no response in time. */
     SILENT
   }
 
@@ -41,7 +41,7 @@ public final class LeaderWatch {
   private long yieldedNanos;
   private long stoodNanos;
 
-  /** Of a replica that has heard of nobody yet. */
+  /** Creates the watch of a replica that knows no leader yet. */
   public LeaderWatch(Patience patience, long spreadNanos, long now) {
     this.patience = patience;
     this.spreadNanos = spreadNanos;
@@ -52,26 +52,26 @@ public final class LeaderWatch {
     this.stoodNanos = yieldedNanos;
   }
 
-  /** How long a leader may be silent, and what was late lately. */
+  /** Returns the adaptive election timeout. */
   public Patience patience() {
     return patience;
   }
 
-  /** This replica leads in that term, and watches nobody; answers as {@link #heard}. */
+  /** Records that this replica is the leader of a term. The result is as for {@link #heard}. */
   public synchronized boolean leads(long ofTerm, long now) {
     ownTerm = Math.max(ownTerm, ofTerm);
     return heard(ofTerm, now);
   }
 
   /**
-   * The leader of that term has spoken.
+   * Records a message from the leader of a term.
    *
-   * @return whether the leader before it had been given up for its silence: if it lives, {@link
-   *     Patience#wasTooShort}
+   * @return whether this is a new leader and the previous one had timed out. If that one turns out
+   *     to be alive, the caller should call {@link Patience#wasTooShort}.
    */
   public synchronized boolean heard(long ofTerm, long now) {
     if (ofTerm < term) {
-      return false; // a message that was long on its way
+      return false; // This is a delayed message from an earlier leader.
     }
     long silence = now - heardNanos;
     heardNanos = now;
@@ -82,34 +82,35 @@ public final class LeaderWatch {
     boolean givenUp = term > 0 && term != deadTerm && silence >= patience.nanos(now);
     for (long vain = term + 2; term > 0 && vain < Math.min(ofTerm, term + 6); vain++) {
       patience.wasTooShort(
-          now); // one term in vain is a split vote; more of them are a busy machine
+          now); // One term without a leader is a normal split vote. More indicate a busy machine.
     }
     term = ofTerm;
     return givenUp;
   }
 
-  /** It has voted, or leads no longer: a leader has all the time again to make itself heard. */
+  /** Restarts the election timeout, because this replica has voted or has stepped down. */
   public synchronized void restarted(long now) {
     restartedNanos = now;
   }
 
-  /** A connection of another replica has ended, perhaps the leader's. */
+  /** Records that the connection of another replica has closed, possibly that of the leader. */
   public synchronized void connectionLost(long now) {
     lostNanos = now;
   }
 
   /**
-   * Somebody has probed the port of that term's leader.
+   * Records the result of probing the port of a term's leader.
    *
-   * @return whether it is dead: it hung up, refuses, and has said nothing since
+   * @return whether the leader is dead: a connection has closed, the leader's port refuses
+   *     connections, and the leader has sent nothing since
    */
   public synchronized boolean probed(long ofTerm, ProbeResult result, long now) {
     return ofTerm == term && isRefused(result) && died(now);
   }
 
   /**
-   * Another replica wants to lead. If the leader hung up here too, that is a second witness, and
-   * nobody needs to probe again.
+   * Records a pre-vote request from another replica. If a connection has closed here too since the
+   * leader's last message, the two signs together prove the leader dead without a probe.
    */
   public synchronized void asked(long now) {
     var unused = died(now);
@@ -130,47 +131,47 @@ public final class LeaderWatch {
     return result == ProbeResult.REFUSES;
   }
 
-  /** Whether the last leader that was heard is proved dead. */
+  /** Returns whether the most recent leader has been proved dead. */
   public synchronized boolean knowsOfDeath() {
     return deadTerm > 0 && deadTerm == term;
   }
 
-  /** Whether the leader of that term is proved dead. */
+  /** Returns whether the leader of the given term has been proved dead. */
   public synchronized boolean isDead(long ofTerm) {
     return ofTerm > 0 && ofTerm == deadTerm;
   }
 
-  /** The newest term of which a leader was heard; 0: none. */
+  /** Returns the latest term whose leader has sent a message, or 0 if there is none. */
   public synchronized long term() {
     return term;
   }
 
-  /** When a leader was heard last. */
+  /** Returns the time of the last message from a leader. */
   public synchronized long heardNanos() {
     return heardNanos;
   }
 
-  /** It has promised its vote to another, and lets that one try. */
+  /** Records that this replica has granted a pre-vote, and so lets that candidate go first. */
   public synchronized void yielded(long now) {
     yieldedNanos = now;
   }
 
-  /** It has asked the others for their votes. */
+  /** Records that this replica has started an election. */
   public synchronized void stood(long now) {
     if (now - stoodNanos > attemptNanos(now)) {
       stoodNanos = now;
     }
   }
 
-  /** Whether it stands for election just now, and those behind it are to wait. */
+  /** Returns whether this replica is currently a candidate, so that later ranks have to wait. */
   public synchronized boolean insists(long now) {
     return now - stoodNanos <= attemptNanos(now);
   }
 
   /**
-   * How long this replica counts on its leader yet; 0 or less: it is to stand for election.
+   * Returns the time until this replica should start an election, which is 0 or less if it is due.
    *
-   * @param rank how many stand before this one
+   * @param rank the number of replicas that start an election before this one
    */
   public synchronized long untilDueNanos(long now, int rank) {
     return Math.max(dueNanos(now, rank) - now, yieldedForNanos(now));
@@ -178,7 +179,8 @@ public final class LeaderWatch {
 
   private long dueNanos(long now, int rank) {
     if (isGivenUpAsDead()) {
-      return deadNanos + spreadNanos / 3 * rank; // the others know it a moment later
+      // The other replicas may notice the death a moment later.
+      return deadNanos + spreadNanos / 3 * rank;
     }
     long needed = patience.nanos(now);
     long spread = Math.max(spreadNanos, needed / AGAIN_PER_PATIENCE) * rank;
@@ -189,19 +191,22 @@ public final class LeaderWatch {
     return yieldedNanos + attemptNanos(now) - now;
   }
 
-  /** What an election takes, amply. */
+  /** Returns a generous estimate of how long one election takes. */
   private long attemptNanos(long now) {
     return patience.nanos(now) / 2;
   }
 
-  /** After what time it asks again who would vote for it: the others notice a little later. */
+  /**
+   * Returns the pause before this replica repeats its pre-vote request. The others may notice the
+   * leader's loss a little later, and deny the first request.
+   */
   public synchronized long againNanos(long now) {
     return isGivenUpAsDead()
         ? AGAIN_NANOS
         : Math.max(AGAIN_NANOS, patience.nanos(now) / AGAIN_PER_PATIENCE);
   }
 
-  /** Dead, and nobody has been voted for since. */
+  /** Returns whether the leader is proved dead and this replica has not voted since. */
   private boolean isGivenUpAsDead() {
     return knowsOfDeath() && deadNanos - restartedNanos > 0;
   }

@@ -1,19 +1,26 @@
 package io.cairn.coordinator.replication;
 
 /**
- * Told when this replica begins and ceases to lead. Each ready is followed by exactly one lost of
- * the same term before the next ready.
+ * Is notified when this replica gains or loses leadership. Each call of {@link #onLeaderReady} is
+ * followed by exactly one call of {@link #onLeaderLost} for the same term, before the next term is
+ * reported.
  *
- * <p>Thread rule: called on one thread of the replicated state at a time, in order; must return at
- * once, so it only enqueues.
+ * <p>The methods are called in order and never concurrently. They must not block, and should only
+ * enqueue work.
  */
 public interface LeadershipListener {
-  /** An entry of this term is applied here: the state is complete, the leader may act. */
+  /**
+   * Called when this leader has applied an entry of its own term. Its state is then complete, and
+   * it may act.
+   */
   void onLeaderReady(Term term);
 
-  /** This replica no longer leads in that term; proposals of it fail from now on. */
+  /** Called when this replica no longer leads. Proposals for that term fail from now on. */
   void onLeaderLost(Term term);
 
-  /** Another replica leads now, or none that is known; {@link ReplicatedState#leadership} says. */
+  /**
+   * Called when another replica has become the leader, or the leader has become unknown. {@link
+   * ReplicatedState#leadership} has the details.
+   */
   default void onFollowing() {}
 }

@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who leads, as the apply thread learns it, and the listeners that are told.
+ * Tracks who the leader is and notifies the {@link LeadershipListener}s.
  *
- * <p>Changed by the apply thread only; {@link #view} may be read by any thread.
+ * <p>Only the apply thread reports changes. Any thread may call {@link #view}.
  */
 final class LeadershipTracker {
   private final List<LeadershipListener> listeners = new ArrayList<>();
@@ -18,26 +18,26 @@ final class LeadershipTracker {
     return view;
   }
 
-  /** Another replica leads, or, when the id is null, none that is known. */
+  /** Records that another replica leads. The id is null if the leader is unknown. */
   synchronized void following(@Nullable String leaderId, long term) {
     tellLost();
     view = new Leadership(Optional.empty(), Optional.ofNullable(leaderId), newest(term));
     listeners.forEach(LeadershipListener::onFollowing);
   }
 
-  /** This replica was elected, and is not ready yet. */
+  /** Records that this replica has been elected but is not ready yet. */
   synchronized void elected(String selfId, Term term) {
     tellLost();
     view = new Leadership(Optional.empty(), Optional.of(selfId), newest(term.value()));
   }
 
-  /** This replica may act. */
+  /** Records that this replica is the leader and may act. */
   synchronized void ready(String selfId, Term term) {
     view = new Leadership(Optional.of(term), Optional.of(selfId), newest(term.value()));
     listeners.forEach(listener -> listener.onLeaderReady(term));
   }
 
-  /** Adds a listener; told at once when this replica is ready already. */
+  /** Adds a listener, and notifies it immediately if this replica is already a ready leader. */
   synchronized void subscribe(LeadershipListener listener) {
     listeners.add(listener);
     view.readyTerm().ifPresent(listener::onLeaderReady);

@@ -13,25 +13,32 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until this replica has applied what the leader, confirmed by a quorum, had committed.
+ * Performs linearizable reads with Raft's ReadIndex protocol. A read waits until a quorum has
+ * confirmed the leader, and this replica has applied everything that the leader had committed.
  *
- * <p>Reads share that confirmation: each waits for one that began after the read did. Retries while
- * an election goes on, within a bound.
+ * <p>Concurrent reads share a confirmation, provided that it began after they did. During an
+ * election, a read is retried until its time limit.
  */
 final class LinearizableReads {
-  /** Longer than the longest election that was measured (0.7 s), shorter than a request's 3 s. */
+  /**
+   * The default time limit of a read. It is longer than the longest measured election (0.7 s) and
+   * shorter than the 3 s that a request may take.
+   */
   static final Duration LIMIT = Duration.ofMillis(2500);
 
-  /** Between an attempt that failed and the next. */
+  /** The pause between a failed attempt and the next one. */
   static final Duration PAUSE = Duration.ofMillis(50);
 
   /**
-   * Of confirmations. Each takes a message to the leader and one to each follower, whoever asks for
-   * it; who looks at this and that gets them at once.
+   * The rate limit for confirmations, each of which costs a message to the leader and to every
+   * follower. The allowed burst lets a client make a few reads in a row without delay.
    */
   static final SharedRounds.Pace PACE = new SharedRounds.Pace(Duration.ofMillis(50), 10);
 
-  /** An attempt with less time than that is not made: those who share it would have no more. */
+  /**
+   * A read with less time left is not retried, because its deadline would also apply to the reads
+   * that share its confirmation.
+   */
   static final Duration SHORTEST = Duration.ofMillis(250);
 
   private final ReadIndex log;
@@ -40,26 +47,27 @@ final class LinearizableReads {
   private final Supplier<Duration> limit;
   private final SharedRounds<Status> rounds;
 
-  /** How the log answers; thread-safe. */
+  /** The ReadIndex operation of the Raft log. Implementations are thread-safe. */
   @FunctionalInterface
   interface ReadIndex {
     /**
-     * Tells {@code then} once, within so many milliseconds: OK when this replica has applied all
-     * that the leader, confirmed by a quorum after this call, had committed.
+     * Starts a confirmation and calls {@code then} exactly once within the time limit. The status
+     * is OK once this replica has applied everything that the leader had committed, and a quorum
+     * has confirmed that leader after this call.
      *
-     * @throws RuntimeException when the log is closed; then {@code then} is not told
+     * @throws RuntimeException if the log is closed. {@code then} is not called in that case.
      */
     void confirm(long withinMillis, Consumer<Status> then);
   }
 
   /**
-   * Where reads are answered, and where they are tried again.
+   * The executors for completing and retrying reads.
    *
    * @param answers completes the futures
-   * @param later runs what it is given so many milliseconds later
+   * @param later returns an executor that delays its tasks by the given number of milliseconds
    */
   record Threads(Executor answers, LongFunction<Executor> later) {
-    /** Both on one executor. */
+    /** Returns an instance that uses one executor for both purposes. */
     static Threads on(Executor answers) {
       return new Threads(
           answers,
@@ -67,12 +75,12 @@ final class LinearizableReads {
     }
   }
 
-  /** Reads of one replica; {@code nanoClock} is monotonic. */
+  /** Creates an instance with the default time limit. The clock must be monotonic. */
   LinearizableReads(ReadIndex log, Threads threads, LongSupplier nanoClock) {
     this(log, threads, nanoClock, () -> LIMIT);
   }
 
-  /** The same with another limit than {@link #LIMIT}, asked for each read. */
+  /** Creates an instance that gets the time limit of each read from a supplier. */
   LinearizableReads(
       ReadIndex log, Threads threads, LongSupplier nanoClock, Supplier<Duration> limit) {
     this.limit = limit;
@@ -82,7 +90,7 @@ final class LinearizableReads {
     this.rounds = new SharedRounds<>(PACE, this::confirm, threads.later(), nanoClock);
   }
 
-  /** Completed with the value that the supplier has once the replica is up to date. */
+  /** Returns a future that completes with the supplier's value once the replica is up to date. */
   <T> CompletableFuture<T> read(Supplier<T> value) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     attempt(value, answer, nanoClock.getAsLong() + limit.get().toNanos());
@@ -97,7 +105,8 @@ final class LinearizableReads {
         status -> {
           try {
             threads.answers().execute(() -> confirmed.complete(status));
-          } catch (RejectedExecutionException closed) { // told on jraft's thread, to be through
+            // The replica is closed, so complete the future on jraft's thread.
+          } catch (RejectedExecutionException closed) {
             confirmed.completeExceptionally(closed);
           }
         });
@@ -111,7 +120,9 @@ final class LinearizableReads {
             .whenComplete((status, failure) -> told(status, value, answer, deadlineNanos));
   }
 
-  /** Without a status the node is shut down: that is how jraft says so, and our threads do. */
+  /**
+   * Handles the result of a confirmation. A null status means that the replica is shutting down.
+   */
   private <T> void told(
       @Nullable Status status, Supplier<T> value, CompletableFuture<T> answer, long deadlineNanos) {
     if (status == null) {
@@ -132,7 +143,7 @@ final class LinearizableReads {
     }
     try {
       threads.later().apply(PAUSE.toMillis()).execute(() -> attempt(value, answer, deadlineNanos));
-    } catch (RejectedExecutionException closed) { // nobody waits for the answer any more
+    } catch (RejectedExecutionException closed) { // The replica is shutting down.
       answer.completeExceptionally(unavailable("the replica is closed"));
     }
   }

@@ -35,11 +35,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What jraft calls: applies entries, captures and loads snapshots, follows the leadership.
+ * The state machine that jraft calls. It applies committed entries, saves and loads snapshots, and
+ * tracks leadership changes.
  *
- * <p>All on jraft's one apply thread. Nothing here waits for a disk, a socket or a lock that is
- * held for long. Whatever goes wrong under {@link #onApply} is a broken invariant: this replica
- * halts, and does not skip the entry, because the others may have applied it.
+ * <p>Everything runs on jraft's single apply thread, which must not wait for a disk, a socket or a
+ * long-held lock. Any exception in {@link #onApply} is a violated invariant and halts this replica.
+ * Skipping the entry is not an option, because other replicas may have applied it.
  */
 final class LogStateMachine extends StateMachineAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(LogStateMachine.class);
@@ -74,17 +75,19 @@ final class LogStateMachine extends StateMachineAdapter {
     this.members = new CurrentMembership(settings.membership(), () -> applied.current().state());
   }
 
-  /** The coordinators, as this replica knows them now. */
+  /** Returns the coordinators as this replica currently knows them. */
   CurrentMembership members() {
     return members;
   }
 
-  /** Raft addresses of the newest configuration; empty while it was never changed. */
+  /** Returns the voters of the latest Raft configuration, or an empty list if it never changed. */
   List<HostPort> voters() {
     return voters;
   }
 
-  /** The node is open: from now on its errors halt this replica. Before, the start just fails. */
+  /**
+   * Records that the node has opened. Errors now halt this replica instead of failing its start.
+   */
   synchronized void opened() {
     open = true;
     if (early != null) {
@@ -92,12 +95,12 @@ final class LogStateMachine extends StateMachineAdapter {
     }
   }
 
-  /** Why the snapshot was not loaded, if one was refused. */
+  /** Returns the reason why a snapshot could not be loaded, if that has happened. */
   Optional<Refusal> refusal() {
     return Optional.ofNullable(refusal);
   }
 
-  /** From now on an error of the node is no news: it is being stopped. */
+  /** Records that the node is being stopped, so that its errors are ignored from now on. */
   synchronized void closing() {
     closing = true;
   }
@@ -107,9 +110,9 @@ final class LogStateMachine extends StateMachineAdapter {
     while (entries.hasNext()) {
       try {
         applyOne(entries);
-      } catch (Throwable broken) { // whatever it is, going on would make this replica differ
+      } catch (Throwable broken) { // After any failure, continuing would make this replica diverge.
         String what = "entry " + entries.getIndex() + " of term " + entries.getTerm();
-        if (broken instanceof CorruptEntry) { // its message says all
+        if (broken instanceof CorruptEntry) { // Its message is complete, so omit the stack trace.
           faults.halt(what + " cannot be applied: " + broken.getMessage(), null);
         } else {
           faults.halt(what + " cannot be applied: " + broken, broken);
@@ -176,7 +179,7 @@ final class LogStateMachine extends StateMachineAdapter {
       refusal = Refusal.of("the snapshot in " + reader.getPath() + " cannot be read", e);
     }
     LOG.error("snapshot refused: {}", refusal);
-    return false; // at start the node refuses to open; later, jraft calls onError
+    return false; // At start-up, the node then fails to open. Later, jraft calls onError.
   }
 
   @Override
@@ -206,7 +209,7 @@ final class LogStateMachine extends StateMachineAdapter {
     leadership.following(id.orElse(null), context.getTerm());
   }
 
-  /** The leader may be one that the log describes only further on. */
+  /** Retries looking up the leader's id. A new member's id may appear only later in the log. */
   private void nameLeader() {
     LeaderChangeContext context = unnamed;
     if (context != null && idOf(context).isPresent()) {

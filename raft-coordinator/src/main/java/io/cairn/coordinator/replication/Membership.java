@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The coordinators of the cluster, and which of them this process is.
+ * The configured coordinators of the cluster, and which of them this process is.
  *
- * @param selfId the id of this process, one of the members
- * @param members every coordinator, in the order of the configuration
+ * @param selfId the id of this process, which must be one of the members
+ * @param members all coordinators, in the order of the configuration
  */
 public record Membership(String selfId, List<ClusterMember> members) {
   /** Checks that ids and Raft addresses are unique, and that this process is a member. */
@@ -29,12 +29,12 @@ public record Membership(String selfId, List<ClusterMember> members) {
     }
   }
 
-  /** This process. */
+  /** Returns the member that is this process. */
   public ClusterMember self() {
     return member(selfId).orElseThrow();
   }
 
-  /** The member of that id. */
+  /** Returns the member with the given id. */
   public Optional<ClusterMember> member(String id) {
     return members.stream().filter(member -> member.id().equals(id)).findFirst();
   }

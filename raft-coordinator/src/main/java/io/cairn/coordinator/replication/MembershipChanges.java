@@ -15,15 +15,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds, removes and replaces coordinators, on the leader, one change at a time.
+ * Adds, removes and replaces coordinators. It runs on the leader and allows one change at a time.
  *
- * <p>Raft's own configuration says who votes and knows only Raft addresses; the log describes where
- * else a coordinator is reached. So that nobody votes whom the others cannot name, a new one is
- * described first, then added; an old one is first removed, then its description. Each step does
- * nothing when it was done before: whoever was interrupted, by a crash of the leader too, asks
- * again.
+ * <p>Raft's own configuration lists the voters, but only by their Raft addresses. Their ids and
+ * other addresses are recorded by events in the log. Every voter must have such a record. A new
+ * member is therefore recorded before it becomes a voter, and an old member stops voting before its
+ * record is removed. Each step is idempotent, so an interrupted change can simply be requested
+ * again, even after the leader has crashed.
  *
- * <p>Safe for use by any thread; does not block. Futures fail as those of {@link ReplicaGroup}.
+ * <p>This class is thread-safe and does not block. Its futures fail like those of {@link
+ * ReplicaGroup}.
  */
 public final class MembershipChanges {
   private final ReplicatedState replica;
@@ -31,34 +32,34 @@ public final class MembershipChanges {
   private final CurrentMembership members;
   private @Nullable Running running;
 
-  /** A change under way; whoever asks for the same waits for it too. */
+  /** The change in progress. A second request for the same change shares its future. */
   private record Running(Object what, CompletableFuture<Void> end) {}
 
   /**
-   * In which term it is asked for, and by whom.
+   * The term in which a change is requested, and who requests it.
    *
-   * @param who as they call themselves; for the history
+   * @param who the requester's name, for the history
    */
   public record Order(Term term, String who) {}
 
-  /** Of a replica and its group. */
+  /** Creates an instance for a replica and its group. */
   public MembershipChanges(ReplicatedState replica, ReplicaGroup group, CurrentMembership members) {
     this.replica = replica;
     this.group = group;
     this.members = members;
   }
 
-  /** Adds a coordinator that runs with an empty log; or corrects a member's addresses. */
+  /** Adds a coordinator that is running with an empty log, or updates a member's addresses. */
   public CompletableFuture<Void> add(Order order, ClusterMember member) {
     return alone(List.of("add", member), () -> addNow(order, member, described(member)));
   }
 
-  /** Removes a coordinator, dead or alive. A leader first hands leadership over. */
+  /** Removes a coordinator, whether it is running or not. A leader first transfers leadership. */
   public CompletableFuture<Void> remove(Order order, String id) {
     return alone(List.of("remove", id), () -> removeNow(order, id, Optional.empty()));
   }
 
-  /** Puts a new coordinator in the place of an old one, dead or alive, in one step. */
+  /** Replaces a coordinator, whether it is running or not, with a new one in a single step. */
   public CompletableFuture<Void> replace(Order order, String id, ClusterMember by) {
     if (id.equals(by.id())) {
       return failed(Reason.INVALID, "the new coordinator needs an id of its own, not " + id);
@@ -66,7 +67,10 @@ public final class MembershipChanges {
     return alone(List.of("replace", id, by), () -> removeNow(order, id, Optional.of(by)));
   }
 
-  /** Whether the log names it, with these addresses. A new one gets no entry before that. */
+  /**
+   * Returns whether the log records this member with these addresses. A new member receives no
+   * entries before that.
+   */
   public boolean described(ClusterMember member) {
     return stateOf(member).equals(replica.state().members().present().get(member.id()));
   }
@@ -146,7 +150,9 @@ public final class MembershipChanges {
             + members.members().stream().map(ClusterMember::id).toList());
   }
 
-  /** The next leader is asked again, and does it. */
+  /**
+   * Transfers leadership and fails the request, so that the caller repeats it at the new leader.
+   */
   private CompletableFuture<Void> handOver(String id) {
     if (group.status().voters().size() == 1) {
       return failed(Reason.QUORUM, id + " is the only replica: nobody would remain");
@@ -159,7 +165,7 @@ public final class MembershipChanges {
                     new NotLeaderException(id + " hands leadership over before it is removed")));
   }
 
-  /** The log names everyone from the first change on: those of the configuration, and the new. */
+  /** Records the new member in the log. The first change also records the configured members. */
   private CompletableFuture<Void> describe(Order order, Optional<ClusterMember> adding) {
     MemberDirectory directory = replica.state().members();
     List<Event> events = new ArrayList<>();
@@ -176,7 +182,7 @@ public final class MembershipChanges {
         : propose(order.term(), events);
   }
 
-  /** A new one that did not answer is forgotten, so that nobody is told of it. */
+  /** Removes a new member's record again if the change is refused, so that it is not announced. */
   private CompletableFuture<Void> undoing(
       Order order, ClusterMember member, boolean described, CompletableFuture<Void> change) {
     return change.exceptionallyCompose(

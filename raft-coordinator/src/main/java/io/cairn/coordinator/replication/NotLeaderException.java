@@ -1,10 +1,13 @@
 package io.cairn.coordinator.replication;
 
-/** The proposal or read surely did not happen: this replica does not lead in the asked-for term. */
+/**
+ * Signals that this replica is not the leader in the requested term. The proposal or read
+ * definitely did not happen.
+ */
 public final class NotLeaderException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** Says why, for a person. */
+  /** Creates an exception with a message for the user. */
   public NotLeaderException(String message) {
     super(message, null, false, false);
   }

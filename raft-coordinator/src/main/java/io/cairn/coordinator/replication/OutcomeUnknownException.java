@@ -1,13 +1,13 @@
 package io.cairn.coordinator.replication;
 
 /**
- * The proposal may have happened or may yet happen: leadership was lost, or the time was up, while
- * it was in flight. Whoever leads next will show it in the state or not at all.
+ * Signals that a proposal may or may not take effect, because leadership was lost or the time ran
+ * out while it was in flight. The next leader's state shows whether it was applied.
  */
 public final class OutcomeUnknownException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** Says why it is unknown. */
+  /** Creates an exception whose message explains why the outcome is unknown. */
   public OutcomeUnknownException(String message) {
     super(message, null, false, false);
   }

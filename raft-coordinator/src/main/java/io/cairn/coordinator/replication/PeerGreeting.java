@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Connects to the other coordinators when a replica starts, not when it first stands for election:
- * the first connection of a young process takes 300 ms, as long as an election is allowed to. What
- * cannot be reached is tried again a few times; after that, jraft connects when it has to.
+ * Connects to the other coordinators as soon as a replica starts. The first connection of a new
+ * process takes 300 ms, which is too slow to do during an election. Unreachable peers are retried
+ * for a while. After that, jraft connects to them on demand.
  *
- * <p>{@link #run} is the work of one thread, ended by {@link #stop}.
+ * <p>One thread calls {@link #run}, and {@link #stop} ends it.
  */
 final class PeerGreeting implements Runnable {
   private static final int ATTEMPTS = 20;
@@ -30,10 +30,10 @@ final class PeerGreeting implements Runnable {
   private final CountDownLatch stopped = new CountDownLatch(1);
 
   /**
-   * Greets nobody yet.
+   * Creates an instance, which does nothing until it is run.
    *
-   * @param everyone Raft addresses of all, as known now
-   * @param connected told of each once, when it is connected
+   * @param everyone supplies the current Raft addresses of all members
+   * @param connected is called once for each peer, when its connection is established
    */
   PeerGreeting(
       ClientService client,
@@ -60,7 +60,7 @@ final class PeerGreeting implements Runnable {
     }
   }
 
-  /** Whether all of them are connected. */
+  /** Tries to connect to all peers, and returns whether all are connected. */
   private boolean greetAll() {
     boolean all = true;
     for (HostPort peer : everyone.get()) {

@@ -14,17 +14,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Makes connections to other coordinators, by a ping, on threads that hold no lock of jraft.
+ * Opens connections to other coordinators by sending pings, on threads that hold none of jraft's
+ * locks.
  *
- * <p>Bolt makes one attempt at a time for each address. Whoever needs the connection waits for that
- * attempt, whatever the timeout of the call: 5 s if the machine there is silent, and as long as a
- * name server takes. jraft calls under the lock of its node, so nobody would be elected and nothing
- * committed meanwhile.
+ * <p>Bolt, jraft's network library, makes one connection attempt at a time per address. Every
+ * caller waits for that attempt, regardless of its own timeout. The attempt takes 5 s if the
+ * machine does not respond, plus any DNS lookup. jraft makes such calls while it holds its node's
+ * lock, which would block all elections and commits.
  *
- * <p>At most one ping is under way for each address, which bounds the threads. Thread-safe.
+ * <p>There is at most one ping in flight per address, which limits the number of threads. This
+ * class is thread-safe.
  */
 final class Pings implements AutoCloseable {
-  /** Connects if need be, and returns the answer to a ping. */
+  /** Connects if necessary, sends a ping and returns the response. */
   @FunctionalInterface
   interface Ping {
     Object send(Endpoint to) throws InterruptedException, RemotingException;
@@ -38,15 +40,16 @@ final class Pings implements AutoCloseable {
     this.ping = ping;
   }
 
-  /** Sends one, unless one is under way. Does not wait. */
+  /** Starts a ping unless one is already in flight, and returns immediately. */
   void begin(Endpoint to) {
     var unused = shared(to);
   }
 
   /**
-   * The same, and waits for the answer.
+   * Starts a ping unless one is already in flight, and waits for the response.
    *
-   * @throws RemotingException when there is none in time; the connection may still be made
+   * @throws RemotingException if there is no response in time. The connection may still be
+   *     established later.
    */
   Object await(Endpoint to, long millis) throws InterruptedException, RemotingException {
     try {
@@ -65,7 +68,7 @@ final class Pings implements AutoCloseable {
 
   private Future<Object> send(Endpoint to) {
     FutureTask<Object> task = new FutureTask<>(() -> ping.send(to));
-    if (!threads.isShutdown()) { // else nobody answers it
+    if (!threads.isShutdown()) { // After close, the caller just times out.
       threads.execute(task);
     }
     return task;

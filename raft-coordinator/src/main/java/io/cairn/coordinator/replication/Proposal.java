@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Events that one caller wants applied together.
+ * A list of events that one caller wants applied together, with the future for their outcomes.
  *
- * @param opening whether it is the first of its term, made by this package itself
- * @param roughBytes about the size of the events in the log, rather too much than too little
+ * @param opening whether this is the first proposal of its term, which this package creates itself
+ * @param roughBytes a generous estimate of the events' size in the log
  */
 record Proposal(
     List<Event> events, boolean opening, long roughBytes, CompletableFuture<List<Outcome>> answer) {
@@ -31,7 +31,7 @@ record Proposal(
     return new Proposal(copy, opening, roughBytes(copy), new CompletableFuture<>());
   }
 
-  @SuppressWarnings("ReferenceEquality") // an equal list that is another object just counts again
+  @SuppressWarnings("ReferenceEquality") // An equal but distinct list is merely counted twice.
   private static long roughBytes(List<Event> events) {
     long bytes = 0;
     List<SegmentPath> counted = List.of();

@@ -20,32 +20,35 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes log entries of proposals. What queues while entries are in flight shares the next one; an
- * idle log takes a single proposal at once.
+ * Batches the leader's proposals into log entries. Proposals that queue up while earlier entries
+ * are in flight share the next entry. If the log is idle, a single proposal is appended at once.
  *
- * <p>{@link #run} is the loop of one thread, which alone appends, so that entries keep the order of
- * the queue. Everything else may be called by any thread; all state is guarded by this object.
+ * <p>One thread executes {@link #run} and does all appending, so entries keep the order of the
+ * queue. Any thread may call the other methods. This object's lock guards all state.
  */
 final class Proposer implements Runnable {
-  /** More entries in flight only add latency (measured: see docs). */
+  /** The maximum number of uncommitted entries. Measurements showed that more only add latency. */
   static final int MAX_ENTRIES_IN_FLIGHT = 64;
 
   /**
-   * The acks of one segment share most of their bytes: 2,048 of some 20 bytes are 40 KiB. What an
-   * entry costs by itself is divided by so many.
+   * The maximum number of events that share the fixed cost of one entry. The acks of one segment
+   * need only about 20 bytes each, so 2,048 of them take 40 KiB.
    */
   static final int MAX_EVENTS_PER_ENTRY = 2_048;
 
   /**
-   * About so many bytes share an entry: a quarter of what the others' Raft ports take in one piece.
-   * A single proposal may be larger, as large as a frame of an agent.
+   * The approximate maximum size of an entry, which is a quarter of the Raft port's frame limit. A
+   * single proposal may be larger, up to the size of one message from an agent.
    */
   static final long MAX_BYTES_PER_ENTRY = 4L << 20;
 
-  /** Bytes in flight: 64 entries of 256 KiB, the size at which jraft splits what it sends. */
+  /**
+   * The maximum size of all uncommitted entries: 64 entries of 256 KiB, which is the size at which
+   * jraft splits its requests.
+   */
   static final long MAX_BYTES_IN_FLIGHT = 16L << 20;
 
-  /** Events that wait: 32 full entries, a second or so of the slowest log. */
+  /** The capacity of the queue: 32 full entries, or about a second's work for the slowest log. */
   static final int MAX_QUEUED_EVENTS = 65_536;
 
   private static final long BUSY_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -66,11 +69,11 @@ final class Proposer implements Runnable {
   private long busyUntilNanos;
 
   /**
-   * Makes a proposer that leads in no term.
+   * Creates a proposer for a replica that is not the leader yet.
    *
-   * @param answers where the futures of proposals are completed
-   * @param nanoClock monotonic
-   * @param wallClock milliseconds since 1970, for display
+   * @param answers the executor that completes the futures of proposals
+   * @param nanoClock a monotonic clock
+   * @param wallClock the time in milliseconds since the epoch, which is only used for display
    */
   Proposer(
       EntryLog log,
@@ -87,7 +90,7 @@ final class Proposer implements Runnable {
     this.busyUntilNanos = nanoClock.getAsLong();
   }
 
-  /** Leads from now on, but takes only the opening proposal until {@link #ready}. */
+  /** Starts a term as leader. Only the opening proposal is accepted until {@link #ready}. */
   synchronized void begin(Term term, List<Event> opening) {
     leading = term;
     ready = false;
@@ -95,7 +98,10 @@ final class Proposer implements Runnable {
     enqueue(Proposal.opening(opening));
   }
 
-  /** The opening entry of the term is applied: takes proposals. False when it leads no more. */
+  /**
+   * Starts accepting proposals, once the term's opening entry has been applied. Returns false if
+   * this replica no longer leads in that term.
+   */
   synchronized boolean ready(Term term) {
     if (!term.equals(leading)) {
       return false;
@@ -105,7 +111,7 @@ final class Proposer implements Runnable {
     return true;
   }
 
-  /** Leads no more: what is queued surely does not happen; jraft ends what is in flight. */
+  /** Ends the term and fails the queued proposals. jraft fails the entries that are in flight. */
   void end() {
     List<Proposal> dropped;
     synchronized (this) {
@@ -118,7 +124,7 @@ final class Proposer implements Runnable {
     fail(dropped, new NotLeaderException("leadership was lost"));
   }
 
-  /** Ends the loop. */
+  /** Ends the term and makes {@link #run} return. */
   void stop() {
     synchronized (this) {
       stopped = true;
@@ -127,7 +133,7 @@ final class Proposer implements Runnable {
     end();
   }
 
-  /** See {@link ReplicatedState#propose}. */
+  /** Implements {@link ReplicatedState#propose}. */
   CompletableFuture<List<Outcome>> propose(Term term, List<Event> events) {
     Proposal proposal = Proposal.of(events);
     if (weight(proposal) > Batch.MAX_EVENTS) {
@@ -148,7 +154,7 @@ final class Proposer implements Runnable {
     }
   }
 
-  /** Appends until {@link #stop}. */
+  /** Appends entries until {@link #stop} is called. */
   @Override
   public void run() {
     try {
@@ -157,12 +163,15 @@ final class Proposer implements Runnable {
       }
     } catch (InterruptedException
         | RuntimeException
-        | Error broken) { // without this thread the replica would lead and do nothing
+        // Without this thread, the replica would stay leader but make no progress.
+        | Error broken) {
       faults.halt("the appender failed: " + broken, broken);
     }
   }
 
-  /** Called once per entry, by the entry. */
+  /**
+   * Completes the proposals of an applied entry. Each entry calls this or {@link #onFailed} once.
+   */
   void onApplied(Entry entry, List<Outcome> outcomes) {
     release(entry);
     answers.execute(
@@ -176,14 +185,14 @@ final class Proposer implements Runnable {
         });
   }
 
-  /** Called once per entry, by the entry. */
+  /** Fails the proposals of an entry that jraft has rejected or abandoned. */
   void onFailed(Entry entry, Status status) {
     release(entry);
     boolean busy = status.getRaftError() == RaftError.EBUSY;
     if (busy) {
       backOff(entry);
       if (entry.isOpening()) {
-        return; // queued again, or the term is over
+        return; // The opening proposal was queued again, unless the term has ended.
       }
     }
     String what = "term " + entry.term() + ": " + status.getErrorMsg();
@@ -199,8 +208,9 @@ final class Proposer implements Runnable {
   }
 
   /**
-   * Whether jraft refused the entry before it reached the log. Its codes do not tell that from a
-   * lost leadership, its texts do; an unknown text is taken for the worse case.
+   * Returns whether jraft rejected the entry before it reached the log. jraft uses the same error
+   * code for that and for a lost leadership, so this method has to compare messages. With an
+   * unknown message, the outcome is treated as unknown.
    */
   private static boolean refusedAtOnce(Status status) {
     String text = String.valueOf(status.getErrorMsg());
@@ -220,7 +230,7 @@ final class Proposer implements Runnable {
     notifyAll();
   }
 
-  /** Appends one entry if that needs no waiting; whether it did. */
+  /** Appends one entry if that is possible without waiting, and returns whether it did. */
   synchronized boolean appendNow() {
     boolean busy = busyUntilNanos - nanoClock.getAsLong() > 0;
     if (stopped || leading == null || !isWorkThere() || busy) {
@@ -243,7 +253,7 @@ final class Proposer implements Runnable {
     log.append(ByteBuffer.wrap(bytes), entry);
   }
 
-  /** Waits for something to append and room for it; false when stopped. */
+  /** Waits until an entry can be appended. Returns false if this proposer has been stopped. */
   private synchronized boolean awaitWork() throws InterruptedException {
     while (!stopped) {
       long busyNanos = busyUntilNanos - nanoClock.getAsLong();
@@ -258,7 +268,7 @@ final class Proposer implements Runnable {
     return false;
   }
 
-  /** Something to append, and room for it. */
+  /** Returns whether a proposal is queued and the limits allow another entry in flight. */
   private boolean isWorkThere() {
     return !queue.isEmpty()
         && entriesInFlight < MAX_ENTRIES_IN_FLIGHT
@@ -287,7 +297,7 @@ final class Proposer implements Runnable {
     notifyAll();
   }
 
-  /** A tick weighs as much as an event, so that the queue is bounded. */
+  /** Returns a proposal's share of the queue. An empty proposal counts as one event. */
   private static int weight(Proposal proposal) {
     return Math.max(1, Batch.count(proposal.events()));
   }

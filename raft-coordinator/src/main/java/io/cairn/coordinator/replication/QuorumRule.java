@@ -4,16 +4,19 @@ import io.cairn.process.HostPort;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Whether a change leaves a cluster that can still decide. Pure. */
+/**
+ * Checks that a majority of the voters would still be alive after a membership change. This class
+ * has no side effects.
+ */
 final class QuorumRule {
   private QuorumRule() {}
 
   /**
-   * Why the change is refused; empty when it is not.
+   * Returns the reason why the change must be refused, or empty if it is safe.
    *
-   * @param voters of now
-   * @param alive those of them that answer the leader, itself among them
-   * @param adding counts as alive: it is given the log before it votes
+   * @param voters the current voters
+   * @param alive the voters that respond to the leader, including the leader itself
+   * @param adding the new voter. It counts as alive, because it must catch up before it votes.
    */
   static Optional<String> refusal(
       Collection<HostPort> voters,

@@ -17,24 +17,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at each frame on a Raft connection before Bolt does, on both ends: one that is too long,
- * that never becomes whole, or whose body is not one of jraft's protobuf messages ends the
- * connection with one log line. Bolt alone waits for 2 GiB if a header says so, and picks a
- * deserialiser by what the peer sends.
+ * Checks each frame on a Raft connection before Bolt, jraft's network library, decodes it. If a
+ * frame is too long, stays incomplete or is not one of jraft's protobuf messages, this class logs
+ * one line and closes the connection. Without this check, Bolt would wait for up to 2 GiB and let
+ * the peer choose the deserializer.
  *
- * <p>Shared by all connections; what belongs to one is its attribute, of its event loop.
+ * <p>All connections share one instance, on both the client and the server side. The state of a
+ * connection is kept in its channel's attributes.
  */
 final class RaftFrames implements CommandDecoder {
   /**
-   * The longest body: the events of one report (4 MiB, the session's longest frame) in one entry,
-   * after what jraft puts before it into one request (512 KiB), twice over.
+   * The maximum size of a frame's body. The largest real request has one agent report of 4 MiB
+   * after 512 KiB of other entries, and this limit leaves ample room above that.
    */
   static final int MAX_BODY_BYTES = 16 << 20;
 
-  /** How long a frame may take from its first byte to its last. */
+  /** The time limit from a frame's first byte to its last. */
   static final int DEADLINE_SECONDS = 10;
 
-  private static final short MAX_COMMAND_CODE = 2; // heartbeat, request, response
+  // Bolt's codes are heartbeat, request and response.
+  private static final short MAX_COMMAND_CODE = 2;
   private static final int TYPE_OFFSET = 1;
   private static final int CODE_OFFSET = 2;
   private static final AttributeKey<ScheduledFuture<?>> DEADLINE =
@@ -65,7 +67,7 @@ final class RaftFrames implements CommandDecoder {
     }
   }
 
-  /** Ends the connection; what it has sent is not looked at again. */
+  /** Discards the unread input and closes the connection. */
   static void refuse(Complaints complaints, ChannelHandlerContext context, ByteBuf in, String why) {
     in.skipBytes(in.readableBytes());
     cancelDeadline(context);
@@ -105,7 +107,7 @@ final class RaftFrames implements CommandDecoder {
     }
   }
 
-  /** What a frame of Bolt's protocol 1 says of itself, when its header has come. */
+  /** The header of a frame in Bolt's protocol version 1. */
   private record Header(byte type, short code, int headerBytes, Lengths lengths) {
 
     static @Nullable Header of(ByteBuf in) {
@@ -142,7 +144,9 @@ final class RaftFrames implements CommandDecoder {
       return (long) headerBytes + lengths.name() + lengths.extra() + lengths.body();
     }
 
-    /** What is wrong with it as far as it has come, or the empty string. */
+    /**
+     * Returns what is wrong with the bytes received so far, or an empty string if they are valid.
+     */
     String wrong(ByteBuf in) {
       if (wrongCode(type, code)) {
         return "command " + code + " of type " + type + " is none of Raft's";
@@ -170,7 +174,7 @@ final class RaftFrames implements CommandDecoder {
     }
   }
 
-  /** The three lengths at a header's end. */
+  /** The three length fields at the end of a header. */
   private record Lengths(short name, short extra, int body) {
     static final int BYTES = Short.BYTES + Short.BYTES + Integer.BYTES;
     static final Lengths NONE = new Lengths((short) 0, (short) 0, 0);

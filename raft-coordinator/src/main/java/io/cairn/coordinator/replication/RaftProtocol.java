@@ -12,8 +12,9 @@ import com.alipay.remoting.rpc.protocol.RpcProtocol;
 import io.cairn.protocol.channel.Complaints;
 
 /**
- * Bolt's protocol 1 with another decoder, in place of all the protocols that Bolt knows. It has a
- * table of them by a connection's first byte; every other byte is refused, too.
+ * Replaces all protocols of Bolt, jraft's network library, with a checked variant of its protocol
+ * version 1. Bolt selects the protocol by a connection's first byte. Version 1 is decoded through
+ * {@link RaftFrames}, and every other first byte is rejected.
  */
 final class RaftProtocol implements Protocol {
   private final Protocol bolt;
@@ -24,10 +25,10 @@ final class RaftProtocol implements Protocol {
     this.decoder = decoder;
   }
 
-  /** Puts it into Bolt's table, for the whole process; once, before the first connection. */
+  /** Installs the protocol for the whole process. Call this once, before the first connection. */
   static void install() {
     try {
-      Class.forName(RpcRemoting.class.getName()); // fills the table, once
+      Class.forName(RpcRemoting.class.getName()); // Make Bolt register its own protocols first.
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException(e);
     }

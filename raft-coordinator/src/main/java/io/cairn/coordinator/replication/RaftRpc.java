@@ -22,13 +22,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The port where the other coordinators' Raft messages come in: bound to one address only, and
- * without jraft's administration calls, which know no authentication.
+ * The server that receives the Raft messages of the other coordinators. Unlike jraft's default
+ * server, it binds only one address and omits jraft's administration calls, which have no
+ * authentication.
  */
 final class RaftRpc implements AutoCloseable {
   private static final int THREADS = 4;
 
-  /** Messages; the others send few before they have an answer. */
+  /** The capacity of the request queue. Peers send only a few requests before they wait. */
   private static final int MAX_WAITING = 1_024;
 
   private final Endpoint endpoint;
@@ -44,37 +45,36 @@ final class RaftRpc implements AutoCloseable {
     this.closed = closed;
   }
 
-  /** What is noticed where messages come in; must not block. */
+  /** Receives what the server observes. The methods must not block. */
   interface Events {
-    /** A leader has sent something. */
+    /** Called for each message from a leader. */
     default void heard(long term, String peer) {}
 
-    /** A connection of another coordinator has ended. */
+    /** Called when the connection of another coordinator has closed. */
     default void connectionLost() {}
 
-    /** Who may have this replica's vote. */
+    /** Returns the policy for granting pre-votes. */
     default VoteRequests.Candidates candidates() {
       return VoteRequests.Candidates.WELCOME;
     }
 
-    /** Another coordinator wants this one's snapshot, which cannot be read. */
+    /** Called when another coordinator requests this replica's snapshot and it cannot be read. */
     default void snapshotUnreadable(String why) {}
   }
 
   /**
-   * Binds the port and serves; the node of this process is found by its advertised address from now
-   * on.
+   * Binds the port and starts serving requests for the node with the advertised address.
    *
-   * @param bind where to listen
-   * @param advertised what the others call it, in each of their messages
-   * @param events told what comes in
-   * @param tls if given, whoever connects must speak it and be a coordinator
+   * @param bind the address to listen on
+   * @param advertised the address by which the other coordinators name this one in their messages
+   * @param events the listener for incoming messages and closed connections
+   * @param tls if present, every client must use TLS with a coordinator's certificate
    */
   static RaftRpc start(HostPort bind, HostPort advertised, Events events, Optional<TlsEngines> tls)
       throws ReplicaStartException {
     ProtobufMsgFactory.load();
     Endpoint endpoint = JraftAddresses.endpoint(advertised);
-    // jraft's own pools keep none waiting: a fifth message would be refused.
+    // jraft's own pools have no queue, so they would reject a fifth concurrent message.
     ExecutorService executor =
         ThreadPoolUtil.newBuilder()
             .poolName("raft-rpc-" + bind.port())
@@ -94,13 +94,13 @@ final class RaftRpc implements AutoCloseable {
     bolt.addConnectionEventProcessor(
         ConnectionEventType.CLOSE,
         (remote, connection) -> {
-          // A stranger whose handshake failed is no coordinator that was lost.
+          // A client that failed the TLS handshake was not a coordinator.
           if (tls.isEmpty() || (connection != null && TlsGate.passed(connection.getChannel()))) {
             events.connectionLost();
           }
         });
-    // Bolt accepts for a while after it was shut down. Who came then would hold on to a connection
-    // that nobody serves, and never find the next replica at this address.
+    // Bolt keeps accepting connections for a moment after its shutdown. A peer would keep such a
+    // dead connection and never reach a restarted replica, so close it.
     AtomicBoolean closed = new AtomicBoolean();
     bolt.addConnectionEventProcessor(
         ConnectionEventType.CONNECT,

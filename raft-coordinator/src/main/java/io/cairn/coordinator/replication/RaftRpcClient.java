@@ -21,26 +21,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bolt's client, which measures how late the others answer, and remembers for a moment who could
- * not be reached. Connections are made beside its callers; see {@link Pings}.
+ * The client that sends Raft messages to the other coordinators. It extends jraft's client to
+ * measure response times and to briefly remember unreachable peers. Connections are opened in the
+ * background by {@link Pings}.
  *
- * <p>In an election jraft connects to each coordinator three times, one after the other: for the
- * pre-vote, for the vote, and to begin to lead. Each time it waits for the dead one, up to the
- * connect timeout if that one's machine is gone too. Here only the first time does. Thread-safe.
+ * <p>During an election, jraft connects to each coordinator three times in a row: for the pre-vote,
+ * for the vote, and to start replicating. If a peer's machine is down, each attempt would wait for
+ * the full connect timeout. With this client, only the first one waits. This class is thread-safe.
  */
 final class RaftRpcClient extends BoltRpcClient {
   private static final Logger LOG = LoggerFactory.getLogger(RaftRpcClient.class);
 
-  /** An election is over by then; one that starts meanwhile is found soon enough. */
+  /**
+   * How long a peer is remembered as unreachable. This covers one election, and is short enough to
+   * find a restarted peer quickly.
+   */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   /**
-   * For an answer to what a leader sends. jraft would give a heartbeat up after half an election
-   * timeout, and then know nothing of somebody who is merely slow.
+   * The minimum timeout for AppendEntries requests. jraft would abandon a heartbeat after half an
+   * election timeout, so the delay of a slow peer would never be measured.
    */
   private static final long ANSWER_MILLIS = Patience.LONGEST.toMillis() / 2;
 
-  /** For a connection and the answer to its ping; then the next attempt may begin. */
+  /** The time limit for connecting and pinging. After it, the next attempt may start. */
   private static final long PING_MILLIS = 1_000;
 
   private final Pings pings = new Pings(this::ping);
@@ -53,7 +57,7 @@ final class RaftRpcClient extends BoltRpcClient {
     this.nanoClock = nanoClock;
   }
 
-  /** jraft connects by a ping. */
+  /** Sends a request and waits. Pings get special handling, because jraft uses them to connect. */
   @Override
   public Object invokeSync(
       Endpoint endpoint, Object request, InvokeContext context, long timeoutMillis)
@@ -128,7 +132,7 @@ final class RaftRpcClient extends BoltRpcClient {
         timed != null ? Math.max(timeoutMillis, ANSWER_MILLIS) : timeoutMillis);
   }
 
-  /** Measures how late an answer comes. */
+  /** Wraps a callback to measure the response time. */
   private final class Answer implements InvokeCallback {
     private final InvokeCallback callback;
     private final @Nullable Patience patience;
@@ -154,7 +158,10 @@ final class RaftRpcClient extends BoltRpcClient {
     }
   }
 
-  /** Copies a leader's snapshot, and does not take an error of that one's disk for its own. */
+  /**
+   * Wraps the callback of a snapshot download, so that jraft does not mistake a disk error on the
+   * leader for one on this replica.
+   */
   private record Copying(Endpoint from, InvokeCallback callback) implements InvokeCallback {
     @Override
     public void complete(@Nullable Object result, @Nullable Throwable failure) {

@@ -8,9 +8,9 @@ import com.alipay.sofa.jraft.util.SPI;
 import io.cairn.protocol.channel.TlsEngines;
 
 /**
- * Makes jraft's clients, as Bolt's factory does, but such that do not wait for a dead coordinator
- * again and again, and with TLS where the node's options say so. jraft finds it by its file in
- * {@code META-INF/services}, before Bolt's own. Safe for use by any thread.
+ * Makes jraft use {@link RaftRpcClient}, with TLS if the node's options ask for it. jraft finds
+ * this factory through {@code META-INF/services} and prefers it to its default one. This class is
+ * thread-safe.
  */
 @SPI(priority = 1)
 public final class RaftRpcClients extends BoltRaftRpcFactory {

@@ -9,23 +9,24 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Gives jraft its timers, which finds this class by its service file. Those of elections follow the
- * {@link ElectionTimes} of their node. Thread-safe.
+ * Creates jraft's timers as {@link SleepingTimer}s. The election and vote timers follow the {@link
+ * ElectionTimes} of their node. jraft finds this factory through {@code META-INF/services}. This
+ * class is thread-safe.
  */
 @SPI(name = "cairn", priority = 1)
 public final class RaftTimers extends DefaultRaftTimerFactory {
-  /** By the node's name, with which jraft ends those of its timers. */
+  /** The timing of each node, by node name. jraft's timer names end with the node's name. */
   private static final Map<String, ElectionTimes> NODES = new ConcurrentHashMap<>();
 
-  /** For jraft. */
+  /** Creates the factory. Only jraft's service loader calls this. */
   public RaftTimers() {}
 
-  /** To be called before the node is made. */
+  /** Registers the timing of a node. Call this before the node is created. */
   static void register(NodeId node, ElectionTimes times) {
     NODES.put(node.toString(), times);
   }
 
-  /** The node is closed. */
+  /** Removes the timing of a node that has been closed. */
   static void forget(NodeId node) {
     NODES.remove(node.toString());
   }

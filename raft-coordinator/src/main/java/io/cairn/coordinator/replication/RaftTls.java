@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * TLS before Bolt's handlers, by the place that Bolt has for handlers of others. Bolt's own TLS is
- * not used: it asks for no host name, takes every version of the JDK, and reads its key store anew
- * for each connection. Safe for use by any thread.
+ * Adds TLS to Raft connections through the extension point of Bolt, jraft's network library. Bolt's
+ * own TLS support is not used, because it does not verify host names, accepts every protocol
+ * version and rereads its key store for each connection. This class is thread-safe.
  */
 final class RaftTls implements ExtendedNettyChannelHandler {
   private final Supplier<List<ChannelHandler>> before;
@@ -20,19 +20,19 @@ final class RaftTls implements ExtendedNettyChannelHandler {
     this.before = before;
   }
 
-  /** For connections that come in. */
+  /** Returns the extension for incoming connections. */
   static RaftTls accepting(TlsEngines engines) {
     Complaints complaints = new Complaints(System::nanoTime);
     return new RaftTls(() -> TlsGate.accepting(engines, complaints));
   }
 
-  /** For connections to others. */
+  /** Returns the extension for outgoing connections. */
   static RaftTls connecting(TlsEngines engines) {
     Complaints complaints = new Complaints(System::nanoTime);
     return new RaftTls(() -> List.of(TlsGate.connecting(engines, complaints)));
   }
 
-  /** Asked by Bolt for each connection. */
+  /** Returns new TLS handlers. Bolt calls this for each connection. */
   @Override
   public List<ChannelHandler> frontChannelHandlers() {
     return before.get();

@@ -13,8 +13,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells followers how far they must have applied the log before they answer a read; not while
- * voters are exchanged, see {@link SteadyVoters}. Thread-safe.
+ * Answers the ReadIndex requests of followers, with the index that they must have applied before
+ * serving a read. It rejects a request while the voters are changing, for the reason given in
+ * {@link SteadyVoters}. This class is thread-safe.
  */
 final class ReadRequests extends ReadIndexRequestProcessor {
   private final Executor executor;

@@ -12,13 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a replica vote that may have forgotten its votes, once it has applied all that a leader had
- * committed. The leader has committed an entry of its own term by then, and a majority has
- * confirmed it: so everything is back that this replica had helped to commit, and no candidate of
- * that term or an older one can still win with its help; see
- * docs/decisions/0024-votes-after-a-rebuild.md.
+ * Allows a rebuilt replica to vote again once it has caught up. A replica that started with an
+ * empty disk may have lost earlier votes and acknowledged entries, so it must not vote at first.
  *
- * <p>Thread-safe; its work is done on the executor that it is given.
+ * <p>It has caught up when a linearizable read succeeds. A majority has then confirmed the leader,
+ * and this replica has every entry that it ever helped to commit. No candidate of that term or an
+ * earlier one can still win with its vote. See docs/decisions/0024-votes-after-a-rebuild.md.
+ *
+ * <p>This class is thread-safe and does its work on the given executor.
  */
 final class Rebuilding {
   private static final Logger LOG = LoggerFactory.getLogger(Rebuilding.class);
@@ -34,7 +35,7 @@ final class Rebuilding {
     this.executor = executor;
   }
 
-  /** Looks until it is done or the executor is closed. */
+  /** Retries a read until the replica has caught up or the executor is shut down. */
   void watch(LinearizableReads reads, LongSupplier appliedIndex) {
     if (!mark.isHere()) {
       return;
@@ -71,7 +72,7 @@ final class Rebuilding {
     return false;
   }
 
-  /** A founder has forgotten nothing. False when the disk does not take it. */
+  /** Allows the replica to vote. Returns false if that cannot be recorded on disk. */
   boolean cleared() {
     try {
       mark.clear();

@@ -7,11 +7,13 @@ import io.cairn.coordinator.replication.disk.Refusals;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Says in one line why a replica did not open, and what a person is to do about it. */
+/**
+ * Builds the one-line error that explains why a replica failed to start and what to do about it.
+ */
 final class RefusedStart {
   private RefusedStart() {}
 
-  /** With what the storages know; else with what was thrown. */
+  /** Uses the reason that a storage has recorded, or the thrown exception if there is none. */
   static ReplicaStartException of(
       ReplicationSettings settings, Refusals refusals, Exception thrown) {
     Refusal refusal = refusals.first().orElseGet(() -> from(thrown));
@@ -33,8 +35,8 @@ final class RefusedStart {
     if (thrown instanceof IOException e) {
       return Refusal.of("the disk cannot be used", e);
     }
-    // jraft tells no more than that it failed, and no storage refused: log and snapshot are each
-    // whole, but do not fit together.
+    // jraft gives no reason and no storage has refused. So the log and the snapshot are each
+    // intact, but do not match each other.
     return new Refusal(Refusal.Kind.DAMAGED, "the replica does not open: " + what);
   }
 

@@ -5,9 +5,12 @@ import com.alipay.remoting.exception.DeserializationException;
 import com.alipay.remoting.exception.SerializationException;
 import com.alipay.remoting.serialization.Serializer;
 
-/** Stands in Bolt's table where a serialiser of arbitrary objects would, and refuses. */
+/**
+ * A serializer that rejects everything. It replaces Hessian in jraft's network library Bolt,
+ * because Hessian would let a peer instantiate arbitrary classes.
+ */
 final class RefusingSerializer implements Serializer {
-  /** The place of Hessian in Bolt's table. */
+  /** Hessian's index in Bolt's table of serializers. */
   static final byte HESSIAN = 1;
 
   @Override
@@ -17,7 +20,7 @@ final class RefusingSerializer implements Serializer {
   }
 
   @Override
-  @SuppressWarnings("TypeParameterUnusedInFormals") // Bolt's interface is so
+  @SuppressWarnings("TypeParameterUnusedInFormals") // Bolt's interface requires this signature.
   public <T> T deserialize(byte[] data, String className) throws CodecException {
     throw new DeserializationException("only protobuf is spoken here, not " + className);
   }

@@ -7,42 +7,44 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The replicas that vote, and how their set and their leader are changed while they run. All
- * methods are safe for use by any thread and none blocks.
+ * Inspects and changes the voters and the leader of a running Raft group. All methods are
+ * thread-safe and do not block.
  */
 public interface ReplicaGroup {
-  /** This replica. */
+  /** Returns the current status of this replica. */
   ReplicaStatus status();
 
   /**
-   * The hash of the state at an index of the log; empty when this replica has not applied it yet,
-   * or no longer knows.
+   * Returns the hash of the state at a log index. The result is empty if this replica has not
+   * applied that index yet or no longer remembers the hash.
    */
   OptionalLong stateHashAt(long index);
 
   /**
-   * Changes who votes, in one step: a new one first gets the log. Completed when the change is
-   * committed; exceptionally with {@link NotLeaderException} (then it may have happened, and may be
-   * asked for again) or {@link GroupChangeException} (surely not).
+   * Changes the voters in one step. A new voter first catches up with the log.
    *
-   * @param removing a Raft address that votes now
-   * @param adding a Raft address that does not vote now
+   * @param removing the Raft address of a current voter to remove
+   * @param adding the Raft address of a replica to add as a voter
+   * @return a future that completes when the change is committed. If it fails with {@link
+   *     GroupChangeException}, the change did not happen. If it fails with {@link
+   *     NotLeaderException}, the change may have happened and can be requested again.
    */
   CompletableFuture<Void> change(Optional<HostPort> removing, Optional<HostPort> adding);
 
   /**
-   * Asks a replica to take over leadership. Completed when it was asked: it may still fail to, and
-   * this replica then goes on leading. Exceptionally as {@link #change}.
+   * Asks another replica to take over leadership. The future completes when the request is sent,
+   * and fails like that of {@link #change}. If the other replica does not take over, this one
+   * remains the leader.
    *
-   * @param raft empty: the one whose log is nearest
+   * @param raft the new leader's address, or empty to choose the most up-to-date replica
    */
   CompletableFuture<Void> transferLeadership(Optional<HostPort> raft);
 
   /**
-   * Makes these the voters of a new cluster. Every one of them must be told the same, and must hold
-   * nothing.
+   * Bootstraps a new cluster with the given voters. Each of them must be empty and must be given
+   * the same list.
    *
-   * @return false when this replica holds something, or is not running
+   * @return false if this replica is not empty or not running
    */
   boolean found(List<HostPort> voters);
 }

@@ -13,14 +13,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * jraft's options of one replica, which also say how to connect to the others. jraft asks them each
- * time for how long a leader may be silent, and so gets what is measured; see {@link LeaderWatch}.
+ * The jraft options of one replica, with adaptive timeouts and the TLS settings. jraft calls the
+ * timeout getters every time that it needs a value, so it always gets the current values from
+ * {@link LeaderWatch}.
  */
 final class ReplicaOptions extends NodeOptions {
-  /** A dead host that drops packets must not hold an election up. */
+  /** The usual connect timeout. It is short so that a dead host does not delay an election. */
   private static final int SHORTEST_CONNECT_MILLIS = 100;
 
-  /** jraft connects under its lock, where it hears no leader. */
+  /**
+   * The longest connect timeout. jraft holds its lock while connecting, and cannot receive
+   * heartbeats during that time.
+   */
   private static final int LONGEST_CONNECT_MILLIS = 1_000;
 
   private final Optional<TlsEngines> tls;
@@ -29,9 +33,9 @@ final class ReplicaOptions extends NodeOptions {
   private volatile @Nullable NodeImpl node;
 
   /**
-   * Of a node that is not made yet.
+   * Creates the options for a node that has not been created yet.
    *
-   * @param leader who was heard last, if it was another
+   * @param leader supplies the most recent leader, unless that was this replica
    */
   ReplicaOptions(Optional<TlsEngines> tls, LeaderWatch watch, Supplier<Optional<HostPort>> leader) {
     this.tls = tls;
@@ -47,18 +51,18 @@ final class ReplicaOptions extends NodeOptions {
     return watch.patience();
   }
 
-  /** Whether nobody listens there: the leader is proved dead, and there is no other yet. */
+  /** Returns whether the endpoint is that of a leader which is proved dead and not yet replaced. */
   boolean isKnownDead(Endpoint endpoint) {
     return watch.knowsOfDeath()
         && leader.get().equals(Optional.of(JraftAddresses.address(endpoint)));
   }
 
-  /** Whose options they are, once it is open. */
+  /** Attaches these options to their node, once it has been opened. */
   void of(NodeImpl opened) {
     node = opened;
   }
 
-  /** How long a leader may be silent until it is given up: not at all when it is dead. */
+  /** Returns the current election timeout, which is 0 if the leader has been proved dead. */
   @Override
   public int getElectionTimeoutMs() {
     NodeImpl opened = node;
@@ -69,8 +73,8 @@ final class ReplicaOptions extends NodeOptions {
   }
 
   /**
-   * How long a leader goes on without a majority that answers: longer than the others wait for it,
-   * so that it is they who decide.
+   * Returns how long a leader stays in office without responses from a majority. This is longer
+   * than the election timeout, so that the followers decide when to replace a leader.
    */
   @Override
   public int getLeaderLeaseTimeoutMs() {

@@ -1,38 +1,38 @@
 package io.cairn.coordinator.replication;
 
-/** A replica cannot start. The message is one line for a person. */
+/** Thrown when a replica cannot start. The message is one line for the user. */
 public final class ReplicaStartException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** What went wrong. */
+  /** The reasons why a replica cannot start. */
   public enum Reason {
-    /** Another process owns the directory. */
+    /** Another process has locked the data directory. */
     DIRECTORY_IN_USE,
     /** The Raft address cannot be bound. */
     ADDRESS_IN_USE,
-    /** The disk cannot be read or written now: full, read-only or failing. */
+    /** The disk is full, read-only or failing. */
     STORAGE,
-    /** What the replica once wrote is missing or altered: it must be rebuilt from the others. */
+    /** Stored data is missing or corrupt. The replica must be rebuilt from the others. */
     DAMAGED,
-    /** A newer release has written it, and only that can read it. */
+    /** The data was written by a newer release, in a format that this release cannot read. */
     NEWER_RELEASE
   }
 
   private final Reason reason;
 
-  /** With the line that a person shall see. */
+  /** Creates an exception with a message for the user and a cause. */
   public ReplicaStartException(Reason reason, String message, Throwable cause) {
     super(message, cause);
     this.reason = reason;
   }
 
-  /** Without a cause. */
+  /** Creates an exception with a message for the user. */
   public ReplicaStartException(Reason reason, String message) {
     super(message);
     this.reason = reason;
   }
 
-  /** What went wrong, for programs. */
+  /** Returns the machine-readable reason. */
   public Reason reason() {
     return reason;
   }

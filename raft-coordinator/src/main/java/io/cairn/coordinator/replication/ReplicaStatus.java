@@ -4,13 +4,13 @@ import io.cairn.process.HostPort;
 import java.util.List;
 
 /**
- * What a replica knows of itself, at one moment.
+ * The Raft status of one replica at one moment.
  *
- * @param term the newest it knows of
- * @param lastLogIndex of the last entry in its log, committed or not; 0: the log is empty
- * @param appliedIndex up to here the log is applied
- * @param stateHash of the state at that index
- * @param voters Raft addresses of the committed configuration; empty while none is known
+ * @param term the latest term that the replica knows
+ * @param lastLogIndex the index of its last log entry, committed or not, or 0 if the log is empty
+ * @param appliedIndex the index up to which it has applied the log
+ * @param stateHash the hash of the state at the applied index
+ * @param voters the Raft addresses in the committed configuration, or empty if none is known
  */
 public record ReplicaStatus(
     long term, long lastLogIndex, long appliedIndex, long stateHash, List<HostPort> voters) {
@@ -19,7 +19,7 @@ public record ReplicaStatus(
     voters = List.copyOf(voters);
   }
 
-  /** Whether this replica holds nothing: it is new, or has lost its disk. */
+  /** Returns whether the replica has no data, because it is new or has lost its disk. */
   public boolean isEmpty() {
     return lastLogIndex == 0 && appliedIndex == 0;
   }

@@ -7,63 +7,71 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The cluster's state, equal on every replica at the same index. All methods are safe for use by
- * any thread and none blocks.
+ * The cluster state, replicated through the Raft log. All replicas have the same state at the same
+ * log index. All methods are thread-safe and do not block.
  *
- * <p>Futures are completed by the replica's own threads: attach work that takes time with an {@code
- * Async} method and an executor.
+ * <p>The replica's own threads complete the returned futures. Attach slow work with an {@code
+ * Async} method and your own executor.
  */
 public interface ReplicatedState extends AutoCloseable {
-  /** The last state applied on this replica. It may be behind the leader's. */
+  /** Returns the latest state that this replica has applied. It may lag behind the leader's. */
   ClusterState state();
 
-  /** The log index that {@link #state()} has reached at least. */
+  /** Returns a log index that {@link #state()} has already reached. */
   long appliedIndex();
 
-  /** Who leads, as far as this replica knows. */
+  /** Returns this replica's view of who the leader is. */
   Leadership leadership();
 
   /**
-   * Proposes events that are applied in order, in one entry; other proposals may share it. An empty
-   * list is a tick: it only moves the state's elapsed time.
+   * Proposes events, which are applied in order within one log entry. Other proposals may share
+   * that entry. An empty list is a tick, which only advances the state's elapsed time.
    *
-   * <p>Completed with one outcome per event, after the entry is applied here and the listeners are
-   * told. Completed exceptionally with {@link NotLeaderException} (surely did not happen; also when
-   * this replica leads, but in another term than asked for), with {@link CommandRejectedException}
-   * (surely did not happen; too much is waiting already), or with {@link OutcomeUnknownException}.
+   * <p>The future completes with one outcome per event, after this replica has applied the entry
+   * and notified its listeners. It can fail in three ways:
    *
-   * @param term the term in which the caller took its decision, from {@link
+   * <ul>
+   *   <li>{@link NotLeaderException}: this replica does not lead in the given term. The proposal
+   *       had no effect.
+   *   <li>{@link CommandRejectedException}: too many proposals are waiting. The proposal had no
+   *       effect.
+   *   <li>{@link OutcomeUnknownException}: the proposal may or may not take effect.
+   * </ul>
+   *
+   * @param term the term in which the caller made its decision, from {@link
    *     LeadershipListener#onLeaderReady} or {@link Leadership#readyTerm}
-   * @throws IllegalArgumentException when there are more events than a batch may hold
+   * @throws IllegalArgumentException if there are more events than one batch can hold
    */
   CompletableFuture<List<Outcome>> propose(Term term, List<Event> events);
 
   /**
-   * A state that contains everything that was answered before this call, on any replica. Completed
-   * exceptionally with {@link NotLeaderException} when no quorum or no leader answers.
+   * Returns a state that includes every change that any replica confirmed before this call. The
+   * future fails with {@link NotLeaderException} if there is no leader or no quorum.
    */
   CompletableFuture<ClusterState> readLinearizable();
 
   /**
-   * Asks another replica to take over leadership, the one whose log is nearest.
+   * Asks the most up-to-date other replica to take over leadership. If that replica fails to do so,
+   * this one remains the leader.
    *
-   * @return whether one was asked; false when this replica does not lead or has no peer. When the
-   *     transfer comes to nothing, this replica goes on leading
+   * @return false if this replica is not the leader or has no peer to ask
    */
   boolean transferLeadership();
 
-  /** How late the other replicas are heard here. */
+  /** Returns how much the messages of the other replicas are currently delayed. */
   default Lateness lateness() {
     return Lateness.NONE;
   }
 
-  /** Adds a listener of applied batches; it is told those applied after this call. */
+  /** Adds a listener for the batches that are applied after this call. */
   void subscribe(AppliedListener listener);
 
-  /** Adds a listener of leadership; when this replica leads already, it is told so at once. */
+  /**
+   * Adds a leadership listener. If this replica already leads, the listener is notified at once.
+   */
   void subscribe(LeadershipListener listener);
 
-  /** Stops this replica; pending proposals fail with {@link OutcomeUnknownException}. */
+  /** Stops this replica. Proposals in flight fail with {@link OutcomeUnknownException}. */
   @Override
   void close();
 }

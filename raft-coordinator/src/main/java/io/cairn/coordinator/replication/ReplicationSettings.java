@@ -5,16 +5,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * What a replica needs to know to start.
+ * The settings with which a replica starts.
  *
- * @param membership the coordinators; used when the log is empty, afterwards the log knows better
- * @param directory where the log, votes and snapshots are kept; owned by this process alone
- * @param bootstrap whether this replica may take part in the founding of the cluster. Without it, a
- *     replica with an empty log neither votes nor stands: it waits for the others' log
- * @param electionTimeout silence after which a follower calls an election, at least
- * @param longestElectionTimeout at most: in between it is measured, see {@link Patience}
- * @param maxElectionDelay how much longer each further follower waits
- * @param snapshotInterval time between snapshots; zero: none
+ * @param membership the configured coordinators. Once the log records the members, it takes
+ *     precedence.
+ * @param directory the directory for the log, the vote and the snapshots. No other process may use
+ *     it.
+ * @param bootstrap whether this replica may help to create a new cluster. If not, a replica with an
+ *     empty log neither votes nor starts elections, and waits to receive the log from the others.
+ * @param electionTimeout the minimum time without a message from the leader after which a follower
+ *     starts an election
+ * @param longestElectionTimeout the maximum of that time. {@link Patience} chooses the actual value
+ *     between the two.
+ * @param maxElectionDelay the extra time that each further follower waits before it starts an
+ *     election
+ * @param snapshotInterval the time between snapshots, or zero for no periodic snapshots
  */
 public record ReplicationSettings(
     Membership membership,
@@ -24,16 +29,19 @@ public record ReplicationSettings(
     Duration longestElectionTimeout,
     Duration maxElectionDelay,
     Duration snapshotInterval) {
-  /** Where all is calm: ten heartbeats, and no false election in hours (measured). */
+  /**
+   * The election timeout of a healthy cluster, which is ten heartbeats. In measurements, it caused
+   * no false election over several hours.
+   */
   public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofMillis(300);
 
-  /** See {@link #DEFAULT_ELECTION_TIMEOUT}. */
+  /** The default of {@link #maxElectionDelay}. */
   public static final Duration DEFAULT_MAX_ELECTION_DELAY = Duration.ofMillis(100);
 
-  /** Bounds the log that a restart replays. */
+  /** The default of {@link #snapshotInterval}, which limits how much log a restart replays. */
   public static final Duration DEFAULT_SNAPSHOT_INTERVAL = Duration.ofSeconds(60);
 
-  /** With an election timeout that is not measured. */
+  /** Creates settings with a fixed election timeout. */
   public ReplicationSettings(
       Membership membership,
       Path directory,
@@ -51,7 +59,7 @@ public record ReplicationSettings(
         snapshotInterval);
   }
 
-  /** The same without {@link #bootstrap}: with an empty log it waits. */
+  /** Returns a copy with {@link #bootstrap} off, so that an empty replica waits for the log. */
   public ReplicationSettings waiting() {
     return new ReplicationSettings(
         membership,

@@ -10,17 +10,17 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets many who ask share a question to others: a round answers all who came before it began, and
- * nobody who came later. A few begin at once, whenever there were none for a while; beyond these
- * they are as far apart as the pace says. They may overlap, so that one that hangs holds up nobody
- * who comes later.
+ * Lets concurrent callers share one remote request, called a round. A round serves all callers who
+ * arrived before it began, and no caller who arrived later. Rounds are rate-limited: after a pause,
+ * a few may begin at once, and further ones keep a fixed distance. Rounds may overlap, so a stuck
+ * round does not block later callers.
  *
- * <p>For a linearizable read a shared round is as good as its own: a write that was confirmed
- * before the read came was committed before the round began, so the round covers it.
+ * <p>Sharing is safe for linearizable reads. A write that was confirmed before the read arrived was
+ * also committed before the round began, so the round includes it.
  *
- * <p>Thread-safe; does not block.
+ * <p>This class is thread-safe and does not block.
  *
- * @param <T> what a round finds out
+ * @param <T> the result of a round
  */
 public final class SharedRounds<T> {
   private final long paceNanos;
@@ -31,14 +31,14 @@ public final class SharedRounds<T> {
 
   private @Nullable Gathering gathering;
 
-  /** When the next round would begin if none had begun ahead of the pace. */
+  /** The time at which the next round would begin if bursts were not allowed. */
   private long dueNanos;
 
   /**
-   * How often rounds begin.
+   * The rate limit for rounds.
    *
-   * @param apart from one begin to the next, in the long run
-   * @param atOnce so many need not wait, after a pause that is long enough
+   * @param apart the minimum average time between the starts of two rounds
+   * @param atOnce how many rounds may begin without waiting after a long pause
    */
   public record Pace(Duration apart, int atOnce) {}
 
@@ -52,12 +52,13 @@ public final class SharedRounds<T> {
   }
 
   /**
-   * None has begun.
+   * Creates an instance.
    *
-   * @param pace how often rounds begin
-   * @param round begins one; is given the first deadline of those who share it, by the clock
-   * @param later runs what it is given so many milliseconds later
-   * @param nanoClock monotonic
+   * @param pace the rate limit for rounds
+   * @param round starts a round. Its argument is the earliest deadline of the callers that share
+   *     it.
+   * @param later returns an executor that delays its tasks by the given number of milliseconds
+   * @param nanoClock a monotonic clock
    */
   public SharedRounds(
       Pace pace,
@@ -73,9 +74,10 @@ public final class SharedRounds<T> {
   }
 
   /**
-   * The outcome of the next round that begins. A future of the caller's own.
+   * Joins the next round that begins, and returns a separate future for its result.
    *
-   * @param deadlineNanos by the clock: whoever shares the round learns its failure then
+   * @param deadlineNanos the caller's deadline. It also applies to the other callers in the round,
+   *     unless one of them has an earlier one.
    */
   public CompletableFuture<T> join(long deadlineNanos) {
     Gathering mine;
@@ -110,7 +112,7 @@ public final class SharedRounds<T> {
     }
   }
 
-  /** Nobody joins it from here on: only then may the question be asked. */
+  /** Stops further callers from joining a round. This must happen before its request is sent. */
   private synchronized void close(Gathering mine) {
     if (gathering == mine) {
       gathering = null;

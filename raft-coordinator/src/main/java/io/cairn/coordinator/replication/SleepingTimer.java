@@ -13,10 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A timer of jraft that sleeps until something is due. jraft's own one wakes a thousand times a
- * second, and a replica has five. When that is may be decided by a {@link Pace} instead of jraft.
+ * A jraft timer whose thread sleeps until a task is due. jraft's own timer wakes a thousand times a
+ * second, and each replica has five of them. A {@link Pace} can override the delays that jraft
+ * requests.
  *
- * <p>One thread runs the tasks. Thread-safe.
+ * <p>One thread runs all tasks. This class is thread-safe.
  */
 final class SleepingTimer implements Timer {
   private static final Logger LOG = LoggerFactory.getLogger(SleepingTimer.class);
@@ -25,28 +26,28 @@ final class SleepingTimer implements Timer {
   private final Pace pace;
   private @Nullable Waiting newest;
 
-  /** The thread that runs a task now. */
+  /** The timer's thread while it is running a task, otherwise null. */
   private volatile @Nullable Thread running;
 
-  /** Why it is asked how long a task waits. */
+  /** The reason why the pace is asked for a delay. */
   enum Occasion {
-    /** It begins anew. */
+    /** The timer is being started or reset. */
     BEGINS,
-    /** It has just come, and is repeated. */
+    /** The task has just run and is being scheduled again. */
     REPEATED,
-    /** It waits already, and the pace has changed. */
+    /** The task is already scheduled, but the pace has changed. */
     CHANGED
   }
 
-  /** When tasks come; called by any thread. */
+  /** Decides the delay of each task. Any thread may call it. */
   interface Pace {
-    /** As they were asked for. */
+    /** Uses the delays that jraft requests. */
     Pace AS_ASKED = (askedNanos, occasion) -> askedNanos;
 
-    /** How long the next one is to wait. */
+    /** Returns the delay of the next task. */
     long nanos(long askedNanos, Occasion occasion);
 
-    /** One came so much later than it should have. */
+    /** Reports by how much a task started later than scheduled. */
     default void late(long nanos) {}
   }
 
@@ -66,7 +67,7 @@ final class SleepingTimer implements Timer {
     return waiting;
   }
 
-  /** The pace has changed: what waits comes when that says now. */
+  /** Reschedules the waiting task with a new delay from the pace. */
   synchronized void paceChanged() {
     Waiting waiting = newest;
     if (waiting != null && !thread.isShutdown() && waiting.takeBack()) {
@@ -80,7 +81,7 @@ final class SleepingTimer implements Timer {
     return Set.of();
   }
 
-  /** Something to be done later. Its state is guarded by its own lock. */
+  /** A scheduled task. Its own lock guards its state. */
   private final class Waiting implements Timeout, Runnable {
     private final TimerTask task;
     private @Nullable Future<?> future;
@@ -97,7 +98,7 @@ final class SleepingTimer implements Timer {
       future = on.schedule(this, nanos, TimeUnit.NANOSECONDS);
     }
 
-    /** Whether it does not come by itself any more, though nobody has cancelled it. */
+    /** Unschedules the task so that it can be rescheduled. Returns false if that is too late. */
     private synchronized boolean takeBack() {
       return !begun && !cancelled && future != null && future.cancel(false);
     }
@@ -114,7 +115,7 @@ final class SleepingTimer implements Timer {
       running = Thread.currentThread();
       try {
         task.run(this);
-      } catch (Throwable e) { // the next one comes all the same
+      } catch (Throwable e) { // Keep the timer alive for later tasks.
         LOG.warn("a timer's task failed: {}", e.toString(), e);
       } finally {
         running = null;

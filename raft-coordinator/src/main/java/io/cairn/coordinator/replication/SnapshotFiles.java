@@ -27,9 +27,9 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * Writes and reads the one file of a Raft snapshot. Its checksum is kept in jraft's own table of
- * the snapshot too, so that a file which was exchanged or altered on the way is refused; so is one
- * of the table's head, which says what place in the log the snapshot has.
+ * Writes and reads the single file of a Raft snapshot, which holds the cluster state. The file's
+ * checksum is stored in jraft's table of snapshot files, so a file that was replaced or corrupted
+ * is rejected. A second checksum covers the snapshot's log index, term and members.
  */
 final class SnapshotFiles {
   static final String FILE = "cluster-state";
@@ -38,12 +38,12 @@ final class SnapshotFiles {
 
   private final Executor writers;
 
-  /** Writes on the executor, as the apply thread must go on. */
+  /** Creates an instance that writes on the given executor, to keep the apply thread free. */
   SnapshotFiles(Executor writers) {
     this.writers = writers;
   }
 
-  /** Writes the state, which is immutable, later; then runs {@code done}. */
+  /** Writes the immutable state in the background, and then runs {@code done}. */
   void save(ClusterState state, SnapshotWriter writer, Closure done) {
     writers.execute(
         () -> {
@@ -62,7 +62,8 @@ final class SnapshotFiles {
           } catch (IOException e) {
             status = new Status(RaftError.EIO, "the snapshot cannot be written: %s", e);
           } catch (RuntimeException | Error e) {
-            // While jraft waits for its end it begins no other, and the log grows.
+            // Always report the end. Until then jraft starts no other snapshot, and the log keeps
+            // growing.
             status = new Status(RaftError.EINTERNAL, "the snapshot cannot be written: %s", e);
           }
           done.run(status);
@@ -72,8 +73,8 @@ final class SnapshotFiles {
   /**
    * Reads and verifies a snapshot.
    *
-   * @throws DamageException when it is not what was written
-   * @throws IOException when it cannot be read
+   * @throws DamageException if the snapshot is incomplete or corrupt
+   * @throws IOException if the file cannot be read
    */
   ClusterState load(SnapshotReader reader) throws DamageException, IOException {
     if (!(reader.getFileMeta(FILE) instanceof LocalFileMeta meta)) {
@@ -116,8 +117,8 @@ final class SnapshotFiles {
   }
 
   /**
-   * Of index, term and members: jraft keeps these beside the file without any checksum, and would
-   * drop the whole log to agree with an altered term.
+   * Returns the checksum of a snapshot's index, term and members. jraft stores them without a
+   * checksum, and would discard the whole log because of a corrupted term.
    */
   private static ByteString checksum(SnapshotMeta meta) {
     CRC32C crc = new CRC32C();

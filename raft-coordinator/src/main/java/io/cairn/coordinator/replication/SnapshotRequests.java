@@ -10,14 +10,17 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Gives a follower the leader's snapshot. When this replica cannot read it, jraft answers EIO,
- * which whoever copies takes for an error of its own disk, and halts, at each start again. So it
- * gets another code, and it is this replica that does something about it. Thread-safe.
+ * Serves the leader's snapshot to a follower. If the leader cannot read its snapshot, jraft
+ * responds with the error EIO. The follower would mistake that for a failure of its own disk and
+ * halt, again after every restart. This class therefore changes the error code and lets the leader
+ * handle the problem. This class is thread-safe.
  */
 final class SnapshotRequests extends GetFileRequestProcessor {
   private final Consumer<String> unreadable;
 
-  /** Tells {@code unreadable} why a part of this replica's own snapshot cannot be read. */
+  /**
+   * Creates a handler that reports read errors of this replica's snapshot to {@code unreadable}.
+   */
   SnapshotRequests(Executor executor, Consumer<String> unreadable) {
     super(executor);
     this.unreadable = unreadable;
@@ -33,12 +36,12 @@ final class SnapshotRequests extends GetFileRequestProcessor {
     return answer;
   }
 
-  /** Whether another replica, asked for its snapshot, says that it cannot read it. */
+  /** Returns whether a response says that the sender cannot read its snapshot. */
   static boolean isOfTheirDisk(ErrorResponse answer) {
     return answer.getErrorCode() == RaftError.EIO.getNumber();
   }
 
-  /** The same answer with a code that whoever copies does not take for an error of its own disk. */
+  /** Returns the response with an error code that the follower does not blame on its own disk. */
   static ErrorResponse notOfOurDisk(ErrorResponse answer) {
     return answer.toBuilder().setErrorCode(RaftError.EINVAL.getNumber()).build();
   }

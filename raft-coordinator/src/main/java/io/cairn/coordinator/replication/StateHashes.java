@@ -4,11 +4,11 @@ import io.cairn.coordinator.checkpoint.state.ClusterState;
 import java.util.OptionalLong;
 
 /**
- * The state's hash at each of the last indexes, so that replicas can be compared at one that both
- * have passed. Written by the apply thread, read by any.
+ * Remembers the state hash at each recent log index, so that two replicas can be compared at an
+ * index that both have applied. The apply thread writes the hashes, and any thread may read them.
  */
 final class StateHashes implements AppliedListener {
-  /** At 20,000 entries a second, 0.2 s of log; 64 KiB. */
+  /** The number of hashes to keep. They need 64 KiB and cover 0.2 s at 20,000 entries a second. */
   static final int CAPACITY = 4_096;
 
   private final long[] indexes = new long[CAPACITY];
@@ -22,7 +22,7 @@ final class StateHashes implements AppliedListener {
 
   @Override
   public synchronized void onReplaced(long index, ClusterState state) {
-    written = 0; // what lies between is not known here
+    written = 0; // The hashes of the entries that the snapshot skips are unknown.
     put(index, state.stateHash());
   }
 
@@ -34,10 +34,10 @@ final class StateHashes implements AppliedListener {
   }
 
   /**
-   * The hash that the state had at an index: that of the last batch up to it. The caller knows that
-   * this replica has applied the log up to there.
+   * Returns the state hash at an index, which is the hash after the last batch up to that index.
+   * The caller must make sure that this replica has applied the index.
    *
-   * @return empty when the index is older than what is kept
+   * @return the hash, or empty if the index is too old
    */
   synchronized OptionalLong at(long index) {
     long oldest = Math.max(0, written - CAPACITY);

@@ -11,13 +11,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /**
- * Whether the same replicas voted from one moment to another.
+ * Checks that the set of voters has not changed during a linearizable read. This works around a
+ * flaw in jraft.
  *
- * <p>While several voters are exchanged in one step, a leader needs a majority of the old ones and
- * one of the new ones. jraft's ReadIndex asks the new ones only: after {a,b,c} to {a,b,d}, a and d
- * would confirm a leader that b and c have replaced, and a read would miss what was acknowledged
- * since. So no read counts during which the voters changed. An exchange takes as long as an entry
- * of the log, and whoever reads tries again.
+ * <p>While several voters are replaced in one step, a leader needs a majority of both the old and
+ * the new voters. jraft's ReadIndex asks only the new ones. During a change from {a,b,c} to
+ * {a,b,d}, a and d could confirm a leader that b and c have already replaced, and the read would
+ * miss later writes. A read is therefore rejected if the voters changed while it ran. Such a change
+ * takes only as long as one log entry, and the reader retries.
  */
 record SteadyVoters(NodeImpl node, LogId since) {
   private static final Status CHANGING =
@@ -28,10 +29,9 @@ record SteadyVoters(NodeImpl node, LogId since) {
   }
 
   /**
-   * Goes on if nothing is being changed, and nothing was since; on a thread of the executor. jraft
-   * tells of a confirmed read under a lock that a thread with the node's lock may wait for, and to
-   * ask the node for its voters takes that one: both would wait for ever, and the replica with
-   * them.
+   * Runs {@code then} if the voters are unchanged, and {@code otherwise} if not. The check runs on
+   * the executor to avoid a deadlock. It needs the node's lock, while jraft reports a confirmed
+   * read under another lock that a holder of the node's lock may be waiting for.
    */
   void ifStill(Executor executor, Runnable then, Consumer<Status> otherwise) {
     try {
@@ -48,7 +48,9 @@ record SteadyVoters(NodeImpl node, LogId since) {
     }
   }
 
-  /** Whether nothing is being changed, and nothing was since. */
+  /**
+   * Returns whether no change is in progress and none has happened since this object was created.
+   */
   boolean areStill() {
     ConfigurationEntry now = NodeFacts.voters(node);
     return now.isStable() && now.getId().equals(since);

@@ -1,15 +1,15 @@
 package io.cairn.coordinator.replication;
 
-/** A Raft term: at most one leader exists in each. Immutable. */
+/** A Raft term. Each term has at most one leader. */
 public record Term(long value) implements Comparable<Term> {
-  /** Checks the range: 1 or more. */
+  /** Checks that the value is at least 1. */
   public Term {
     if (value < 1) {
       throw new IllegalArgumentException("term must be at least 1, is " + value);
     }
   }
 
-  /** The one after this. */
+  /** Returns the following term. */
   public Term next() {
     return new Term(value + 1);
   }

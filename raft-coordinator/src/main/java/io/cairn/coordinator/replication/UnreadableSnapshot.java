@@ -7,14 +7,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a leader does that cannot read its own snapshot while another replica needs it: it lets one
- * lead that can give its own, and writes a new one, as it has everything in memory. If that fails
- * too, its disk is broken, and it halts as for any other write. Owned by one thread.
+ * Reacts when the leader cannot read its own snapshot while another replica needs it. The leader
+ * transfers leadership, so that another replica can serve the snapshot. It also writes a new
+ * snapshot from memory. If that write fails too, the disk is broken and the replica halts. Only one
+ * thread may use this class.
  */
 final class UnreadableSnapshot {
   private static final Logger LOG = LoggerFactory.getLogger(UnreadableSnapshot.class);
 
-  /** Whoever copies asks again and again. */
+  /** The minimum time between two reactions, because the follower keeps repeating its request. */
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private final BooleanSupplier handOver;
@@ -22,7 +23,7 @@ final class UnreadableSnapshot {
   private final LongSupplier nanoClock;
   private long lastNanos;
 
-  /** Of a replica that can do both. */
+  /** Creates an instance from the actions that transfer leadership and write a new snapshot. */
   UnreadableSnapshot(BooleanSupplier handOver, Runnable writeAnew, LongSupplier nanoClock) {
     this.handOver = handOver;
     this.writeAnew = writeAnew;

@@ -14,32 +14,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers candidates, those too that this replica does not know as members.
+ * Answers vote and pre-vote requests, including those from candidates that this replica does not
+ * know as members.
  *
- * <p>jraft refuses them the pre-vote. A replica that was away while a member was replaced would
- * then refuse the new one, and if the leader died before it told, two of three would live and elect
- * nobody. Raft has servers vote for candidates outside of their configuration (D. Ongaro,
- * Consensus: Bridging Theory and Practice, 2014, section 4.1). What keeps a removed member from
- * disturbing the others are the leader that they hear and the newer log that they have, which are
- * looked at as for anyone.
+ * <p>jraft denies pre-votes to unknown candidates. A replica that was offline while a member was
+ * replaced would then reject the new member. If the leader died at that point, the two live
+ * replicas could not elect a new one. Raft requires servers to vote for candidates outside their
+ * configuration (D. Ongaro, Consensus: Bridging Theory and Practice, 2014, section 4.1). A removed
+ * member still cannot disrupt the cluster, because the usual checks for a live leader and an
+ * up-to-date log apply to it.
  *
- * <p>And it keeps two that stand at the same time from taking each other's votes; see {@link
- * LeaderWatch}. Thread-safe.
+ * <p>This class also avoids split votes between two simultaneous candidates, as described in {@link
+ * LeaderWatch}. It is thread-safe.
  */
 final class VoteRequests extends RequestVoteRequestProcessor {
   private static final Logger LOG = LoggerFactory.getLogger(VoteRequests.class);
 
   private final Candidates candidates;
 
-  /** What this replica thinks of others that want to lead; must not block. */
+  /** Decides which candidates have to wait for their pre-vote. The methods must not block. */
   interface Candidates {
-    /** Whether it promises its vote to anybody who may have it. */
+    /** The policy that never makes a candidate wait. */
     Candidates WELCOME = (candidate, newer) -> false;
 
-    /** Whether this one, who asks now, is to wait; {@code newer}: its log goes further. */
+    /**
+     * Returns whether to deny this candidate's pre-vote for now. {@code newer} is true if its log
+     * is longer than this replica's.
+     */
     boolean mustWait(PeerId candidate, boolean newer);
 
-    /** This replica has promised another its vote. */
+    /** Called when this replica has granted a pre-vote. */
     default void promised() {}
   }
 
@@ -65,7 +69,8 @@ final class VoteRequests extends RequestVoteRequestProcessor {
     }
     RequestVoteRequest asked = request;
     if (!node.getCurrentConf().contains(candidate)) {
-      // In the name of a member that this replica surely knows, itself: all else is looked at.
+      // Pass jraft's membership check by putting this replica's own id into the request. All other
+      // checks still apply.
       LOG.info("{} stands for election and is no member known here", candidate);
       asked = request.toBuilder().setServerId(request.getPeerId()).build();
     }

@@ -1,12 +1,13 @@
 /**
- * Keeps one {@link io.cairn.coordinator.checkpoint.state.ClusterState} equal on every coordinator.
+ * Replicates the {@link io.cairn.coordinator.checkpoint.state.ClusterState} across all coordinators
+ * with Raft.
  *
- * <p>Knows: the Raft log (this is the only package that sees jraft), how batches of events become
- * entries, who leads, and how a replica starts, snapshots and halts. Must not know: what the events
- * mean, agents' sessions, HTTP or the blob store.
+ * <p>This is the only package that depends on jraft. It knows the Raft log, how batches of events
+ * become entries, who the leader is, and how a replica starts, takes snapshots and halts. It must
+ * not know what the events mean, nor sessions, HTTP or the blob store.
  *
- * <p>Begin with {@link io.cairn.coordinator.replication.ReplicatedState}, which is all that others
- * use; then {@link io.cairn.coordinator.replication.JraftReplicatedState}, its wiring.
+ * <p>Begin reading at {@link io.cairn.coordinator.replication.ReplicatedState}, the interface that
+ * other packages use. {@link io.cairn.coordinator.replication.JraftReplicatedState} implements it.
  */
 @NullMarked
 package io.cairn.coordinator.replication;

@@ -5,7 +5,10 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.group.ChannelGroup;
 
-/** A server's side of the pipeline: counts the connection among the server's, then fills it. */
+/**
+ * Sets up a connection that a {@link FramedServer} has accepted. It registers the connection so
+ * that the server can close it, and then installs the {@link FramedPipeline}.
+ */
 final class AcceptedPipeline<I extends MessageLite, O extends MessageLite>
     extends ChannelInitializer<Channel> {
 

@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a peer in that says the right thing in time, and then leaves the pipeline. Who says
- * something else, or nothing for {@link #DEADLINE_SECONDS}, is refused: one log line, then the
- * connection is closed. Of the connection's event loop.
+ * The base class of handlers that check a peer's first bytes. If the check passes, the handler
+ * removes itself from the pipeline. If the check fails or takes more than {@link
+ * #DEADLINE_SECONDS}, the handler logs one line and closes the connection. It runs only on the
+ * connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing is told by channelInactive
+@SuppressWarnings("FutureReturnValueIgnored") // channelInactive reports the close.
 abstract class AdmissionGate extends ByteToMessageDecoder {
   static final int DEADLINE_SECONDS = 5;
 
@@ -26,24 +27,24 @@ abstract class AdmissionGate extends ByteToMessageDecoder {
     this.complaints = complaints;
   }
 
-  /** Looks at what has come; nothing is asked any more after a refusal. */
+  /** Checks the bytes received so far. It is not called again after a refusal. */
   abstract void judge(ChannelHandlerContext context, ByteBuf in);
 
-  /** Before a refused peer's connection is closed. */
+  /** A hook that runs before a refused peer's connection is closed. */
   void refusing(ChannelHandlerContext context, String why) {}
 
-  /** From now on the peer has so long; {@code why} it is refused then. */
+  /** Starts the deadline. If it passes, the peer is refused with the given reason. */
   final void giveTime(ChannelHandlerContext context, String why) {
     deadline =
         context.executor().schedule(() -> refuse(context, why), DEADLINE_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** Whether the peer's time runs: it was neither let in nor refused. */
+  /** Returns whether the deadline is running, so the peer is neither admitted nor refused yet. */
   final boolean undecided() {
     return deadline != null;
   }
 
-  /** The peer is let in; what was read of its next words goes to the handlers behind. */
+  /** Admits the peer. Any further bytes that were already read go to the next handlers. */
   final void admit(ChannelHandlerContext context, Runnable tellThem) {
     cancelDeadline();
     tellThem.run();

@@ -6,12 +6,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Log lines about peers that break their protocol: one for each connection, but so many at most in
- * a period, lest a flood of bad connections becomes a flood of lines. The rest are counted, and the
- * next line that is written says how many there were. Thread-safe.
+ * Logs warnings about peers that violate the protocol. The rate is limited, so that a flood of bad
+ * connections does not flood the log. Suppressed warnings are counted, and the next logged line
+ * gives their number. This class is thread-safe.
  */
 public final class Complaints {
-  /** Lines in a period: enough to see who it is, 172,800 a day at most. */
+  /**
+   * The maximum number of lines per ten seconds. This is enough to identify the peer, and adds up
+   * to at most 172,800 lines a day.
+   */
   public static final int LINES_PER_PERIOD = 20;
 
   private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -21,17 +24,17 @@ public final class Complaints {
   private int written;
   private long withheld;
 
-  /** {@code nanoClock}: monotonic, as {@link System#nanoTime()}. */
+  /** Creates an instance. The clock must be monotonic, like {@link System#nanoTime()}. */
   public Complaints(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
     this.periodBegan = nanoClock.getAsLong();
   }
 
   /**
-   * Writes the line, or counts it.
+   * Logs that a connection is being closed, unless the rate limit is reached.
    *
-   * @param peer whose connection it is, as the line shall name it
-   * @param why what was wrong with what came; line breaks become spaces
+   * @param peer the peer's name or address for the log line
+   * @param why what was wrong with the peer's data. Line breaks are replaced by spaces.
    */
   public void warn(Logger log, @Nullable Object peer, String why) {
     long before = admit();
@@ -43,9 +46,9 @@ public final class Complaints {
   }
 
   /**
-   * As {@link #warn}, about a peer whose connection goes on.
+   * Works like {@link #warn}, for a problem that does not close the connection.
    *
-   * @param line the whole line; line breaks become spaces
+   * @param line the complete message. Line breaks are replaced by spaces.
    */
   public void tell(Logger log, String line) {
     long before = admit();
@@ -58,7 +61,7 @@ public final class Complaints {
     return before == 0 ? "" : " (and " + before + " more before it, not shown)";
   }
 
-  /** How many were withheld since the last line that was written, or -1 to withhold this one. */
+  /** Returns how many lines were suppressed since the last one, or -1 to suppress this one too. */
   private synchronized long admit() {
     long now = nanoClock.getAsLong();
     if (now - periodBegan >= PERIOD_NANOS) {

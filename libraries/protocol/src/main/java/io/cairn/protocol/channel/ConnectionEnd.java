@@ -8,8 +8,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The last handler: turns Netty's events into those of a {@link ConnectionHandler}. */
-@SuppressWarnings("FutureReturnValueIgnored") // closing is told by channelInactive
+/**
+ * The last handler of a connection's pipeline. It translates Netty's events into calls of a {@link
+ * ConnectionHandler}.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // channelInactive reports the close.
 final class ConnectionEnd<I extends MessageLite, O extends MessageLite>
     extends ChannelInboundHandlerAdapter {
 
@@ -32,7 +35,7 @@ final class ConnectionEnd<I extends MessageLite, O extends MessageLite>
       connection = new NettyConnection<>(context.channel());
       handler.onOpen(connection);
     } else if (event instanceof TlsGate.Failed failed) {
-      broken = true; // told of there
+      broken = true; // TlsGate has already logged the failure.
       reason = failed.reason();
     } else {
       context.fireUserEventTriggered(event);
@@ -40,7 +43,7 @@ final class ConnectionEnd<I extends MessageLite, O extends MessageLite>
   }
 
   @Override
-  @SuppressWarnings("unchecked") // the decoder before us makes nothing but I
+  @SuppressWarnings("unchecked") // The preceding decoder produces only messages of type I.
   public void channelRead(ChannelHandlerContext context, Object message) {
     if (connection != null && !broken) {
       handler.onMessage(connection, (I) message);
@@ -63,11 +66,13 @@ final class ConnectionEnd<I extends MessageLite, O extends MessageLite>
     }
   }
 
-  /** What was read together with the broken frame is broken too, and told of once. */
+  /**
+   * Logs the first error and closes the connection. Any frames read after the error are dropped.
+   */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof ClosedChannelException) {
-      return; // a write that came too late; what closed it has been told
+      return; // A write came after the close, whose cause was already reported.
     }
     if (!broken) {
       broken = true;

@@ -3,29 +3,29 @@ package io.cairn.protocol.channel;
 import com.google.protobuf.MessageLite;
 
 /**
- * What one connection's owner does with it. All methods of one handler are called on one thread,
- * the connection's event loop, in order: {@link #onOpen} once, {@link #onMessage} for each message,
- * {@link #onClosed} once. None of them may block.
+ * Receives the events of one connection. All methods are called on the connection's event loop and
+ * must not block. {@link #onOpen} is called first, then {@link #onMessage} for each message, and
+ * finally {@link #onClosed}.
  *
- * @param <I> messages that come in
- * @param <O> messages that go out
+ * @param <I> the type of incoming messages
+ * @param <O> the type of outgoing messages
  */
 public interface ConnectionHandler<I extends MessageLite, O extends MessageLite> {
 
-  /** The peer's preamble has been checked; messages may be sent. */
+  /** Called once the peer's preamble has been checked. Messages can be sent from now on. */
   void onOpen(FramedConnection<O> connection);
 
-  /** A whole, well-formed message has come. */
+  /** Called for each complete, well-formed message. */
   void onMessage(FramedConnection<O> connection, I message);
 
-  /** What was queued has drained below the low-water mark, or filled above the high-water mark. */
+  /** Called when the outgoing queue rises above its high-water mark or falls below its low one. */
   default void onWritabilityChanged(FramedConnection<O> connection) {}
 
   /**
-   * The connection is gone; nothing more will come. A message sent before may or may not have
+   * Called once when the connection has closed. Messages that were sent earlier may or may not have
    * arrived.
    *
-   * @param reason for a log line: what closed it
+   * @param reason why the connection closed, for the log
    */
   void onClosed(FramedConnection<O> connection, String reason);
 }

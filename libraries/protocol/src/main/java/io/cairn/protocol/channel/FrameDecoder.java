@@ -7,7 +7,8 @@ import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import java.util.List;
 
 /**
- * Cuts frames: a four-byte length, then so many bytes. One that never becomes whole is an error.
+ * Splits the byte stream into frames, each of which is a four-byte length followed by that many
+ * bytes. It is an error if the connection closes in the middle of a frame.
  */
 final class FrameDecoder extends LengthFieldBasedFrameDecoder {
   FrameDecoder(int maxFrameBytes) {

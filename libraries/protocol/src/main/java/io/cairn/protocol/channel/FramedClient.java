@@ -21,8 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Opens connections to {@link FramedServer}s. It never reconnects by itself: when and where to is
- * its user's decision. Safe for use by any thread; owns its event loop.
+ * Opens connections to {@link FramedServer}s. It never reconnects by itself, because the caller
+ * decides when and where to connect. This class is thread-safe and owns its event loop.
  */
 public final class FramedClient implements AutoCloseable {
 
@@ -31,24 +31,24 @@ public final class FramedClient implements AutoCloseable {
   private final FramedPreamble preamble;
   private final Optional<TlsEngines> tls;
 
-  /** Without TLS. */
+  /** Creates a client without TLS. */
   public FramedClient(FramedPreamble preamble) {
     this(preamble, Optional.empty());
   }
 
-  /** With TLS, if its engines are given. */
+  /** Creates a client that uses TLS if engines are given. */
   public FramedClient(FramedPreamble preamble, Optional<TlsEngines> tls) {
     this.preamble = preamble;
     this.tls = tls;
   }
 
   /**
-   * Starts to connect.
+   * Starts connecting to a server.
    *
-   * @param connectTimeout of the TCP connection, at least one millisecond
-   * @return completes when the TCP connection is open, and the peer known if there is TLS (the
-   *     handler's {@code onOpen} follows when the peer's preamble has come), or exceptionally with
-   *     the IOException that tells why not; then the handler hears nothing
+   * @param connectTimeout the time limit for establishing the TCP connection, at least 1 ms
+   * @return a future that completes when the TCP connection and any TLS handshake have succeeded.
+   *     The handler's {@code onOpen} follows when the peer's preamble arrives. If connecting fails,
+   *     the future fails with an IOException and the handler is never called.
    */
   public <I extends MessageLite, O extends MessageLite> CompletableFuture<Void> connect(
       InetSocketAddress address,
@@ -100,7 +100,9 @@ public final class FramedClient implements AutoCloseable {
                 });
   }
 
-  /** Closes every connection it opened; waits at most one second. Idempotent. */
+  /**
+   * Closes all connections of this client, waiting at most one second. Closing twice is harmless.
+   */
   @Override
   public void close() {
     loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);

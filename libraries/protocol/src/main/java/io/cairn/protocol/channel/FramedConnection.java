@@ -6,53 +6,54 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 
 /**
- * One open connection. Safe for use by any thread.
+ * One open connection. Implementations are thread-safe.
  *
- * @param <O> messages that go out
+ * @param <O> the type of outgoing messages
  */
 public interface FramedConnection<O extends MessageLite> {
 
   /**
-   * Queues a message. Messages of one thread arrive in the order they were sent. Whether one
-   * arrived is told only by the peer's answer; on a closed connection it is dropped.
+   * Queues a message. Messages from one thread arrive in the order in which they were sent. Only a
+   * reply from the peer confirms delivery. On a closed connection, the message is dropped.
    */
   void send(O message);
 
   /**
-   * Sends a last message, then closes once it is written, or after {@value
-   * NettyConnection#LAST_WORD_SECONDS} seconds: a peer that does not read keeps nothing open.
+   * Sends a final message and closes the connection once it is written. If the peer does not read,
+   * the connection is closed after {@value NettyConnection#LAST_WORD_SECONDS} seconds anyway.
    */
   void sendAndClose(O message);
 
   /**
-   * Whether the outbound queue is below its high-water mark of {@value
-   * FramedPipeline#HIGH_WATER_BYTES} bytes. A sender that can wait or coalesce should do so when it
-   * is not.
+   * Returns whether the outgoing queue is below its high-water mark of {@value
+   * FramedPipeline#HIGH_WATER_BYTES} bytes. If it is not, senders should wait or combine messages.
    */
   boolean isWritable();
 
-  /** Whether messages can still be sent. */
+  /** Returns whether messages can still be sent. */
   boolean isOpen();
 
   /**
-   * Whether to read what the peer sends. While not, what it sends waits in its own machine and then
-   * in it: that is how a receiver pushes back. Up to one read of the socket (64 KiB) may still
-   * come, and that the peer has closed is seen only when reading again. A connection that has
-   * nothing to hold back may ignore it.
+   * Pauses or resumes reading, which applies backpressure to the peer through TCP. Up to one socket
+   * read (64 KiB) may still be delivered after a pause. A close by the peer is noticed only after
+   * reading resumes. Implementations that do not buffer may ignore this call.
    */
   default void reading(boolean wanted) {}
 
-  /** Runs a task on the connection's event loop, after what is already queued there. */
+  /** Runs a task on the connection's event loop, after the tasks that are already queued. */
   void execute(Runnable task);
 
-  /** Closes without waiting; {@link ConnectionHandler#onClosed} follows. Harmless when closed. */
+  /**
+   * Starts closing the connection, and {@link ConnectionHandler#onClosed} follows later. Closing
+   * twice is harmless.
+   */
   void close();
 
-  /** The certificate by which the peer is known; empty without TLS. */
+  /** Returns the peer's verified certificate, or empty if TLS is not used. */
   default Optional<X509Certificate> peerCertificate() {
     return Optional.empty();
   }
 
-  /** The peer's address, for log lines. */
+  /** Returns the peer's address, for log lines. */
   SocketAddress remote();
 }

@@ -15,19 +15,19 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The handlers of one connection, the same for both ends. */
+/** Installs the Netty handlers of a connection. Clients and servers use the same pipeline. */
 final class FramedPipeline<I extends MessageLite, O extends MessageLite>
     extends ChannelInitializer<Channel> {
 
   /**
-   * A frame's longest message: 4 MiB. A Deploy of 10,000 tasks with handles of 200 bytes is about
-   * 2.5 MB.
+   * The maximum size of a message, 4 MiB. For comparison, a Deploy message for 10,000 tasks with
+   * handles of 200 bytes has about 2.5 MB.
    */
   static final int MAX_FRAME_BYTES = 4 << 20;
 
   /**
-   * So much may wait to be written before a sender is asked to hold back: with one of the largest
-   * frames on top, a peer that does not read costs 5 MiB.
+   * The size of the outgoing queue at which senders are asked to wait. Including one more frame of
+   * maximum size, a peer that does not read uses up to 5 MiB.
    */
   static final int HIGH_WATER_BYTES = 1 << 20;
 
@@ -39,14 +39,14 @@ final class FramedPipeline<I extends MessageLite, O extends MessageLite>
   private final Shield shield;
   private final Complaints complaints = new Complaints(System::nanoTime);
 
-  /** What stands before the preamble. */
+  /** Supplies the TLS handlers, which come first in the pipeline. */
   @FunctionalInterface
   interface Shield {
-    /** Handlers, in their order, of one new connection. */
+    /** Returns the handlers for one new connection, in pipeline order. */
     List<ChannelHandler> before(Complaints complaints);
   }
 
-  /** Without TLS. */
+  /** Creates a pipeline without TLS. */
   FramedPipeline(
       FramedPreamble preamble,
       Parser<I> parser,
@@ -95,7 +95,7 @@ final class FramedPipeline<I extends MessageLite, O extends MessageLite>
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf frame, List<Object> out)
         throws IOException {
-      // From memory: protobuf reads a stream at half the speed, byte by byte.
+      // Parse from a buffer, because protobuf parses a stream only half as fast.
       out.add(parser.parseFrom(frame.nioBuffer()));
     }
   }

@@ -7,16 +7,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first eight bytes of each direction of a connection: {@code CAIRN}, the protocol's letter,
- * and its version as two bytes, big-endian.
+ * The first eight bytes that each side of a connection sends: {@code CAIRN}, a letter for the
+ * protocol, and the protocol's version as two big-endian bytes.
  *
- * @param protocol which protocol is spoken, an ASCII letter: {@code S} for sessions
- * @param version its version, 1 to 65,535
- * @param proof of a secret, which then both sides give before this; null: none is asked for
+ * @param protocol an upper-case ASCII letter, such as {@code S} for sessions
+ * @param version the protocol's version, from 1 to 65,535
+ * @param proof the authentication that both sides must pass before the preamble, or null for none
  */
 public record FramedPreamble(char protocol, int version, @Nullable SecretProof proof) {
 
-  /** Sessions between agents and coordinators, version 1. */
+  /** The preamble of sessions between agents and coordinators. */
   public static final FramedPreamble SESSION = new FramedPreamble('S', 1);
 
   static final int BYTES = 8;
@@ -31,15 +31,15 @@ public record FramedPreamble(char protocol, int version, @Nullable SecretProof p
     }
   }
 
-  /** Without a proof. */
+  /** Creates a preamble that requires no authentication. */
   public FramedPreamble(char protocol, int version) {
     this(protocol, version, null);
   }
 
   /**
-   * The same, after both sides have proved that they know a secret.
+   * Returns a copy that requires both sides to prove first that they know a shared secret.
    *
-   * @param secrets that count; nothing is asked for, if empty
+   * @param secrets the accepted secrets, or empty to require no proof
    */
   public FramedPreamble provenBy(Optional<ProofKeys> secrets) {
     return new FramedPreamble(
@@ -53,7 +53,7 @@ public record FramedPreamble(char protocol, int version, @Nullable SecretProof p
   /**
    * Reads eight bytes and compares them with this preamble.
    *
-   * @return what is wrong with them, or the empty string
+   * @return a description of the mismatch, or an empty string if they match
    */
   String check(ByteBuf bytes) {
     for (byte expected : MAGIC) {
@@ -79,7 +79,9 @@ public record FramedPreamble(char protocol, int version, @Nullable SecretProof p
     return "";
   }
 
-  /** A byte of a stranger in a log line: a letter as it is, anything else as a number. */
+  /**
+   * Formats an untrusted protocol byte for the log, as a letter if it is one or else as a number.
+   */
   private static String shown(char protocol) {
     return protocol >= 'A' && protocol <= 'Z' ? "'" + protocol + "'" : "number " + (int) protocol;
   }

@@ -20,14 +20,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Listens on one address and gives each connection a handler of its own. Garbage, a foreign
- * protocol, an oversized or malformed frame closes that connection with one log line and nothing
- * else.
+ * Listens on one address and creates a {@link ConnectionHandler} for each connection. If a peer
+ * uses another protocol or sends a malformed or oversized frame, the server logs one line and
+ * closes only that connection.
  *
- * <p>Safe for use by any thread. Owns its event loops: {@link #close} ends them and every
- * connection.
+ * <p>This class is thread-safe. It owns its event loops, and {@link #close} stops them.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing is told by channelInactive
+@SuppressWarnings("FutureReturnValueIgnored") // channelInactive reports the close.
 public final class FramedServer implements AutoCloseable {
 
   private static final int BACKLOG = 1024;
@@ -42,7 +41,7 @@ public final class FramedServer implements AutoCloseable {
     this.listening = listening;
   }
 
-  /** Binds and starts to accept, without TLS. */
+  /** Binds the address and starts accepting connections without TLS. */
   public static <I extends MessageLite, O extends MessageLite> FramedServer bind(
       InetSocketAddress address,
       FramedPreamble preamble,
@@ -53,12 +52,12 @@ public final class FramedServer implements AutoCloseable {
   }
 
   /**
-   * Binds and starts to accept.
+   * Binds the address and starts accepting connections.
    *
-   * @param address port 0: any free one, see {@link #address}
-   * @param handlers called once for each connection, on its event loop
-   * @param tls if given, whoever connects must speak it and be known
-   * @throws IOException when the address cannot be bound; its message names the address
+   * @param address the address to bind. With port 0, {@link #address} returns the port chosen.
+   * @param handlers creates the handler of each connection, and is called on its event loop
+   * @param tls if present, every client must use TLS and present a trusted certificate
+   * @throws IOException if the address cannot be bound. The message names the address.
    */
   public static <I extends MessageLite, O extends MessageLite> FramedServer bind(
       InetSocketAddress address,
@@ -91,18 +90,21 @@ public final class FramedServer implements AutoCloseable {
     } catch (RuntimeException e) {
       loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
       throw e;
-    } catch (Exception e) { // Netty throws the BindException undeclared
+    } catch (Exception e) { // Netty throws BindException without declaring it.
       loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
       throw new IOException("cannot listen on " + address + ": " + e.getMessage(), e);
     }
   }
 
-  /** The address that is really bound. */
+  /** Returns the address that was actually bound. */
   public InetSocketAddress address() {
     return (InetSocketAddress) listening.localAddress();
   }
 
-  /** Stops accepting and closes every connection; waits at most two seconds. Idempotent. */
+  /**
+   * Stops accepting and closes all connections, waiting at most two seconds. Closing twice is
+   * harmless.
+   */
   @Override
   public void close() {
     listening.close().awaitUninterruptibly(1, TimeUnit.SECONDS);

@@ -8,11 +8,12 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** A connection on a Netty channel. Safe for use by any thread. */
-@SuppressWarnings("FutureReturnValueIgnored") // a failed write closes; onClosed tells it
+/** Implements {@link FramedConnection} on a Netty channel. This class is thread-safe. */
+// A failed write closes the channel, and onClosed reports that.
+@SuppressWarnings("FutureReturnValueIgnored")
 final class NettyConnection<O extends MessageLite> implements FramedConnection<O> {
 
-  /** How long a last message may take to be written. */
+  /** How long {@link #sendAndClose} waits for its message to be written. */
   static final int LAST_WORD_SECONDS = 5;
 
   private final Channel channel;

@@ -5,13 +5,13 @@ import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 
 /**
- * Sends our preamble, checks the peer's, then leaves the pipeline. Until then nothing behind it
- * sees a byte, and a peer that says nothing is cut off.
+ * Sends this side's preamble, checks the peer's, and then removes itself from the pipeline. Later
+ * handlers receive nothing until then. A peer that sends no preamble in time is disconnected.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing is told by channelInactive
+@SuppressWarnings("FutureReturnValueIgnored") // channelInactive reports the close.
 final class PreambleGate extends AdmissionGate {
 
-  /** The user event behind which messages may flow. */
+  /** The Netty user event that signals that the preamble has been accepted. */
   static final Object PASSED = new Object();
 
   private final FramedPreamble preamble;
@@ -43,8 +43,9 @@ final class PreambleGate extends AdmissionGate {
   }
 
   /**
-   * Who connects to us and says nothing may be a probe; one that stops in the middle is broken. But
-   * whom we connect to has a reason for saying nothing.
+   * Handles a peer that closes before its preamble is complete. A client that sent nothing is not
+   * logged, because it may be a health check. A partial preamble is logged, and so is a server that
+   * sent nothing.
    */
   @Override
   protected void decodeLast(ChannelHandlerContext context, ByteBuf in, List<Object> out) {

@@ -8,33 +8,35 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands before all other handlers until both sides have proved that they know the secret: to those
- * the connection only then becomes active. Sent, in this order:
+ * Runs the handshake in which both sides prove that they know the shared secret (see {@link
+ * SecretProof}). Later handlers see the connection become active only after that. The two sides
+ * send these messages, with sizes in bytes:
  *
  * <pre>
- * connecting  preamble of protocol A (8 bytes), random number (32)
+ * connecting  preamble of protocol A (8), random number (32)
  * accepting   preamble of protocol A (8), random number (32)
  * connecting  proof (32)
  * accepting   proof (32)
  * </pre>
  *
- * <p>Whoever is not known hears nothing of a proof. Of the connection's event loop.
+ * <p>The accepting side sends its proof only to a peer that has passed. This handler runs only on
+ * the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing is told by channelInactive
+@SuppressWarnings("FutureReturnValueIgnored") // channelInactive reports the close.
 public final class ProofGate extends AdmissionGate {
-  /** Of what comes before what is really spoken. */
+  /** The preamble of this handshake, which precedes the preamble of the actual protocol. */
   static final FramedPreamble PREAMBLE = new FramedPreamble('A', 1);
 
   private final SecretProof secret;
 
-  /** As they were when the connection was made. */
+  /** The keys that were valid when the connection was opened. */
   private final List<SecretKeySpec> keys;
 
   private final byte[] own = SecretProof.random();
   private boolean accepting;
   private byte @Nullable [] peers;
 
-  /** Told to the handlers behind it, as a user event, before the connection is closed. */
+  /** The Netty user event that later handlers receive before a refused connection is closed. */
   public record Failed(String reason) {}
 
   ProofGate(SecretProof secret, Complaints complaints) {
@@ -103,7 +105,7 @@ public final class ProofGate extends AdmissionGate {
     admit(context, context::fireChannelActive);
   }
 
-  /** The key that the connecting side knows, and wants the answer with; null: none of ours. */
+  /** Returns the key that the connecting side used for its proof, or null if no key matches. */
   private @Nullable SecretKeySpec provedBy(byte[] theirs, byte[] proof) {
     SecretKeySpec used = null;
     for (SecretKeySpec key : keys) {
@@ -113,7 +115,7 @@ public final class ProofGate extends AdmissionGate {
     return used;
   }
 
-  /** Our own first key, if the accepting side knows it too; else null. */
+  /** Returns this side's first key if the accepting side answered with it, otherwise null. */
   private @Nullable SecretKeySpec answeredBy(byte[] theirs, byte[] proof) {
     byte[] expected = secret.proof(keys.get(0), SecretProof.Side.ACCEPTING, own, theirs);
     return SecretProof.same(expected, proof) ? keys.get(0) : null;
@@ -125,12 +127,15 @@ public final class ProofGate extends AdmissionGate {
     return bytes;
   }
 
-  /** What is left of a peer that goes is no message; that it goes is told if we wanted it. */
+  /**
+   * Discards the remaining bytes of a closed connection. The close is logged if this side opened
+   * the connection or the peer had begun the handshake.
+   */
   @Override
   protected void decodeLast(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
     decode(context, in, out);
     in.skipBytes(in.readableBytes());
-    // Not when TLS has failed before.
+    // If TLS failed first, the deadline was never started and nothing is logged here.
     if (undecided() && (!accepting || peers != null)) {
       refuse(
           context,

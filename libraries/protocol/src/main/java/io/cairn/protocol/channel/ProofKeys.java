@@ -3,11 +3,14 @@ package io.cairn.protocol.channel;
 import java.util.List;
 
 /**
- * The secrets that count now, of at least 16 bytes each. Asked for each new connection, by any
- * thread.
+ * Supplies the currently valid shared secrets, each at least 16 bytes long. It is called for every
+ * new connection, from any thread.
  */
 @FunctionalInterface
 public interface ProofKeys {
-  /** One at least. This process proves with the first, and takes a proof with any of them. */
+  /**
+   * Returns at least one secret. This process uses the first for its own proof, and accepts a proof
+   * made with any of them.
+   */
   List<byte[]> current();
 }

@@ -11,19 +11,19 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Proves to a peer that this process knows a secret, and has the peer prove it too, without sending
- * it: each side draws a random number, and answers with the HMAC-SHA256 (RFC 2104) of both under
- * the secret. The label of a side keeps a proof from being sent back to who made it, the protocol's
- * letter from being used on another port.
+ * Mutual challenge-response authentication with a shared secret, which is never sent. Each side
+ * sends a random number, and then the HMAC-SHA256 (RFC 2104) of both numbers under the secret. The
+ * HMAC also covers the sender's side, so a proof cannot be reflected to its sender. It covers the
+ * protocol's letter too, so a proof cannot be reused on another port.
  *
- * <p>It tells who opened a connection, not that nobody changes what flows over it afterwards: that
- * is for TLS. Immutable, but for the count of complaints; any thread.
+ * <p>This authenticates the peers when the connection is opened. It does not protect the data that
+ * follows, which requires TLS. This class is thread-safe.
  */
 public final class SecretProof {
-  /** Of a random number, and of a proof. */
+  /** The length of a random number and of a proof. */
   static final int BYTES = 32;
 
-  /** A shorter key could be found by trying all. */
+  /** A shorter key could be found by brute force. */
   private static final int MIN_KEY_BYTES = 16;
 
   private static final String ALGORITHM = "HmacSHA256";
@@ -33,19 +33,19 @@ public final class SecretProof {
   private final char protocol;
   private final Complaints complaints = new Complaints(System::nanoTime);
 
-  /** Who makes a proof. */
+  /** The side of a connection that makes a proof. */
   enum Side {
-    /** Who opened the connection: proves first. */
+    /** The side that opened the connection. It sends its proof first. */
     CONNECTING,
-    /** Who accepted it. */
+    /** The side that accepted the connection. */
     ACCEPTING
   }
 
   /**
-   * Takes the secrets.
+   * Creates an instance and checks the length of the secrets.
    *
-   * @param keys one of them, at least, the same on both sides
-   * @param protocol the letter of what is spoken afterwards
+   * @param keys the secrets. The accepting side must know the connecting side's first secret.
+   * @param protocol the letter of the protocol that follows the handshake
    */
   public SecretProof(ProofKeys keys, char protocol) {
     this.keys = keys;
@@ -53,7 +53,7 @@ public final class SecretProof {
     keys();
   }
 
-  /** Those that count now; this side's own first. */
+  /** Returns the currently valid keys. This side uses the first for its own proof. */
   List<SecretKeySpec> keys() {
     return keys.current().stream().map(SecretProof::key).toList();
   }
@@ -65,7 +65,10 @@ public final class SecretProof {
     return new SecretKeySpec(secret, ALGORITHM);
   }
 
-  /** The handler of one new connection, before all that must not see a stranger's bytes. */
+  /**
+   * Returns the handshake handler for one new connection. It must come before all handlers that
+   * should see only authenticated data.
+   */
   public ChannelHandler gate() {
     return new ProofGate(this, complaints);
   }
@@ -76,7 +79,7 @@ public final class SecretProof {
     return bytes;
   }
 
-  /** The proof that a side makes of the two random numbers with this key. */
+  /** Computes one side's proof from a key and the two random numbers. */
   byte[] proof(SecretKeySpec key, Side side, byte[] connecting, byte[] accepting) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
@@ -86,11 +89,11 @@ public final class SecretProof {
       mac.update(connecting);
       return mac.doFinal(accepting);
     } catch (NoSuchAlgorithmException | InvalidKeyException e) {
-      throw new IllegalStateException(e); // every JDK has it, and the key is one
+      throw new IllegalStateException(e); // Every JDK supports this algorithm and this kind of key.
     }
   }
 
-  /** Compares in a time that does not depend on where they differ. */
+  /** Compares two proofs in constant time. */
   static boolean same(byte[] one, byte[] other) {
     return MessageDigest.isEqual(one, other);
   }

@@ -4,17 +4,17 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 
 /**
- * Makes the TLS engine of a new connection: which versions, whose certificates. Safe for use by any
- * thread.
+ * Creates the TLS engine for each new connection, configured with the protocol versions and
+ * certificates to use. This class is thread-safe.
  *
- * @param server of one that was accepted; it asks for a certificate
- * @param client of one that is opened
+ * @param server creates the engine for an accepted connection, which requires a client certificate
+ * @param client creates the engine for an outgoing connection
  */
 public record TlsEngines(Supplier<SSLEngine> server, Client client) {
-  /** Engines of clients. */
+  /** Creates engines for outgoing connections. */
   @FunctionalInterface
   public interface Client {
-    /** Of a connection to this server, whose certificate must name the host. */
+    /** Returns an engine for a connection to this server, whose certificate must name the host. */
     SSLEngine engine(String host, int port);
   }
 }

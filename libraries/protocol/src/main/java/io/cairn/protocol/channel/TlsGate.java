@@ -24,16 +24,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS in front of a connection's handlers. None of them gets a byte before the handshake has
- * succeeded; what goes wrong in TLS gives one log line and ends the connection. Of the connection's
- * event loop.
+ * Adds TLS to the front of a connection's pipeline. Later handlers receive no data until the
+ * handshake has succeeded. A TLS error is logged in one line and closes the connection. This
+ * handler runs only on the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // closing is told by channelInactive
+@SuppressWarnings("FutureReturnValueIgnored") // channelInactive reports the close.
 public final class TlsGate extends ChannelInboundHandlerAdapter {
-  /** How long a handshake may take: as long as a preamble. */
+  /** The time limit for the handshake, which is the same as for a preamble. */
   static final int HANDSHAKE_SECONDS = 5;
 
-  /** How long the last words of TLS may take to be written when a connection is closed. */
+  /** The time limit for sending TLS's close_notify message when a connection is closed. */
   private static final int FAREWELL_MILLIS = 500;
 
   private static final AttributeKey<Boolean> PASSED = AttributeKey.valueOf(TlsGate.class, "passed");
@@ -42,29 +42,31 @@ public final class TlsGate extends ChannelInboundHandlerAdapter {
   private final Complaints complaints;
   private boolean failed;
 
-  /** Told to the handlers behind it, as a user event, before the connection is closed. */
+  /** The Netty user event that later handlers receive before a failed connection is closed. */
   public record Failed(String reason) {}
 
   private TlsGate(Complaints complaints) {
     this.complaints = complaints;
   }
 
-  /** The handlers of a connection that was accepted, in their order, before all others. */
+  /** Returns the first handlers of an accepted connection, in pipeline order. */
   public static List<ChannelHandler> accepting(TlsEngines engines, Complaints complaints) {
     return List.of(handler(engines.server().get()), new TlsGate(complaints));
   }
 
-  /** The first handler of a connection that will be opened: it learns to whom when it is. */
+  /**
+   * Returns the first handler of an outgoing connection. It sets up TLS once it sees the address.
+   */
   public static ChannelHandler connecting(TlsEngines engines, Complaints complaints) {
     return new Connecting(engines, complaints);
   }
 
-  /** Whether the peer has shown a certificate that counts. Any thread. */
+  /** Returns whether the peer has presented a trusted certificate. Any thread may call this. */
   public static boolean passed(Channel channel) {
     return Boolean.TRUE.equals(channel.attr(PASSED).get());
   }
 
-  /** The certificate that the peer has shown; empty without TLS, or before the handshake. */
+  /** Returns the peer's certificate, or empty without TLS or before the handshake has succeeded. */
   public static Optional<X509Certificate> peerCertificate(Channel channel) {
     SslHandler tls = channel.pipeline().get(SslHandler.class);
     if (tls == null || !passed(channel)) {
@@ -107,11 +109,11 @@ public final class TlsGate extends ChannelInboundHandlerAdapter {
 
   private void fail(ChannelHandlerContext context, Throwable cause) {
     if (failed) {
-      return; // told of; the handshake fails twice, as an event and as an exception
+      return; // A failed handshake arrives twice, as an event and as an exception.
     }
     failed = true;
     String reason = TlsWords.of(cause);
-    // Who closes or resets it without a word may be a probe, or has died.
+    // Do not log a plain close or reset. The peer may be a health check or may have died.
     if (cause instanceof SSLException || !(cause instanceof IOException)) {
       complaints.warn(log, context.channel().remoteAddress(), reason);
     }
@@ -119,7 +121,7 @@ public final class TlsGate extends ChannelInboundHandlerAdapter {
     context.close();
   }
 
-  /** Replaces itself by the other two when the address is known. */
+  /** Replaces itself with an SslHandler and a TlsGate as soon as the server's address is known. */
   private static final class Connecting extends ChannelOutboundHandlerAdapter {
     private final TlsEngines engines;
     private final Complaints complaints;

@@ -5,13 +5,13 @@ import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateExpiredException;
 
-/** Why TLS failed, in words for a log line. Pure. */
+/** Explains a TLS failure in a few words for the log. This class has no side effects. */
 public final class TlsWords {
   private static final int LONGEST = 300;
 
   private TlsWords() {}
 
-  /** Of a failed handshake, or of what broke the connection afterwards. */
+  /** Describes a failed handshake, or a TLS error that broke the connection later. */
   public static String of(Throwable failure) {
     Throwable root = failure;
     for (Throwable at = failure; at != null; at = at.getCause()) {
@@ -30,13 +30,13 @@ public final class TlsWords {
       root = at;
     }
     String words = String.valueOf(root.getMessage());
-    if (words.contains("nrecognized SSL message")) { // as the JDK says it
+    if (words.contains("nrecognized SSL message")) { // This is the JDK's wording.
       return "it does not speak TLS";
     }
     if (words.startsWith("Empty client certificate chain")) {
       return "TLS: it shows no certificate";
     }
-    // Of a stranger: what it sent may stand in it.
+    // Sanitize the message, because it may contain data from an untrusted peer.
     String line = words.replaceAll("[^ -~]", "?");
     return "TLS: " + (line.length() > LONGEST ? line.substring(0, LONGEST) : line);
   }

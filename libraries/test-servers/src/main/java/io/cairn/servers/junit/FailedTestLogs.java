@@ -19,13 +19,13 @@ import org.junit.jupiter.api.extension.TestWatcher;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Copies the logs of a failed test's processes to {@code target/failed-tests/CLASS.METHOD}, and
- * prints that path. These are the processes that the test or the set-up of its class has started,
- * those that they have started in turn, and those that still run from earlier tests. It does not
- * matter whether their directories have been removed by then.
+ * A JUnit extension that copies the process logs of a failed test to {@code
+ * target/failed-tests/CLASS.METHOD} and prints that path. It covers the processes that the test or
+ * its class set-up started, their child processes, and processes still running from earlier tests.
+ * This works even if their directories have already been deleted.
  *
- * <p>A failure in the set-up or tear-down of a class goes to {@code CLASS}. Parameterized and
- * dynamic tests are numbered. Tests must not run in parallel within one JVM.
+ * <p>Logs of a failure in a class's set-up or tear-down go to {@code CLASS}. Parameterized and
+ * dynamic tests get a number. Tests must not run in parallel within one JVM.
  */
 public final class FailedTestLogs
     implements BeforeAllCallback,
@@ -33,13 +33,13 @@ public final class FailedTestLogs
         TestWatcher,
         InvocationInterceptor,
         AfterAllCallback {
-  /** JUnit's configuration parameter for another directory than {@code target/failed-tests}. */
+  /** The JUnit configuration parameter that overrides the directory {@code target/failed-tests}. */
   public static final String DIRECTORY = "cairn.test.failed";
 
   private static final LinkedLogs LOGS = LinkedLogs.collect();
   private static final Pattern INVOCATION = Pattern.compile("#(\\d+)]");
 
-  /** By the id of a test, the logs that were there before it and so belong to its class. */
+  /** For each running test, the logs that existed before it started and so belong to its class. */
   private final Map<String, List<Path>> before = new HashMap<>();
 
   @Override
@@ -70,7 +70,7 @@ public final class FailedTestLogs
     forget(context);
   }
 
-  /** JUnit tells a watcher nothing of dynamic tests. */
+  /** Handles dynamic tests, which JUnit does not report to a {@link TestWatcher}. */
   @Override
   public void interceptDynamicTest(
       Invocation<@Nullable Void> invocation,

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The directory in which the {@link LogLinks} of this JVM collect. The tests' thread uses it. */
+/**
+ * Manages the directory in which {@link LogLinks} collects the logs of this JVM's child processes.
+ * Only the thread that runs the tests uses this class.
+ */
 final class LinkedLogs {
   private final Path directory;
 
@@ -23,7 +26,10 @@ final class LinkedLogs {
     this.directory = directory;
   }
 
-  /** Begins to collect. The directory is beside those of the tests, as hard links require. */
+  /**
+   * Starts collecting logs. The directory is next to the tests' temporary directories, because hard
+   * links work only within one file system.
+   */
   static LinkedLogs collect() {
     try {
       LinkedLogs logs = new LinkedLogs(Files.createTempDirectory("cairn-test-logs-"));
@@ -35,12 +41,12 @@ final class LinkedLogs {
     }
   }
 
-  /** The links that there are now. */
+  /** Returns the links that currently exist. */
   List<Path> links() {
     return files(directory);
   }
 
-  /** Forgets the logs of processes that have ended, except for these links. */
+  /** Deletes the links of processes that have ended, except for the given links. */
   void forgetEnded(List<Path> except) {
     for (Path link : links()) {
       if (!except.contains(link) && !LogLinks.writerAlive(link)) {
@@ -51,9 +57,9 @@ final class LinkedLogs {
 
   /**
    * Replaces the files of a directory with copies of all logs. A log that several processes have
-   * appended to is copied once; different logs of the same name are numbered.
+   * appended to is copied once. Different logs with the same name are numbered.
    *
-   * @return how many logs there are; with none, no directory is made
+   * @return the number of logs. If it is 0, the directory is not created.
    */
   int copyTo(Path target) throws IOException {
     if (Files.isDirectory(target)) {
@@ -81,7 +87,7 @@ final class LinkedLogs {
     delete(directory);
   }
 
-  /** Shorter names first, so that process ids are in the order of their numbers. */
+  /** Lists a directory with shorter names first, so that process ids are in numeric order. */
   private static List<Path> files(Path directory) {
     try (Stream<Path> files = Files.list(directory)) {
       return files

@@ -1,9 +1,9 @@
 /**
- * What JUnit does around every test that starts processes. It applies by itself in each module that
- * depends on this one.
+ * A JUnit extension that keeps the process logs of failed tests. It is enabled automatically in
+ * every module that depends on this one.
  *
- * <p>It knows the logs of processes, and must not know what the processes are. Begin reading at
- * {@link io.cairn.servers.junit.FailedTestLogs}.
+ * <p>This package must not know what the processes are. Begin reading at {@link
+ * io.cairn.servers.junit.FailedTestLogs}.
  */
 @NullMarked
 package io.cairn.servers.junit;

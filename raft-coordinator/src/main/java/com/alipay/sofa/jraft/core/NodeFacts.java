@@ -3,19 +3,23 @@ package com.alipay.sofa.jraft.core;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 
 /**
- * What a node of jraft knows of itself and tells only its own package: its term, and who votes
- * while that is being changed. Hence this class is in that package. Each answer is taken under the
- * node's lock; any thread may ask, also one that holds it.
+ * Exposes a jraft node's current term and its voters, including those of a change in progress.
+ * jraft makes them visible only within its own package, which is why this class is in that package.
+ * Each method takes the node's lock. Any thread may call them, even one that already holds the
+ * lock.
  */
 public final class NodeFacts {
   private NodeFacts() {}
 
-  /** The newest term that the node knows. */
+  /** Returns the latest term that the node knows. */
   public static long term(NodeImpl node) {
     return node.getCurrentTerm();
   }
 
-  /** Who votes; while members change, also who voted before, and a majority of both is needed. */
+  /**
+   * Returns the voters. During a membership change, the result has both the old and the new voters,
+   * and decisions need a majority of each.
+   */
   public static ConfigurationEntry voters(NodeImpl node) {
     return node.getConf();
   }

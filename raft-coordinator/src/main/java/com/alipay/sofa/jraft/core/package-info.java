@@ -1,4 +1,4 @@
-/** Questions to jraft that it answers only within its own package. */
+/** Gives Cairn access to package-private methods of jraft's node. */
 @NullMarked
 package com.alipay.sofa.jraft.core;
 

@@ -10,11 +10,14 @@ import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 
-/** Writing small files so that they are whole and there, or not there, after a loss of power. */
+/**
+ * Replaces and deletes small files atomically and durably, so that a power loss never leaves a
+ * partly written file.
+ */
 final class AtomicFiles {
   private AtomicFiles() {}
 
-  /** Puts the content in the place of the old one, durable when this returns. */
+  /** Replaces a file's content. The change is durable when this method returns. */
   static void replace(Path file, byte[] content) throws IOException {
     Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
     try (FileOutputStream out = new FileOutputStream(temporary.toFile())) {
@@ -26,7 +29,7 @@ final class AtomicFiles {
     syncDirectoryOf(file);
   }
 
-  /** Removes it, durable when this returns; one that is gone already is fine. */
+  /** Deletes a file if it exists. The change is durable when this method returns. */
   static void delete(Path file) throws IOException {
     Files.deleteIfExists(file);
     syncDirectoryOf(file);

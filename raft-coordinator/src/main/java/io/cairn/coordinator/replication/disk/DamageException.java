@@ -1,10 +1,10 @@
 package io.cairn.coordinator.replication.disk;
 
-/** Something that this replica once wrote is missing or altered. The message names it. */
+/** Thrown when data that this replica has written is missing or corrupt. */
 public final class DamageException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** With what is damaged, in one line without an end. */
+  /** Creates an exception whose message names the damage in one line, without a final period. */
   public DamageException(String what) {
     super(what);
   }

@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * jraft's log on RocksDB, which refuses to open when it has lost anything.
+ * Extends jraft's RocksDB log storage so that it refuses to open if any entry has been lost.
  *
- * <p>Thread rule: written by jraft's log thread, opened and closed by the node's; jraft itself
- * keeps these apart. Other threads read entries, which RocksDB allows.
+ * <p>jraft's log thread writes the log, and the node's thread opens and closes it. jraft makes sure
+ * that these do not overlap. Other threads may read entries at any time.
  */
 public final class GuardedLogStorage extends RocksDBLogStorage {
   private static final Logger LOG = LoggerFactory.getLogger(GuardedLogStorage.class);
@@ -34,7 +34,7 @@ public final class GuardedLogStorage extends RocksDBLogStorage {
   private volatile long firstAtOpen = 1;
   private volatile boolean open;
 
-  /** Not opened yet; opening tells {@code refusals} why it fails. */
+  /** Creates the storage. If opening it fails later, the reason is added to {@code refusals}. */
   public GuardedLogStorage(ReplicaFiles files, RaftOptions options, Refusals refusals) {
     super(files.log().toString(), options);
     this.files = files;
@@ -66,11 +66,11 @@ public final class GuardedLogStorage extends RocksDBLogStorage {
     } catch (IOException e) {
       refusals.add(Refusal.of(files.watermark() + " cannot be read", e));
     }
-    shutdown(); // nobody else closes a storage that did not open
+    shutdown(); // jraft does not close a storage that failed to open.
     return false;
   }
 
-  /** Whether RocksDB comes to an end with the files, be it an error. */
+  /** Returns whether RocksDB can read the files without hanging. See {@link RecordKinds}. */
   private boolean canBeRead() {
     try {
       RecordKinds.check(files.log());
@@ -83,17 +83,20 @@ public final class GuardedLogStorage extends RocksDBLogStorage {
     return false;
   }
 
-  /** Where the log began when it was opened; 1 when nothing was ever dropped. */
+  /** Returns the log's first index when it was opened, which is 1 if it was never compacted. */
   public long firstAtOpen() {
     return firstAtOpen;
   }
 
-  /** The term of the last entry when the log was opened; 0 when there was none. */
+  /** Returns the term of the log's last entry when it was opened, or 0 if it was empty. */
   public long lastTermAtOpen() {
     return lastAtOpen.getTerm();
   }
 
-  /** The only way by which jraft's log manager writes; {@link #reset} appends one by itself. */
+  /**
+   * Appends entries and records the new end of the log. jraft's log manager appends only through
+   * this method, except for the one entry that {@link #reset} writes.
+   */
   @Override
   public int appendEntries(@Nullable List<LogEntry> entries) {
     if (entries == null || entries.isEmpty()) {
@@ -104,7 +107,7 @@ public final class GuardedLogStorage extends RocksDBLogStorage {
     if (appended != entries.size()) {
       return appended;
     }
-    // Before anybody is told that the entries are here.
+    // Record the new end before the entries are acknowledged.
     boolean marked = marked(mark -> mark.record(last.getIndex(), last.getTerm()));
     return marked ? appended : 0;
   }
@@ -115,8 +118,8 @@ public final class GuardedLogStorage extends RocksDBLogStorage {
   }
 
   /**
-   * Empties the log. The mark stays at 0 until the next append: the entry that jraft writes here
-   * may be a stand-in of term 0, and is replaced without a truncation before.
+   * Empties the log. The recorded end stays at 0 until the next append, because jraft may write a
+   * placeholder entry of term 0 here and later overwrite it without truncating.
    */
   @Override
   public boolean reset(long nextLogIndex) {
@@ -145,7 +148,7 @@ public final class GuardedLogStorage extends RocksDBLogStorage {
         mark -> {
           if (mark.mark().index() > lastIndexKept) {
             LogEntry kept = getEntry(lastIndexKept);
-            if (kept == null) { // all is dropped that this log has
+            if (kept == null) { // The truncation removes all entries of this log.
               mark.lower(0, 0);
             } else {
               mark.lower(lastIndexKept, kept.getId().getTerm());

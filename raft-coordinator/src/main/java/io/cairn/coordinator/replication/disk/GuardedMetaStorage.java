@@ -16,10 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Term and vote in a {@link VoteFile}, synced with each change before jraft acts on it. It must
- * exist ({@link ReplicaFiles#prepare} makes the first), and its term cannot be below the log's.
+ * Stores the replica's term and vote in a {@link VoteFile}, and syncs each change before jraft acts
+ * on it. The storage refuses to open if the file is missing or its term is lower than the log's.
+ * {@link ReplicaFiles#prepare} creates the file for a new replica.
  *
- * <p>Thread rule: jraft calls it under the node's lock.
+ * <p>jraft calls this class only while it holds the node's lock.
  */
 public final class GuardedMetaStorage implements RaftMetaStorage {
   private static final Logger LOG = LoggerFactory.getLogger(GuardedMetaStorage.class);
@@ -33,10 +34,11 @@ public final class GuardedMetaStorage implements RaftMetaStorage {
   private PeerId votedFor = PeerId.emptyPeer();
 
   /**
-   * Not opened yet; opening tells {@code refusals} why it fails.
+   * Creates the storage. If opening it fails later, the reason is added to {@code refusals}.
    *
-   * @param rebuilding while it is there, no vote is given
-   * @param lastLogTerm the term of the last entry of the log, which is open by then
+   * @param rebuilding the mark that forbids voting as long as it exists
+   * @param lastLogTerm supplies the term of the last log entry. The log is opened before this
+   *     storage.
    */
   public GuardedMetaStorage(
       ReplicaFiles files, RebuildMark rebuilding, LongSupplier lastLogTerm, Refusals refusals) {
@@ -101,8 +103,9 @@ public final class GuardedMetaStorage implements RaftMetaStorage {
   @Override
   public boolean setTermAndVotedFor(long newTerm, PeerId peer) {
     if (!peer.isEmpty() && rebuilding.isHere()) {
-      // jraft gives no vote, to another or to itself, that was not written. This one could elect
-      // a leader that lacks what this replica has acknowledged and forgotten.
+      // Refusing to store the vote prevents it, because jraft casts only votes that are stored.
+      // This vote could elect a leader that lacks entries which this replica acknowledged and then
+      // lost.
       LOG.atInfo()
           .addKeyValue(LogFields.TERM, newTerm)
           .log("no vote in term {} for {}: it has not got back all that it had", newTerm, peer);
@@ -111,7 +114,7 @@ public final class GuardedMetaStorage implements RaftMetaStorage {
     term = newTerm;
     votedFor = peer.copy();
     try {
-      // COMMIT POINT: the vote must not be sent before it is durable, nor changed afterwards.
+      // COMMIT POINT: the vote must be durable before it is sent, and must not change afterwards.
       VoteFile.write(files.vote(), new Vote(newTerm, peer.isEmpty() ? "" : peer.toString()));
       return true;
     } catch (IOException e) {

@@ -11,9 +11,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * jraft's snapshots on the local disk. jraft itself starts without a snapshot whose table it cannot
- * read, as if there were none; this refuses to open then, and also when the log begins behind the
- * end of the newest snapshot.
+ * Extends jraft's snapshot storage so that it refuses to open if a snapshot is damaged or missing.
+ * jraft itself would ignore a snapshot whose table of files it cannot read. A snapshot counts as
+ * missing if there is a gap between the latest snapshot and the start of the log.
  */
 public final class GuardedSnapshotStorage extends LocalSnapshotStorage {
   private final ReplicaFiles files;
@@ -21,9 +21,9 @@ public final class GuardedSnapshotStorage extends LocalSnapshotStorage {
   private final Refusals refusals;
 
   /**
-   * Not opened yet; opening tells {@code refusals} why it fails.
+   * Creates the storage. If opening it fails later, the reason is added to {@code refusals}.
    *
-   * @param firstLogIndex where the log begins, which is open by then
+   * @param firstLogIndex supplies the first index of the log, which is opened before this storage
    */
   public GuardedSnapshotStorage(
       ReplicaFiles files, LongSupplier firstLogIndex, RaftOptions options, Refusals refusals) {
@@ -74,7 +74,7 @@ public final class GuardedSnapshotStorage extends LocalSnapshotStorage {
       if (meta == null || meta.getLastIncludedIndex() != newest) {
         throw new DamageException("the table of the snapshot " + directory + " is damaged");
       }
-    } catch (RuntimeException e) { // what jraft throws when the table is not what it seemed
+    } catch (RuntimeException e) { // jraft throws this if the table cannot be parsed.
       throw new DamageException("the table of the snapshot " + directory + " is damaged: " + e);
     }
   }

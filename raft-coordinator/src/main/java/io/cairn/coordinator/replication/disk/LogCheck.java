@@ -7,42 +7,44 @@ import com.alipay.sofa.jraft.entity.LogId;
 import java.nio.file.Path;
 
 /**
- * Decides whether an opened log is the one that was written: every entry is there and readable,
- * terms never fall, no configuration was skipped, and the end is not before the watermark.
+ * Verifies the Raft log when it is opened. Every entry must be present and readable, terms must
+ * never decrease, and jraft must have loaded every configuration entry. The log must also reach the
+ * end that {@link LogWatermark} has recorded.
  *
- * <p>RocksDB verifies a checksum when it reads a block, but not before; jraft skips a configuration
- * that it cannot decode. Reading everything once costs 0.23 s for each 100,000 entries.
+ * <p>The check is needed because RocksDB verifies a block's checksum only when the block is read,
+ * and jraft silently skips a configuration that it cannot decode. Reading the whole log takes 0.23
+ * s per 100,000 entries.
  */
 final class LogCheck {
   private final Path log;
   private final Entries entries;
 
-  /** For the log in that directory. */
+  /** Creates a check for the log in the given directory. */
   LogCheck(Path log, Entries entries) {
     this.log = log;
     this.entries = entries;
   }
 
-  /** Reads one entry. */
+  /** Reads the entries of the log. */
   interface Entries {
     /**
-     * The entry at an index.
+     * Returns the entry at an index.
      *
-     * @throws DamageException when it is missing or unreadable
+     * @throws DamageException if the entry is missing or unreadable
      */
     LogEntry read(long index) throws DamageException;
   }
 
   /**
-   * Checks the entries from {@code first} to {@code last}; there are none when first is greater.
+   * Checks the entries from {@code first} to {@code last}. The log is empty if first is greater.
    *
-   * @param configurations what jraft has loaded of them
-   * @return the last entry; index and term 0 when there is none
+   * @param configurations the configuration entries that jraft has loaded from the log
+   * @return the id of the last entry, or index 0 and term 0 if the log is empty
    */
   LogId check(long first, long last, LogWatermark.Mark mark, ConfigurationManager configurations)
       throws DamageException {
-    // A snapshot of the leader makes the log begin behind what was once written here: then the
-    // snapshot vouches for that, and the mark says nothing about this log.
+    // After a snapshot from the leader, the log may begin after the recorded end. The snapshot then
+    // covers those entries, and the mark does not apply.
     boolean markCounts = first <= mark.index();
     if (markCounts && last < mark.index()) {
       throw new DamageException(

@@ -16,8 +16,8 @@ import org.rocksdb.Status;
 import org.rocksdb.StringAppendOperator;
 
 /**
- * Asks RocksDB why it did not open a log. jraft swallows the reason, so the log is opened again,
- * for reading only, which goes through the same files and changes none.
+ * Finds out why RocksDB failed to open the Raft log. jraft discards the reason, so this class opens
+ * the log again in read-only mode, which reads the same files without changing them.
  */
 final class LogDiagnosis {
   private LogDiagnosis() {}
@@ -45,7 +45,7 @@ final class LogDiagnosis {
   private static Refusal of(String where, RocksDBException why) {
     Status status = why.getStatus();
     String reason = String.valueOf(why.getMessage()).replace('\n', ' ');
-    // A file that RocksDB's own list names, and which is not there, is no trouble of the disk.
+    // A missing file that RocksDB's manifest lists means damaged data, not a failing disk.
     boolean missing = reason.contains("No such file");
     boolean disk = !missing && status != null && status.getCode() == Status.Code.IOError;
     return disk

@@ -7,21 +7,24 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.WALRecoveryMode;
 
 /**
- * How RocksDB opens jraft's log. Its default drops everything behind a damaged record in the middle
- * of its own log and starts with a shorter one: committed entries would be gone without a word. A
- * torn end, as a kill leaves it, is still fine.
+ * Sets the RocksDB options for the Raft log. By default, RocksDB silently drops everything after a
+ * corrupt record in its write-ahead log, which would lose committed entries. With these options it
+ * fails to open instead. An incomplete last record, which a kill can leave, is still tolerated.
  */
 public final class LogOptions {
   private static boolean installed;
 
   private LogOptions() {}
 
-  /** Once for the whole process, before any log is opened: jraft takes no second set. */
+  /**
+   * Installs the options for the whole process. Call this before any log is opened, because jraft
+   * does not accept a change later.
+   */
   public static synchronized void install() {
     if (installed) {
       return;
     }
-    RocksLibrary.load(); // before jraft does, which would leave a file behind a killed process
+    RocksLibrary.load(); // Load it before jraft does, whose copy would be left behind after a kill.
     DBOptions options = StorageOptionsFactory.getDefaultRocksDBOptions();
     options.setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
     StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, options);

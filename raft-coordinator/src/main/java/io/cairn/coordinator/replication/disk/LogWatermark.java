@@ -10,20 +10,24 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Up to where the log has been written, in a small file beside it. A log that has lost its end
- * looks like a shorter log; only something outside of it can tell.
+ * Records the last index of the Raft log in a small separate file. A log that has lost its last
+ * entries looks like a valid shorter log, so only an outside record can reveal the loss. This has
+ * nothing to do with event-time watermarks.
  *
- * <p>Two slots, one disk sector apart, are written in turn, so that a torn write leaves the other:
- * {@code CRNMARK1}, sequence number, index, term (8 bytes each), CRC32C (4 bytes). The valid slot
- * with the higher sequence number counts. Not synced on each append: the page cache outlives the
- * process, and a sync would double the cost of an append. So after a loss of power the mark may be
- * older than the log, and then it guards less; it is never ahead of what was appended, because it
- * is {@linkplain #lower lowered} with a sync before the log gets shorter.
+ * <p>The file has two slots in separate disk sectors. They are written alternately, so a torn write
+ * leaves one of them intact. A slot holds {@code CRNMARK1}, a sequence number, the index and the
+ * term (8 bytes each), and a CRC32C (4 bytes). The valid slot with the higher sequence number is
+ * current.
  *
- * <p>Owned by the thread that writes the log.
+ * <p>The file is not synced after each append, because that would double the cost of appending and
+ * the page cache survives a process crash. After a power loss, the mark may therefore lag behind
+ * the log and protect less of it. It is never ahead of the log, because it is {@linkplain #lower
+ * lowered} durably before the log is truncated.
+ *
+ * <p>Only the thread that writes the log may use this class.
  */
 final class LogWatermark implements AutoCloseable {
-  /** One sector: what the disk writes at once. */
+  /** The size of a slot, which is one disk sector and so is written atomically. */
   static final int SLOT_BYTES = 512;
 
   private static final String MAGIC_TEXT = "CRNMARK1";
@@ -40,24 +44,24 @@ final class LogWatermark implements AutoCloseable {
   }
 
   /**
-   * A place in the log.
+   * The recorded end of the log.
    *
-   * @param sequence grows with each write
-   * @param index of the last entry written; 0: none is vouched for
-   * @param term of that entry
+   * @param sequence a number that increases with each write
+   * @param index the index of the last entry written, or 0 if no entry is recorded
+   * @param term the term of that entry
    */
   record Mark(long sequence, long index, long term) {}
 
-  /** Makes the file of an empty log, durably. */
+  /** Durably creates the file for an empty log. */
   static void create(Path path) throws IOException {
     byte[] slots = Arrays.copyOf(encode(new Mark(0, 0, 0)).array(), SLOTS * SLOT_BYTES);
     AtomicFiles.replace(path, slots);
   }
 
   /**
-   * Opens the file of a log.
+   * Opens an existing file.
    *
-   * @throws DamageException when it has been cut or neither slot can be read
+   * @throws DamageException if the file has the wrong length or neither slot is valid
    */
   static LogWatermark open(Path path) throws DamageException, IOException {
     RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw");
@@ -77,12 +81,12 @@ final class LogWatermark implements AutoCloseable {
     }
   }
 
-  /** The newest mark. */
+  /** Returns the current mark. */
   Mark mark() {
     return current;
   }
 
-  /** The log reaches to this entry now. Costs one write into the page cache. */
+  /** Records that the log now ends at this entry. The write is not synced. */
   void record(long index, long term) throws IOException {
     Mark next = new Mark(current.sequence() + 1, index, term);
     file.seek(next.sequence() % SLOTS * SLOT_BYTES);
@@ -90,7 +94,7 @@ final class LogWatermark implements AutoCloseable {
     current = next;
   }
 
-  /** The log will end at this entry, or at an earlier one. Durable when this returns. */
+  /** Durably records an earlier end, before the log is truncated. */
   void lower(long index, long term) throws IOException {
     record(index, term);
     file.getFD().sync();
@@ -118,7 +122,7 @@ final class LogWatermark implements AutoCloseable {
     return newest;
   }
 
-  /** Both slots must say so: a single one may just be damaged. */
+  /** Throws if both slots are in a newer format. A single such slot may simply be corrupt. */
   private static void refuseNewer(Path path, RandomAccessFile file) throws IOException {
     byte[] second = new byte[MAGIC.length];
     if (file.length() == SLOTS * SLOT_BYTES) {

@@ -5,32 +5,34 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Whether this replica may have forgotten what it voted and acknowledged: its directory was empty
- * when it was first started, and it has neither founded a cluster nor got everything back. While
- * the file is there the replica does not vote, for others or for itself.
+ * A marker file that keeps a replica from voting, for others or for itself. It is created when a
+ * replica starts with an empty directory, because that replica may have lost earlier votes and
+ * acknowledged entries. It is removed when the replica bootstraps a new cluster or has caught up
+ * with the leader.
  *
- * <p>Made before any other file of a replica, so that none is there without it. Thread-safe.
+ * <p>The marker is created before any other file of the replica, so a crash cannot leave those
+ * files without it. This class is thread-safe.
  */
 public final class RebuildMark {
   private final Path file;
   private volatile boolean here;
 
-  /** Of a replica, to be {@linkplain #load loaded}. */
+  /** Creates the mark of a replica. It must be {@linkplain #load loaded} before use. */
   public RebuildMark(ReplicaFiles files) {
     this.file = files.rebuildMark();
   }
 
-  /** Looks at the disk, when the files are {@linkplain ReplicaFiles#prepare prepared}. */
+  /** Checks whether the file exists. Call this after {@link ReplicaFiles#prepare}. */
   public void load() {
     here = Files.exists(file);
   }
 
-  /** Whether it must not vote. */
+  /** Returns whether the marker exists, so that the replica must not vote. */
   public boolean isHere() {
     return here;
   }
 
-  /** It may vote from now on; durable when this returns. */
+  /** Durably removes the marker, which allows the replica to vote. */
   public synchronized void clear() throws IOException {
     if (here) {
       AtomicFiles.delete(file);

@@ -9,12 +9,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Looks for records in RocksDB's journals that make its reader go round for ever: those that claim
- * to be of a recycled file. Raft's log recycles none, so that such a record is damaged; one flipped
- * bit of an ordinary one is enough. All other damage is left to RocksDB, which knows the checksums.
+ * Detects corrupt records that would send RocksDB's log reader into an endless loop. These are
+ * records whose type says that the file was recycled. The Raft log never recycles files, but one
+ * flipped bit can turn an ordinary type into such a type. RocksDB's own checksums detect all other
+ * corruption.
  *
- * <p>A journal consists of blocks, and those of records with a header each: checksum (4 bytes),
- * length (2, little-endian), kind (1). See RocksDB's {@code db/log_format.h}.
+ * <p>Write-ahead logs and manifests consist of blocks of records. Each record's header has a
+ * checksum (4 bytes), a length (2 bytes, little-endian) and a type (1 byte). See RocksDB's {@code
+ * db/log_format.h}.
  */
 final class RecordKinds {
   private static final int BLOCK = 32 * 1024;
@@ -22,16 +24,19 @@ final class RecordKinds {
   private static final int LENGTH_AT = 4;
   private static final int KIND_AT = 6;
 
-  /** Full, first, middle and last records, sizes of timestamps, and what the file before was. */
+  /**
+   * The recyclable variants of the types full, first, middle, last, timestamp size and predecessor
+   * information.
+   */
   private static final Set<Integer> RECYCLED = Set.of(5, 6, 7, 8, 11, 131);
 
   private RecordKinds() {}
 
   /**
-   * Reads the write-ahead logs and manifests in a directory once; one that is missing is fine.
+   * Scans the write-ahead logs and manifests in a directory, if the directory exists.
    *
-   * @throws DamageException when a record cannot be one of this log
-   * @throws IOException when a file cannot be read
+   * @throws DamageException if a record has a recyclable type
+   * @throws IOException if a file cannot be read
    */
   static void check(Path log) throws DamageException, IOException {
     if (!Files.isDirectory(log)) {
@@ -66,7 +71,9 @@ final class RecordKinds {
     }
   }
 
-  /** Where the first such record of a block begins; -1 when there is none. */
+  /**
+   * Returns the offset of a block's first record with a recyclable type, or -1 if there is none.
+   */
   private static int recycled(byte[] block) {
     int at = 0;
     while (at + HEADER <= block.length) {

@@ -4,31 +4,31 @@ import io.cairn.encoding.format.NewerFormatException;
 import java.io.IOException;
 
 /**
- * Why a storage did not open.
+ * The reason why one of a replica's storages refused to open.
  *
- * @param what in one line for a person
+ * @param what a one-line description for the user
  */
 public record Refusal(Kind kind, String what) {
 
-  /** What would help. */
+  /** The kind of problem, which determines the remedy. */
   public enum Kind {
-    /** What was written is gone: the replica must be rebuilt. */
+    /** Stored data is missing or corrupt. The replica must be rebuilt. */
     DAMAGED,
-    /** The disk just cannot be used now. */
+    /** The disk cannot be used at the moment. */
     DISK,
-    /** All is there, but a newer release has written it. */
+    /** The data is intact, but was written by a newer release. */
     NEWER
   }
 
-  /** What was written is not there any more. */
+  /** Returns the refusal for missing or corrupt data. */
   public static Refusal damage(DamageException e) {
     return new Refusal(Kind.DAMAGED, String.valueOf(e.getMessage()));
   }
 
   /**
-   * A file that could not be read.
+   * Returns the refusal for a file that could not be read or is in a newer format.
    *
-   * @param what was not possible, if the disk is to blame
+   * @param what the failed operation, which is used in the message about a disk error
    */
   public static Refusal of(String what, IOException e) {
     return e instanceof NewerFormatException

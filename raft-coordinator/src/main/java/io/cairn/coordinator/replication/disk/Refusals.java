@@ -3,19 +3,22 @@ package io.cairn.coordinator.replication.disk;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers which storage refused first: jraft itself only says that the node failed. */
+/**
+ * Remembers the first {@link Refusal} of a replica's storages, because jraft reports only that the
+ * node failed to start. This class is thread-safe.
+ */
 public final class Refusals {
   private @Nullable Refusal first;
 
-  /** Makes one without a refusal. */
+  /** Creates an empty instance. */
   public Refusals() {}
 
-  /** What was refused first. */
+  /** Returns the first refusal, if there was one. */
   public synchronized Optional<Refusal> first() {
     return Optional.ofNullable(first);
   }
 
-  /** Adds a refusal; later ones are only consequences. */
+  /** Records a refusal unless there already is one. Later ones are only its consequences. */
   public synchronized void add(Refusal refusal) {
     if (first == null) {
       first = refusal;

@@ -5,47 +5,47 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The files of one replica, and the order in which a new one gets them: first the {@linkplain
- * RebuildMark mark} of one that waits for a log, the {@linkplain VoteFile vote}, then the
- * {@linkplain LogWatermark watermark}, then the log. Therefore, whenever a later one is there
- * without an earlier one, somebody has removed the earlier one.
+ * Names the files in a replica's directory, and creates them for a new replica. They are created in
+ * a fixed order: the {@linkplain RebuildMark rebuild mark} if needed, the {@linkplain VoteFile
+ * vote}, the {@linkplain LogWatermark end of the log}, and then the log. If the vote or the end of
+ * the log is missing while a later file exists, it must have been deleted.
  *
- * @param directory belongs to this replica alone
+ * @param directory the directory, which belongs to this replica alone
  */
 public record ReplicaFiles(Path directory) {
-  /** The RocksDB that holds the Raft log. */
+  /** Returns the directory of the RocksDB database that holds the Raft log. */
   public Path log() {
     return directory.resolve("log");
   }
 
-  /** Up to where the log has been written. */
+  /** Returns the file that records the end of the log. */
   public Path watermark() {
     return directory.resolve("log-watermark");
   }
 
-  /** Term and vote. */
+  /** Returns the file with the term and the vote. */
   public Path vote() {
     return directory.resolve("vote");
   }
 
-  /** There while the replica may have forgotten its votes. */
+  /** Returns the marker file that exists while the replica must not vote. */
   public Path rebuildMark() {
     return directory.resolve("rebuilding");
   }
 
-  /** The snapshots of the state. */
+  /** Returns the directory of the snapshots. */
   public Path snapshots() {
     return directory.resolve("snapshot");
   }
 
   /**
-   * Gives a new replica its first files, and checks that an old one still has all of its own. To be
-   * called by the directory's owner before anything else is opened.
+   * Creates the first files of a new replica, or checks that an existing replica still has all its
+   * files. The holder of the directory's lock must call this before opening anything else.
    *
-   * @param founds whether it begins with a configuration of its own; one that waits for a cluster's
-   *     log may be in the place of one that is lost
-   * @throws DamageException when a file is missing that must be there, or the vote is altered
-   * @throws IOException when the disk cannot be read or written
+   * @param founds whether the replica bootstraps a new cluster. If not, it may be replacing a lost
+   *     replica, so it gets a rebuild mark.
+   * @throws DamageException if a required file is missing or the vote is corrupt
+   * @throws IOException if the disk cannot be read or written
    */
   public void prepare(boolean founds) throws DamageException, IOException {
     if (!Files.exists(vote())) {

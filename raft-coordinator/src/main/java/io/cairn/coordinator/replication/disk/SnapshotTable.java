@@ -11,9 +11,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * jraft's table of a snapshot's files: length (4), name of the protobuf message, length (4), the
- * message. jraft believes the lengths, and would allocate two gigabytes for a flipped bit; so they
- * are checked first. The message's content is covered by checksums of its own, kept in it.
+ * Checks the framing of the file in which jraft lists a snapshot's files. The file holds a length
+ * (4 bytes), the name of a protobuf message, another length (4 bytes) and the message. jraft trusts
+ * these lengths, so one flipped bit could make it allocate two gigabytes. The message's content is
+ * protected by separate checksums.
  */
 final class SnapshotTable {
   private static final byte[] NAME =
@@ -22,9 +23,9 @@ final class SnapshotTable {
   private SnapshotTable() {}
 
   /**
-   * Checks the frame of the table in a snapshot's directory.
+   * Checks the table in a snapshot's directory.
    *
-   * @throws DamageException when the table is missing or cannot be one
+   * @throws DamageException if the table is missing or its framing is wrong
    */
   static void check(Path snapshot) throws DamageException, IOException {
     Path table = snapshot.resolve(Snapshot.JRAFT_SNAPSHOT_META_FILE);

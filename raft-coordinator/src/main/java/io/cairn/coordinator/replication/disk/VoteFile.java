@@ -9,31 +9,32 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * The file with a replica's term and vote: {@code CRNVOTE1}, term (8 bytes), the peer voted for in
- * ASCII, CRC32C of all that (4 bytes). Without it a replica could vote twice in one term.
+ * Reads and writes the file with a replica's term and vote. Without it, a restarted replica could
+ * vote twice in one term. The file holds {@code CRNVOTE1}, the term (8 bytes), the candidate's
+ * address in ASCII, and a CRC32C of all that (4 bytes).
  */
 final class VoteFile {
-  /** Before any term. */
+  /** The content for a replica that has not seen any term. */
   static final Vote NONE = new Vote(0, "");
 
   private static final String MAGIC_TEXT = "CRNVOTE1";
   private static final byte[] MAGIC = MAGIC_TEXT.getBytes(StandardCharsets.US_ASCII);
   private static final int FIXED_BYTES = MAGIC.length + Long.BYTES + Integer.BYTES;
 
-  /** A host name has 255 characters at most; the rest is the port. */
+  /** The maximum length of an address: a host name of up to 255 characters, plus the port. */
   private static final int MAX_PEER_BYTES = 300;
 
   private VoteFile() {}
 
   /**
-   * What is in it.
+   * The content of the file.
    *
-   * @param term the newest that this replica has seen; 0 before any
-   * @param votedFor the peer that has its vote in that term; empty when none has
+   * @param term the latest term that this replica has seen, or 0 if it has seen none
+   * @param votedFor the candidate that got this replica's vote in that term, or empty if none did
    */
   record Vote(long term, String votedFor) {}
 
-  /** Replaces it; durable when this returns. */
+  /** Replaces the file atomically and durably. */
   static void write(Path file, Vote vote) throws IOException {
     byte[] peer = vote.votedFor().getBytes(StandardCharsets.US_ASCII);
     ByteBuffer bytes = ByteBuffer.allocate(FIXED_BYTES + peer.length);
@@ -43,10 +44,10 @@ final class VoteFile {
   }
 
   /**
-   * Reads it.
+   * Reads and verifies the file.
    *
-   * @throws DamageException when it is not what was written
-   * @throws io.cairn.encoding.format.NewerFormatException when a newer release has written it
+   * @throws DamageException if the file is corrupt
+   * @throws io.cairn.encoding.format.NewerFormatException if a newer release has written it
    */
   static Vote read(Path file) throws DamageException, IOException {
     long size = Files.size(file);

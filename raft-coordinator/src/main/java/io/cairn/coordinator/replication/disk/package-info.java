@@ -1,17 +1,16 @@
 /**
- * What a replica keeps on its disk, and whether it can be believed.
+ * Stores a replica's log, vote and snapshots on disk, and checks them when the replica starts.
  *
- * <p>Knows: the files of a replica's directory and how jraft's storages are opened on them. Must
- * not know: elections, the state machine, or what an entry means.
+ * <p>This package knows the files in a replica's directory and how jraft's storages open them. It
+ * must not know elections, the state machine or what an entry means.
  *
- * <p>The rule of this package: a replica that has confirmed an entry or a vote must not start
- * without it. Raft counts on what a majority has acknowledged; two replicas that come back with
- * less than they acknowledged can elect a leader that lacks committed entries. So whatever shows
- * that something is gone refuses to open, as {@link
- * io.cairn.coordinator.replication.disk.DamageException}, and a person rebuilds the replica from
- * the others.
+ * <p>Its rule is that a replica must never start without an entry or a vote that it has
+ * acknowledged. Raft relies on what a majority has acknowledged, so two replicas that restart with
+ * less could elect a leader that lacks committed entries. Any sign of lost data therefore causes a
+ * {@link io.cairn.coordinator.replication.disk.DamageException}, and an administrator must rebuild
+ * the replica from the others.
  *
- * <p>Begin with {@link io.cairn.coordinator.replication.disk.ReplicaFiles}, then {@link
+ * <p>Begin reading at {@link io.cairn.coordinator.replication.disk.ReplicaFiles}, and then {@link
  * io.cairn.coordinator.replication.disk.GuardedLogStorage}.
  */
 @NullMarked
