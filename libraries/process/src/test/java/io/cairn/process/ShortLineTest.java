@@ -17,7 +17,7 @@ class ShortLineTest {
   }
 
   @Test
-  void theLastWordsAreKept() {
+  void theEndingIsKept() {
     assertEquals(
         "cannot write /var/lib/cairn…: Input/output error",
         ShortLine.cut("cannot write " + FILE + ": Input/output error", 48));
@@ -32,7 +32,7 @@ class ShortLineTest {
   }
 
   @Test
-  void aLineThatIsCutTwiceStillHasItsLastWords() {
+  void aLineThatIsCutTwiceStillHasItsEnding() {
     String once = ShortLine.cut(FILE + FILE + ": Input/output error", 80);
     assertEquals(
         "a/0 failed: /var/lib/cairn…: Input/output error",

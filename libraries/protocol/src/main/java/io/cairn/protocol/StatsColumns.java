@@ -43,12 +43,12 @@ public final class StatsColumns {
    *
    * @throws IOException if the column does not have exactly one value per ack
    */
-  public static long[] get(AckRun run, int figure) throws IOException {
+  public static long[] get(AckRun run, int index) throws IOException {
     long[] column = new long[run.getTasksCount()];
     List<ByteString> parts =
-        run.getUnknownFields().getField(FIRST + figure).getLengthDelimitedList();
+        run.getUnknownFields().getField(FIRST + index).getLengthDelimitedList();
     CodedInputStream in = ByteString.copyFrom(parts).newCodedInput();
-    if (figure < ALWAYS || !in.isAtEnd()) {
+    if (index < ALWAYS || !in.isAtEnd()) {
       for (int i = 0; i < column.length; i++) {
         column[i] = in.readInt64();
       }

@@ -33,14 +33,14 @@ public final class S3Server implements Closeable {
 
   private final Path socket;
   private final ChildProcess process;
-  private final ServerSocketChannel door;
+  private final ServerSocketChannel listener;
   private final Set<Relay> relays = ConcurrentHashMap.newKeySet();
   private volatile boolean cut;
 
-  private S3Server(Path socket, ChildProcess process, ServerSocketChannel door) {
+  private S3Server(Path socket, ChildProcess process, ServerSocketChannel listener) {
     this.socket = socket;
     this.process = process;
-    this.door = door;
+    this.listener = listener;
   }
 
   /** Returns whether this machine allows creating a network namespace. */
@@ -67,9 +67,9 @@ public final class S3Server implements Closeable {
             .through(inNamespace("exec \"$@\""));
     ChildProcess process = ServerProcess.start(launch, "s3", directory);
     try {
-      ServerSocketChannel door = ServerSocketChannel.open();
-      door.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-      S3Server server = new S3Server(socket, process, door);
+      ServerSocketChannel listener = ServerSocketChannel.open();
+      listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      S3Server server = new S3Server(socket, process, listener);
       Thread thread = new Thread(server::serve, "s3-door");
       thread.setDaemon(true);
       thread.start();
@@ -92,7 +92,7 @@ public final class S3Server implements Closeable {
   private void serve() {
     try {
       while (true) {
-        SocketChannel client = door.accept();
+        SocketChannel client = listener.accept();
         if (cut) {
           client.close();
           continue;
@@ -120,7 +120,7 @@ public final class S3Server implements Closeable {
 
   /** Returns the Hadoop properties that a client needs to connect to this server. */
   public Map<String, String> client() throws IOException {
-    int port = ((InetSocketAddress) door.getLocalAddress()).getPort();
+    int port = ((InetSocketAddress) listener.getLocalAddress()).getPort();
     return Map.of(
         "fs.s3a.endpoint", "http://127.0.0.1:" + port,
         "fs.s3a.endpoint.region", "us-east-1",
@@ -133,7 +133,7 @@ public final class S3Server implements Closeable {
   @Override
   public void close() throws IOException {
     cut();
-    door.close();
+    listener.close();
     process.stop(ServerProcess.STOP_BOUND);
     Files.deleteIfExists(socket);
   }

@@ -25,11 +25,11 @@ final class S3ServerMain {
   public static void main(String[] args) throws IOException {
     ParentWatch.startIfEnabled();
     S3MockApplication.main(new String[0]);
-    ServerSocketChannel door = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-    door.bind(UnixDomainSocketAddress.of(Path.of(args[0])));
+    ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    listener.bind(UnixDomainSocketAddress.of(Path.of(args[0])));
     ServerProcess.ready("");
     while (true) {
-      SocketChannel outside = door.accept();
+      SocketChannel outside = listener.accept();
       Relay.join(
           outside,
           SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), PORT)));

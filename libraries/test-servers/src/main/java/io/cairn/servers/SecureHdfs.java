@@ -59,11 +59,11 @@ public final class SecureHdfs implements Closeable {
             "kdc",
             directory);
     try {
-      String[] said = ServerProcess.said(kdc).split(" ", 2);
-      Path krb5 = Path.of(said[1]);
+      String[] readyDetails = ServerProcess.readyDetails(kdc).split(" ", 2);
+      Path krb5 = Path.of(readyDetails[1]);
       Path servers = directory.resolve("servers.xml");
-      Map<String, String> client = client(said[0], directory);
-      Files.writeString(servers, xml(servers(client, said[0], directory)));
+      Map<String, String> client = client(readyDetails[0], directory);
+      Files.writeString(servers, xml(servers(client, readyDetails[0], directory)));
       Files.writeString(directory.resolve("core-site.xml"), xml(client));
       Launch launch =
           ServerProcess.of(
@@ -71,7 +71,7 @@ public final class SecureHdfs implements Closeable {
               "SecureHdfsMain",
               List.of(directory.resolve("hdfs").toString(), servers.toString()));
       ChildProcess hdfs = ServerProcess.start(launch, "hdfs", directory);
-      return new SecureHdfs(directory, said[0], krb5, kdc, hdfs);
+      return new SecureHdfs(directory, readyDetails[0], krb5, kdc, hdfs);
     } catch (IOException e) {
       kdc.close();
       throw e;
@@ -118,7 +118,7 @@ public final class SecureHdfs implements Closeable {
 
   /** Returns the root URI of the file system. */
   public URI uri() {
-    return URI.create(ServerProcess.said(hdfs));
+    return URI.create(ServerProcess.readyDetails(hdfs));
   }
 
   /** Returns the file to set as {@code java.security.krb5.conf}. */

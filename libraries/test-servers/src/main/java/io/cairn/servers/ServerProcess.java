@@ -71,7 +71,7 @@ final class ServerProcess {
   }
 
   /** Returns the details that a server has passed to {@link #ready}. */
-  static String said(ChildProcess server) {
+  static String readyDetails(ChildProcess server) {
     return server.readyLine().orElseThrow().substring(READY.length());
   }
 }

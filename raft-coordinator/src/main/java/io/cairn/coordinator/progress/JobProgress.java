@@ -217,7 +217,7 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
       return found;
     }
     Optional<Standstill> waits =
-        longest(this::waitsForNothing, "has waited for %s for those behind it, which are idle");
+        longest(this::waitsForNothing, "has been backpressured for %s by tasks that are idle");
     // The receivers may be idle because they wait for the barrier of a source that is stuck in
     // poll. In that case the source is the cause.
     return waits.isEmpty()
@@ -242,7 +242,7 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
         ? Optional.empty()
         : Optional.of(
             new Standstill(
-                cause, millis, graph.taskName(cause) + " " + why.formatted(Spans.inWords(millis))));
+                cause, millis, graph.taskName(cause) + " " + why.formatted(Spans.format(millis))));
   }
 
   private static boolean stands(TaskPace pace) {

@@ -41,7 +41,7 @@ public final class ProgressText {
     return troubles.stream()
         .filter(trouble -> trouble.kind().delaysOutput())
         .findFirst()
-        .map(trouble -> trouble.what() + ", for " + Spans.inWords(trouble.forMillis()) + " now")
+        .map(trouble -> trouble.what() + ", for " + Spans.format(trouble.forMillis()) + " now")
         .orElseGet(() -> of(job));
   }
 
@@ -53,7 +53,7 @@ public final class ProgressText {
     String total = String.format(Locale.ROOT, "%,d so far, ", count.total());
     return count.perSecond() > 0
         ? total + "now " + rate(count.perSecond())
-        : total + "the last " + Spans.inWords(count.agoMillis()) + " ago";
+        : total + "the last " + Spans.format(count.agoMillis()) + " ago";
   }
 
   private static String slowest(JobProgress job, JobProgress.Slowest slowest) {
@@ -99,11 +99,11 @@ public final class ProgressText {
       return "";
     }
     if (input.left() == 0) {
-      return "all that is there is read";
+      return "all available input is read";
     }
     OptionalLong millis = job.caughtUpInMillis();
     if (millis.isPresent()) {
-      return "caught up in " + Spans.inWords(millis.getAsLong());
+      return "caught up in " + Spans.format(millis.getAsLong());
     }
     return job.fallsBehind() ? "its input grows faster than it reads" : "";
   }

@@ -9,7 +9,7 @@ final class Spans {
   private Spans() {}
 
   /** Rounds a duration to one unit, as in {@code 25 s}, {@code 3 min} or {@code 2 days}. */
-  static String inWords(long millis) {
+  static String format(long millis) {
     if (millis < 2 * MINUTE) {
       return Math.max(1, Math.round(millis / 1_000.0)) + " s";
     }

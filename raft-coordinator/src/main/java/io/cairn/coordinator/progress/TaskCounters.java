@@ -34,8 +34,8 @@ public record TaskCounters(
   /**
    * The watermark of a task.
    *
-   * @param millis milliseconds since the epoch, or {@link #UNKNOWN}, {@link #SILENT} or {@link
-   *     #ENDED}
+   * @param millis milliseconds since the epoch, or {@link #UNKNOWN}, {@link #IDLE_WITHOUT_RECORDS}
+   *     or {@link #ENDED}
    * @param heldBy the upstream task with the lowest watermark, or -1 if the task determines its own
    *     watermark
    * @param split for a source, the split with the lowest watermark. It may be empty.
@@ -49,7 +49,7 @@ public record TaskCounters(
     public static final long UNKNOWN = Long.MIN_VALUE;
 
     /** The task is idle and has never read a record. No other task waits for its watermark. */
-    public static final long SILENT = Long.MIN_VALUE + 1;
+    public static final long IDLE_WITHOUT_RECORDS = Long.MIN_VALUE + 1;
 
     /** The task's input has ended. */
     public static final long ENDED = Long.MAX_VALUE;
@@ -61,7 +61,7 @@ public record TaskCounters(
 
     /** Returns whether {@link #millis} is a real timestamp and not one of the special values. */
     public boolean isTime() {
-      return millis > SILENT && millis < ENDED;
+      return millis > IDLE_WITHOUT_RECORDS && millis < ENDED;
     }
   }
 
@@ -98,7 +98,7 @@ public record TaskCounters(
   /** Rejects negative counters, and clamps the queue percentage to the range 0 to 100. */
   public TaskCounters {
     if (read < 0 || emitted < 0 || busyMillis < 0 || blockedMillis < 0 || idleMillis < 0) {
-      throw new IllegalArgumentException("negative figures of a task");
+      throw new IllegalArgumentException("a task has reported a negative counter");
     }
     queuePercent = Math.min(100, Math.max(0, queuePercent));
   }

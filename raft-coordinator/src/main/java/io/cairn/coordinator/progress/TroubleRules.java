@@ -186,7 +186,7 @@ public final class TroubleRules {
             "its watermark is ahead of the clock",
             "by %s, at %s, from %s"
                 .formatted(
-                    Spans.inWords(ahead),
+                    Spans.format(ahead),
                     WatermarkText.moment(nowMillis + ahead),
                     Watermarks.name(job, source)),
             0,

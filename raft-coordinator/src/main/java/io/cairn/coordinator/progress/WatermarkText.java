@@ -35,11 +35,11 @@ public final class WatermarkText {
       return "";
     }
     if (time.millis() == Time.ENDED) {
-      return "it has ended, with the input";
+      return "it has ended, because all input is read";
     }
     task = Watermarks.origin(job, task);
     String by = job.graph().taskName(task);
-    if (time.millis() == Time.SILENT) {
+    if (time.millis() == Time.IDLE_WITHOUT_RECORDS) {
       return "it begins with the first record";
     }
     if (time.millis() == Time.UNKNOWN) {
@@ -48,7 +48,7 @@ public final class WatermarkText {
     long behind = nowMillis - time.millis();
     return moment(time.millis())
         + ", "
-        + Spans.inWords(Math.abs(behind))
+        + Spans.format(Math.abs(behind))
         + (behind < -SAME_MILLIS ? " ahead of the clock" : " behind")
         + (time.idle() ? "; all input is idle" : "; held by " + Watermarks.name(job, task));
   }
@@ -81,7 +81,8 @@ public final class WatermarkText {
       if (time == null) {
         continue;
       }
-      if (time.millis() != Time.ENDED && (time.idle() || time.millis() == Time.SILENT)) {
+      if (time.millis() != Time.ENDED
+          && (time.idle() || time.millis() == Time.IDLE_WITHOUT_RECORDS)) {
         if (foremostIdle < 0 || time.millis() > greatestIdle) {
           foremostIdle = each.getKey();
           greatestIdle = time.millis();

@@ -76,7 +76,7 @@ final class DeathCheck implements AutoCloseable {
     if (term > before.term()) {
       led = new Led(term, leader.get());
       if (givenUp) {
-        lookBack(before);
+        checkIfAlive(before);
       }
     }
   }
@@ -87,7 +87,7 @@ final class DeathCheck implements AutoCloseable {
     Led before = led;
     led = new Led(term, Optional.empty());
     if (givenUp) {
-      lookBack(before);
+      checkIfAlive(before);
     }
   }
 
@@ -100,17 +100,19 @@ final class DeathCheck implements AutoCloseable {
   void connectionLost() {
     Led now = led;
     watch.connectionLost(nanoClock.getAsLong());
-    now.leader().ifPresent(leader -> execute(() -> look(now.term(), leader)));
+    now.leader().ifPresent(leader -> execute(() -> probeUntilDead(now.term(), leader)));
   }
 
-  private void look(long term, HostPort leader) {
+  private void probeUntilDead(long term, HostPort leader) {
     for (int attempt = 0; attempt < ATTEMPTS && closed.getCount() > 0; attempt++) {
       if (led.term() != term || watch.isDead(term)) {
         return;
       }
       if (watch.probed(term, probe.at(leader), nanoClock.getAsLong())) {
         LOG.info(
-            "{}, the leader of term {}, is dead: it hung up, and its port refuses", leader, term);
+            "{}, the leader of term {}, is dead: it disconnected and its port is closed",
+            leader,
+            term);
         died.run();
         return;
       }
@@ -118,16 +120,16 @@ final class DeathCheck implements AutoCloseable {
     }
   }
 
-  private void lookBack(Led before) {
-    before.leader().ifPresent(leader -> execute(() -> lookBack(leader)));
+  private void checkIfAlive(Led before) {
+    before.leader().ifPresent(leader -> execute(() -> checkIfAlive(leader)));
   }
 
-  private void lookBack(HostPort leader) {
+  private void checkIfAlive(HostPort leader) {
     if (probe.at(leader) == ProbeResult.ACCEPTS) {
       long now = nanoClock.getAsLong();
       watch.patience().wasTooShort(now);
       LOG.warn(
-          "{} was given up though it lives; a leader may be silent for {} ms from now on",
+          "the former leader {} timed out but is alive; the election timeout is now {} ms",
           leader,
           TimeUnit.NANOSECONDS.toMillis(watch.patience().nanos(now)));
     }
@@ -145,7 +147,7 @@ final class DeathCheck implements AutoCloseable {
     try {
       thread.execute(task);
     } catch (RejectedExecutionException over) {
-      LOG.debug("closed: nobody is looked after");
+      LOG.debug("the leader is not probed, because this replica is closed");
     }
   }
 

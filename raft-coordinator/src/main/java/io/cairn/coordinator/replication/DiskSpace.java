@@ -17,7 +17,7 @@ final class DiskSpace {
           + Files.getFileStore(directory).getUsableSpace() / MEBIBYTE
           + " MiB free";
     } catch (IOException e) {
-      return "the room in " + directory + " is unknown: " + e.getMessage();
+      return "the free space in " + directory + " is unknown: " + e.getMessage();
     }
   }
 }

@@ -26,9 +26,9 @@ final class ElectionTimes {
    * The number of failed elections since the last message from a leader. Only the vote timer's
    * thread writes this field.
    */
-  private volatile int vain;
+  private volatile int failedElections;
 
-  private volatile long vainNanos;
+  private volatile long failedAtNanos;
 
   /**
    * Creates the timing for one node.
@@ -84,7 +84,7 @@ final class ElectionTimes {
     @Override
     public long nanos(long askedNanos, Occasion occasion) {
       long needed = watch.patience().nanos(nanoClock.getAsLong()) / 2;
-      int times = watch.heardNanos() - vainNanos > 0 ? 0 : vain;
+      int times = watch.heardNanos() - failedAtNanos > 0 ? 0 : failedElections;
       long longer = needed << Math.min(MAX_DOUBLINGS, Math.max(0, times - 1));
       long most = Math.max(needed, Patience.LONGEST.toNanos());
       return Math.min(most, longer + ThreadLocalRandom.current().nextLong(needed + 1));
@@ -93,8 +93,8 @@ final class ElectionTimes {
     @Override
     public void late(long nanos) {
       long now = nanoClock.getAsLong();
-      vain = watch.heardNanos() - vainNanos > 0 ? 1 : vain + 1;
-      vainNanos = now;
+      failedElections = watch.heardNanos() - failedAtNanos > 0 ? 1 : failedElections + 1;
+      failedAtNanos = now;
       watch.patience().waited(nanos, now);
     }
   }

@@ -51,15 +51,15 @@ final class JraftGroup implements ReplicaGroup {
   }
 
   /** The other parts of the replica that this class needs. */
-  record Beside(StateHashes hashes, Rebuilding rebuilding, Executor answers) {}
+  record Collaborators(StateHashes hashes, Rebuilding rebuilding, Executor answers) {}
 
-  JraftGroup(Source node, LogStateMachine fsm, LeadershipTracker leadership, Beside beside) {
+  JraftGroup(Source node, LogStateMachine fsm, LeadershipTracker leadership, Collaborators parts) {
     this.node = node;
     this.fsm = fsm;
     this.leadership = leadership;
-    this.hashes = beside.hashes();
-    this.rebuilding = beside.rebuilding();
-    this.answers = beside.answers();
+    this.hashes = parts.hashes();
+    this.rebuilding = parts.rebuilding();
+    this.answers = parts.answers();
   }
 
   @Override
@@ -166,7 +166,7 @@ final class JraftGroup implements ReplicaGroup {
       answer.completeExceptionally(
           new GroupChangeException(
               Reason.UNREACHABLE,
-              "no coordinator takes the log at "
+              "no coordinator accepts the log at "
                   + change.adding().map(HostPort::toString).orElse("the new address")
                   + "; start it first (bootstrap: false, an empty directory), and look whether this"
                   + " address is the one it serves"));

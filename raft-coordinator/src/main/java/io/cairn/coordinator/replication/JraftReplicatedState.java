@@ -86,9 +86,10 @@ public final class JraftReplicatedState implements ReplicatedState {
     this.bind = bind;
     this.tls = tls;
     String id = settings.membership().selfId();
-    this.answers = Executors.newSingleThreadExecutor(task -> vital(task, id + "-answers", faults));
+    this.answers =
+        Executors.newSingleThreadExecutor(task -> criticalThread(task, id + "-answers", faults));
     this.snapshotWriter =
-        Executors.newSingleThreadExecutor(task -> vital(task, id + "-snapshot", faults));
+        Executors.newSingleThreadExecutor(task -> criticalThread(task, id + "-snapshot", faults));
     this.proposer =
         new Proposer(this::append, answers, faults, System::nanoTime, System::currentTimeMillis);
     this.appender = Daemons.of(id + "-appender", proposer);
@@ -101,7 +102,7 @@ public final class JraftReplicatedState implements ReplicatedState {
     this.rebuilding = new Rebuilding(mark, this::leadership, answers);
     this.group =
         new JraftGroup(
-            () -> node, fsm, leadership, new JraftGroup.Beside(hashes, rebuilding, answers));
+            () -> node, fsm, leadership, new JraftGroup.Collaborators(hashes, rebuilding, answers));
     this.lookout =
         new LeaderLookout(
             settings, new NodeId(GROUP, self()), () -> raftAddresses(fsm.members().members()));
@@ -375,7 +376,7 @@ public final class JraftReplicatedState implements ReplicatedState {
    * Creates a thread whose uncaught exceptions halt the replica. Otherwise, callers would wait
    * forever for its work.
    */
-  private static Thread vital(Runnable task, String name, FaultHandler faults) {
+  private static Thread criticalThread(Runnable task, String name, FaultHandler faults) {
     Thread thread = Daemons.of(name, task);
     thread.setUncaughtExceptionHandler(
         (dead, e) -> faults.halt("the thread '" + name + "' failed: " + e, e));

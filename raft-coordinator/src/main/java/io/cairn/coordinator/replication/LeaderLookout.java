@@ -100,7 +100,7 @@ final class LeaderLookout implements AutoCloseable {
       }
 
       @Override
-      public void promised() {
+      public void granted() {
         watch.yielded(System.nanoTime());
         times.look();
       }

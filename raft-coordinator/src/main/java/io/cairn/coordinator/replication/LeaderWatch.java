@@ -80,7 +80,7 @@ public final class LeaderWatch {
       return false;
     }
     boolean givenUp = term > 0 && term != deadTerm && silence >= patience.nanos(now);
-    for (long vain = term + 2; term > 0 && vain < Math.min(ofTerm, term + 6); vain++) {
+    for (long skipped = term + 2; term > 0 && skipped < Math.min(ofTerm, term + 6); skipped++) {
       patience.wasTooShort(
           now); // One term without a leader is a normal split vote. More indicate a busy machine.
     }

@@ -20,14 +20,14 @@ final class LeadershipTracker {
 
   /** Records that another replica leads. The id is null if the leader is unknown. */
   synchronized void following(@Nullable String leaderId, long term) {
-    tellLost();
+    notifyLost();
     view = new Leadership(Optional.empty(), Optional.ofNullable(leaderId), newest(term));
     listeners.forEach(LeadershipListener::onFollowing);
   }
 
   /** Records that this replica has been elected but is not ready yet. */
   synchronized void elected(String selfId, Term term) {
-    tellLost();
+    notifyLost();
     view = new Leadership(Optional.empty(), Optional.of(selfId), newest(term.value()));
   }
 
@@ -43,7 +43,7 @@ final class LeadershipTracker {
     view.readyTerm().ifPresent(listener::onLeaderReady);
   }
 
-  private void tellLost() {
+  private void notifyLost() {
     Optional<Term> lost = view.readyTerm();
     if (lost.isPresent()) {
       view = Leadership.unknown(view.currentTerm());

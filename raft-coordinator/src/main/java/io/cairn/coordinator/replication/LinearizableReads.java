@@ -117,13 +117,13 @@ final class LinearizableReads {
     var unused =
         rounds
             .join(deadlineNanos)
-            .whenComplete((status, failure) -> told(status, value, answer, deadlineNanos));
+            .whenComplete((status, failure) -> onConfirmed(status, value, answer, deadlineNanos));
   }
 
   /**
    * Handles the result of a confirmation. A null status means that the replica is shutting down.
    */
-  private <T> void told(
+  private <T> void onConfirmed(
       @Nullable Status status, Supplier<T> value, CompletableFuture<T> answer, long deadlineNanos) {
     if (status == null) {
       answer.completeExceptionally(unavailable("the replica is closed"));

@@ -159,7 +159,10 @@ final class LogStateMachine extends StateMachineAdapter {
     long begun = System.nanoTime();
     snapshots.save(applied.current().state(), writer, done);
     long micros = TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - begun);
-    LOG.info("snapshot of index {} held the log up for {} us", applied.current().index(), micros);
+    LOG.info(
+        "snapshot of index {} blocked the apply thread for {} us",
+        applied.current().index(),
+        micros);
   }
 
   @Override

@@ -51,12 +51,12 @@ public final class MembershipChanges {
 
   /** Adds a coordinator that is running with an empty log, or updates a member's addresses. */
   public CompletableFuture<Void> add(Order order, ClusterMember member) {
-    return alone(List.of("add", member), () -> addNow(order, member, described(member)));
+    return runExclusively(List.of("add", member), () -> addNow(order, member, described(member)));
   }
 
   /** Removes a coordinator, whether it is running or not. A leader first transfers leadership. */
   public CompletableFuture<Void> remove(Order order, String id) {
-    return alone(List.of("remove", id), () -> removeNow(order, id, Optional.empty()));
+    return runExclusively(List.of("remove", id), () -> removeNow(order, id, Optional.empty()));
   }
 
   /** Replaces a coordinator, whether it is running or not, with a new one in a single step. */
@@ -64,7 +64,7 @@ public final class MembershipChanges {
     if (id.equals(by.id())) {
       return failed(Reason.INVALID, "the new coordinator needs an id of its own, not " + id);
     }
-    return alone(List.of("replace", id, by), () -> removeNow(order, id, Optional.of(by)));
+    return runExclusively(List.of("replace", id, by), () -> removeNow(order, id, Optional.of(by)));
   }
 
   /**
@@ -75,7 +75,7 @@ public final class MembershipChanges {
     return stateOf(member).equals(replica.state().members().present().get(member.id()));
   }
 
-  private synchronized CompletableFuture<Void> alone(
+  private synchronized CompletableFuture<Void> runExclusively(
       Object what, Supplier<CompletableFuture<Void>> change) {
     Running before = running;
     if (before != null && !before.end().isDone()) {

@@ -165,9 +165,9 @@ final class RaftRpcClient extends BoltRpcClient {
   private record Copying(Endpoint from, InvokeCallback callback) implements InvokeCallback {
     @Override
     public void complete(@Nullable Object result, @Nullable Throwable failure) {
-      if (result instanceof ErrorResponse error && SnapshotRequests.isOfTheirDisk(error)) {
+      if (result instanceof ErrorResponse error && SnapshotRequests.isRemoteDiskError(error)) {
         LOG.warn("{} cannot read its snapshot: {}", from, error.getErrorMsg());
-        callback.complete(SnapshotRequests.notOfOurDisk(error), null);
+        callback.complete(SnapshotRequests.withNeutralCode(error), null);
       } else {
         callback.complete(result, failure);
       }

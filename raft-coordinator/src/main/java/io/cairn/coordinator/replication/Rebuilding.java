@@ -60,13 +60,13 @@ final class Rebuilding {
       CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, executor)
           .execute(() -> watch(reads, appliedIndex));
     } catch (RejectedExecutionException closed) {
-      LOG.debug("the replica is closed before it has everything back");
+      LOG.debug("the replica was closed before it had caught up");
     }
   }
 
   private boolean rebuilt(long index) {
     if (cleared()) {
-      LOG.info("has all that the cluster had decided, up to index {}: votes from now on", index);
+      LOG.info("caught up with the leader at index {}; this replica may vote from now on", index);
       return true;
     }
     return false;
@@ -78,7 +78,7 @@ final class Rebuilding {
       mark.clear();
       return true;
     } catch (IOException e) {
-      LOG.error("cannot take note that this replica may vote", e);
+      LOG.error("cannot record on disk that this replica may vote", e);
       return false;
     }
   }

@@ -22,7 +22,7 @@ final class RefusedStart {
       case DAMAGED -> new ReplicaStartException(Reason.DAMAGED, what + rebuild(settings), thrown);
       case DISK ->
           new ReplicaStartException(
-              Reason.STORAGE, what + "; cure the disk, then start again", thrown);
+              Reason.STORAGE, what + "; fix the disk, then start again", thrown);
       case NEWER -> new ReplicaStartException(Reason.NEWER_RELEASE, what, thrown);
     };
   }

@@ -29,20 +29,20 @@ final class SnapshotRequests extends GetFileRequestProcessor {
   @Override
   public Message processRequest(GetFileRequest request, RpcRequestClosure done) {
     Message answer = super.processRequest(request, done);
-    if (answer instanceof ErrorResponse error && isOfTheirDisk(error)) {
+    if (answer instanceof ErrorResponse error && isRemoteDiskError(error)) {
       unreadable.accept(error.getErrorMsg());
-      return notOfOurDisk(error);
+      return withNeutralCode(error);
     }
     return answer;
   }
 
   /** Returns whether a response says that the sender cannot read its snapshot. */
-  static boolean isOfTheirDisk(ErrorResponse answer) {
+  static boolean isRemoteDiskError(ErrorResponse answer) {
     return answer.getErrorCode() == RaftError.EIO.getNumber();
   }
 
   /** Returns the response with an error code that the follower does not blame on its own disk. */
-  static ErrorResponse notOfOurDisk(ErrorResponse answer) {
+  static ErrorResponse withNeutralCode(ErrorResponse answer) {
     return answer.toBuilder().setErrorCode(RaftError.EINVAL.getNumber()).build();
   }
 }

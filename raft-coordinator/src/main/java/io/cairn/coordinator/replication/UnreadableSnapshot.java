@@ -19,14 +19,14 @@ final class UnreadableSnapshot {
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private final BooleanSupplier handOver;
-  private final Runnable writeAnew;
+  private final Runnable writeSnapshot;
   private final LongSupplier nanoClock;
   private long lastNanos;
 
   /** Creates an instance from the actions that transfer leadership and write a new snapshot. */
-  UnreadableSnapshot(BooleanSupplier handOver, Runnable writeAnew, LongSupplier nanoClock) {
+  UnreadableSnapshot(BooleanSupplier handOver, Runnable writeSnapshot, LongSupplier nanoClock) {
     this.handOver = handOver;
-    this.writeAnew = writeAnew;
+    this.writeSnapshot = writeSnapshot;
     this.nanoClock = nanoClock;
     this.lastNanos = nanoClock.getAsLong() - PAUSE_NANOS;
   }
@@ -44,6 +44,6 @@ final class UnreadableSnapshot {
     if (handOver.getAsBoolean()) {
       LOG.warn("another coordinator is asked to lead, and to give its snapshot");
     }
-    writeAnew.run();
+    writeSnapshot.run();
   }
 }

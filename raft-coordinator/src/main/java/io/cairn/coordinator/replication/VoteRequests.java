@@ -44,7 +44,7 @@ final class VoteRequests extends RequestVoteRequestProcessor {
     boolean mustWait(PeerId candidate, boolean newer);
 
     /** Called when this replica has granted a pre-vote. */
-    default void promised() {}
+    default void granted() {}
   }
 
   VoteRequests(Executor executor, Candidates candidates) {
@@ -71,12 +71,12 @@ final class VoteRequests extends RequestVoteRequestProcessor {
     if (!node.getCurrentConf().contains(candidate)) {
       // Pass jraft's membership check by putting this replica's own id into the request. All other
       // checks still apply.
-      LOG.info("{} stands for election and is no member known here", candidate);
+      LOG.info("{} is a candidate, but this replica does not know it as a member", candidate);
       asked = request.toBuilder().setServerId(request.getPeerId()).build();
     }
     Message answer = super.processRequest0(service, asked, done);
     if (answer instanceof RequestVoteResponse response && response.getGranted()) {
-      candidates.promised();
+      candidates.granted();
     }
     return answer;
   }

@@ -36,14 +36,14 @@ class JobFlowTest {
   /** Over ten seconds. */
   private void ran(int task, int read, int emitted, int busyPercent, int queuePercent) {
     long busy = 100L * busyPercent;
-    TaskCounters before = figures(0, 0, 0, 0, 0);
+    TaskCounters before = counters(0, 0, 0, 0, 0);
     tasks.put(
         task,
         TaskPace.between(
-            before, figures(10L * read, 10L * emitted, busy, 10_000 - busy, queuePercent)));
+            before, counters(10L * read, 10L * emitted, busy, 10_000 - busy, queuePercent)));
   }
 
-  private static TaskCounters figures(long read, long emitted, long busy, long idle, int queue) {
+  private static TaskCounters counters(long read, long emitted, long busy, long idle, int queue) {
     return new TaskCounters(
         1,
         read,

@@ -44,8 +44,8 @@ final class JobProgressTest {
     return ProgressText.of(job());
   }
 
-  private void says(int task, TaskCounters figures) {
-    live.put(JOB, task, figures);
+  private void report(int task, TaskCounters counters) {
+    live.put(JOB, task, counters);
   }
 
   /** After so many seconds, of which it was busy and blocked for parts. */
@@ -76,12 +76,12 @@ final class JobProgressTest {
 
   @Test
   void whoeverHasNoTimeLeftIsNamedWithWhomItHoldsUpAndWhenThatIsOver() {
-    says(CITY, after(10, 0, 1_000, 0.01, 0.9, new Input(1_000, 9_000)));
-    says(CLEAN, after(10, 500, 500, 0.99, 0, null));
-    says(CLEAN + 1, after(10, 500, 500, 0.2, 0, null));
-    says(CITY, after(20, 0, 4_100, 0.01, 0.9, new Input(4_100, 5_900)));
-    says(CLEAN, after(20, 10_000, 10_000, 0.99, 0, null));
-    says(CLEAN + 1, after(20, 600, 600, 0.2, 0, null));
+    report(CITY, after(10, 0, 1_000, 0.01, 0.9, new Input(1_000, 9_000)));
+    report(CLEAN, after(10, 500, 500, 0.99, 0, null));
+    report(CLEAN + 1, after(10, 500, 500, 0.2, 0, null));
+    report(CITY, after(20, 0, 4_100, 0.01, 0.9, new Input(4_100, 5_900)));
+    report(CLEAN, after(20, 10_000, 10_000, 0.99, 0, null));
+    report(CLEAN + 1, after(20, 600, 600, 0.2, 0, null));
     assertEquals(
         "clean/0 is busy 99 % at 950 records/s and backpressures city/0, which has read 41 % of its"
             + " input; caught up in 19 s",
@@ -106,62 +106,62 @@ final class JobProgressTest {
   @Test
   void whoHoldsTimeUpIsFoundAtItsSource() {
     assertEquals("", WatermarkText.of(job(), 0));
-    says(CLEAN, timed(TaskCounters.Time.UNKNOWN, CITY, ""));
-    says(CITY, timed(TaskCounters.Time.UNKNOWN, -1, ""));
+    report(CLEAN, timed(TaskCounters.Time.UNKNOWN, CITY, ""));
+    report(CITY, timed(TaskCounters.Time.UNKNOWN, -1, ""));
     assertEquals(
         "it has not begun; held by city/0, which has read no record yet",
         WatermarkText.of(job(), 0));
-    says(CITY, timed(63_000, -1, "partition-7"));
-    says(CLEAN, timed(60_000, CITY, ""));
-    says(CLEAN + 1, timed(61_000, CITY, ""));
+    report(CITY, timed(63_000, -1, "partition-7"));
+    report(CLEAN, timed(60_000, CITY, ""));
+    report(CLEAN + 1, timed(61_000, CITY, ""));
     assertEquals(
         "1970-01-01 00:01:00 UTC, 41 s behind; held by city/0: partition-7",
         WatermarkText.of(job(), 101_000));
-    says(CITY, timed(TaskCounters.Time.ENDED, -1, ""));
-    says(CLEAN, timed(TaskCounters.Time.ENDED, CITY, ""));
-    says(CLEAN + 1, timed(TaskCounters.Time.ENDED, CITY, ""));
-    assertEquals("it has ended, with the input", WatermarkText.of(job(), 101_000));
+    report(CITY, timed(TaskCounters.Time.ENDED, -1, ""));
+    report(CLEAN, timed(TaskCounters.Time.ENDED, CITY, ""));
+    report(CLEAN + 1, timed(TaskCounters.Time.ENDED, CITY, ""));
+    assertEquals("it has ended, because all input is read", WatermarkText.of(job(), 101_000));
   }
 
   @Test
   void aSourceWhoseReceiversHaveTimeLeftIsTheSlowestItself() {
-    says(CITY, after(10, 0, 0, 0.95, 0, null));
-    says(CITY, after(20, 0, 30_000, 0.95, 0, null));
-    says(CLEAN, after(20, 30_000, 30_000, 0.3, 0, null));
+    report(CITY, after(10, 0, 0, 0.95, 0, null));
+    report(CITY, after(20, 0, 30_000, 0.95, 0, null));
+    report(CLEAN, after(20, 30_000, 30_000, 0.3, 0, null));
     assertEquals("city/0 is busy 95 % at 3,000 records/s", text());
   }
 
   @Test
   void aJobWithTimeLeftKeepsUpAndItsInputMayGrowAllTheSame() {
-    says(CITY, after(10, 0, 100, 0.1, 0, new Input(100, 50)));
+    report(CITY, after(10, 0, 100, 0.1, 0, new Input(100, 50)));
     assertEquals("it keeps up", text());
-    says(CITY, after(20, 0, 200, 0.1, 0, new Input(200, 80)));
+    report(CITY, after(20, 0, 200, 0.1, 0, new Input(200, 80)));
     assertEquals("it keeps up; its input grows faster than it reads", text());
-    says(CITY, after(30, 0, 280, 0.1, 0, new Input(280, 0)));
-    assertEquals("it keeps up; all that is there is read", text());
+    report(CITY, after(30, 0, 280, 0.1, 0, new Input(280, 0)));
+    assertEquals("it keeps up; all available input is read", text());
   }
 
   @Test
-  void nothingIsSaidOfWhatNobodyHasHeardOfLately() {
-    says(CITY, after(10, 0, 100, 0.1, 0, null));
+  void tasksThatHaveNotReportedRecentlyAreLeftOut() {
+    report(CITY, after(10, 0, 100, 0.1, 0, null));
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(16));
     assertEquals("", text());
   }
 
   @Test
-  void figuresOfARestartedTaskBeginAnew() {
-    says(CITY, after(100, 0, 1_000_000, 0.9, 0, null));
-    says(CITY, after(1, 0, 10, 0.1, 0, null));
-    says(CITY, after(21, 0, 410, 0.1, 0, null));
+  void theCountersOfARestartedTaskStartAgain() {
+    report(CITY, after(100, 0, 1_000_000, 0.9, 0, null));
+    report(CITY, after(1, 0, 10, 0.1, 0, null));
+    report(CITY, after(21, 0, 410, 0.1, 0, null));
     assertEquals(20, live.of(JOB).get(CITY).lately().emittedPerSecond());
   }
 
   @Test
   void userCodeThatDoesNotReturnIsTheCauseAndNotThoseThatWaitForIt() {
-    says(CITY, standing(40, Doing.BLOCKED, 0, null));
-    says(CLEAN, standing(25, Doing.WORKING, 0, null));
-    says(CLEAN + 1, standing(25, Doing.IDLE, 0, null));
-    says(OUT, standing(25, Doing.IDLE, 0, null));
+    report(CITY, standing(40, Doing.BLOCKED, 0, null));
+    report(CLEAN, standing(25, Doing.WORKING, 0, null));
+    report(CLEAN + 1, standing(25, Doing.IDLE, 0, null));
+    report(OUT, standing(25, Doing.IDLE, 0, null));
     assertEquals(
         "it stands still: clean/0 has been working for 25 s without reading or emitting a record",
         text());
@@ -169,45 +169,45 @@ final class JobProgressTest {
 
   @Test
   void slowIsNotStill() {
-    says(CITY, standing(19, Doing.BLOCKED, 0, null));
-    says(CLEAN, standing(19, Doing.WORKING, 0, null));
+    report(CITY, standing(19, Doing.BLOCKED, 0, null));
+    report(CLEAN, standing(19, Doing.WORKING, 0, null));
     assertEquals(true, job().standstill().isEmpty(), "not long enough");
-    says(CITY, standing(80, Doing.BLOCKED, 0, null));
-    says(CLEAN, standing(80, Doing.WORKING, 30, null));
+    report(CITY, standing(80, Doing.BLOCKED, 0, null));
+    report(CLEAN, standing(80, Doing.WORKING, 30, null));
     assertEquals(true, job().standstill().isEmpty(), "a record took 30 s before");
-    says(CLEAN, standing(91, Doing.WORKING, 30, null));
+    report(CLEAN, standing(91, Doing.WORKING, 30, null));
     assertEquals(CLEAN, job().standstill().orElseThrow().task());
   }
 
   @Test
   void aSenderThatNobodyWakesIsToldThoughNoTaskWorks() {
-    says(CITY, standing(35, Doing.BLOCKED, 0, null));
-    says(CLEAN, standing(25, Doing.IDLE, 0, null));
+    report(CITY, standing(35, Doing.BLOCKED, 0, null));
+    report(CLEAN, standing(25, Doing.IDLE, 0, null));
     assertEquals(true, job().standstill().isEmpty(), "clean/1 may work");
-    says(CLEAN + 1, standing(25, Doing.IDLE, 0, null));
-    says(OUT, standing(25, Doing.IDLE, 0, null));
+    report(CLEAN + 1, standing(25, Doing.IDLE, 0, null));
+    report(OUT, standing(25, Doing.IDLE, 0, null));
     assertEquals(
-        "city/0 has waited for 35 s for those behind it, which are idle",
+        "city/0 has been backpressured for 35 s by tasks that are idle",
         job().standstill().orElseThrow().why());
   }
 
   @Test
-  void aSourceThatIsSilentStandsStillOnlyIfThereIsMore() {
-    says(CITY, standing(25, Doing.IDLE, 0, null));
+  void anIdleSourceIsStalledOnlyIfThereIsMore() {
+    report(CITY, standing(25, Doing.IDLE, 0, null));
     assertEquals(true, job().standstill().isEmpty());
-    says(CITY, standing(25, Doing.IDLE, 0, new Input(10, 0)));
+    report(CITY, standing(25, Doing.IDLE, 0, new Input(10, 0)));
     assertEquals(true, job().standstill().isEmpty());
-    says(CITY, standing(25, Doing.IDLE, 0, new Input(10, 1)));
+    report(CITY, standing(25, Doing.IDLE, 0, new Input(10, 1)));
     assertEquals(CITY, job().standstill().orElseThrow().task());
   }
 
   @Test
   void whoWaitsForTheBarrierOfASourceThatDoesNotReturnIsNotTheCause() {
-    says(CITY, standing(30, Doing.WORKING, 0, null));
+    report(CITY, standing(30, Doing.WORKING, 0, null));
     assertEquals(true, job().standstill().isEmpty(), "it may wait for its input");
-    says(CLEAN, standing(30, Doing.BLOCKED, 0, null));
-    says(CLEAN + 1, standing(30, Doing.IDLE, 0, null));
-    says(OUT, standing(30, Doing.IDLE, 0, null));
+    report(CLEAN, standing(30, Doing.BLOCKED, 0, null));
+    report(CLEAN + 1, standing(30, Doing.IDLE, 0, null));
+    report(OUT, standing(30, Doing.IDLE, 0, null));
     assertEquals(
         "city/0 has not returned from 'poll' for 30 s", job().standstill().orElseThrow().why());
   }

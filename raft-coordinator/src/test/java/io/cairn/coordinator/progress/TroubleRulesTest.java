@@ -57,7 +57,7 @@ final class TroubleRulesTest {
         .collect(Collectors.joining("\n"));
   }
 
-  private void says(int task, long records, int busyPercent, Input in, Time time, TaskHealth of) {
+  private void report(int task, long records, int busyPercent, Input in, Time time, TaskHealth of) {
     long busy = seconds * 10 * busyPercent;
     long idle = seconds * 1_000 - busy;
     live.put(JOB, task, new TaskCounters(1, 0, records, busy, 0, idle, Still.NOT, in, time, 0, of));
@@ -66,7 +66,7 @@ final class TroubleRulesTest {
   private void sinkSays(long waitingSeconds, long pausedSeconds, String error) {
     Delivery delivery =
         new Delivery("db:5432", waitingSeconds * 1_000, pausedSeconds * 1_000, 10, 5, error);
-    says(TABLE, 0, 0, null, null, new TaskHealth(delivery, null, none(), none(), none(), 0));
+    report(TABLE, 0, 0, null, null, new TaskHealth(delivery, null, none(), none(), none(), 0));
   }
 
   private static Tally none() {
@@ -128,18 +128,18 @@ final class TroubleRulesTest {
   @Test
   void aSourceThatCannotReadNamesItsServerAndExplainsTheWatermark() {
     Time time = new Time(NOON, -1, "orders-3");
-    says(DAILY, 0, 0, null, new Time(NOON, ORDERS, ""), held(70));
+    report(DAILY, 0, 0, null, new Time(NOON, ORDERS, ""), held(70));
     InputTrouble away = new InputTrouble("Kafka at k:9092 does not answer", 70_000);
-    says(ORDERS, 0, 0, null, time, new TaskHealth(null, away, none(), none(), none(), 0));
+    report(ORDERS, 0, 0, null, time, new TaskHealth(null, away, none(), none(), none(), 0));
     assertEquals("!! orders cannot read its input: Kafka at k:9092 does not answer", told());
   }
 
   @Test
   void aWatermarkThatStandsWhileRecordsComeNamesTheSplitThatHoldsIt() {
-    says(ORDERS + 1, 0, 0, null, new Time(NOON, -1, "orders-3"), TaskHealth.NONE);
-    says(DAILY, 0, 0, null, new Time(NOON, ORDERS + 1, ""), held(59));
+    report(ORDERS + 1, 0, 0, null, new Time(NOON, -1, "orders-3"), TaskHealth.NONE);
+    report(DAILY, 0, 0, null, new Time(NOON, ORDERS + 1, ""), held(59));
     assertEquals("", told());
-    says(DAILY, 0, 0, null, new Time(NOON, ORDERS + 1, ""), held(60));
+    report(DAILY, 0, 0, null, new Time(NOON, ORDERS + 1, ""), held(60));
     assertEquals(
         "!! its watermark stands still while records come: held by orders/1: orders-3", told());
   }
@@ -147,13 +147,13 @@ final class TroubleRulesTest {
   @Test
   void aWatermarkMayStandWhileItsSourceWorksOffABacklog() {
     Time time = new Time(NOON - 86_400_000, -1, "");
-    says(ORDERS, 0, 5, new Input(0, 9_000), time, held(60));
+    report(ORDERS, 0, 5, new Input(0, 9_000), time, held(60));
     seconds += 10;
-    says(ORDERS, 1_000, 5, new Input(1_000, 8_000), time, held(70));
+    report(ORDERS, 1_000, 5, new Input(1_000, 8_000), time, held(70));
     assertEquals("", told(), "its backlog shrinks");
     for (int records = 2_000; records <= 3_000; records += 1_000) {
       seconds += 10;
-      says(ORDERS, records, 95, null, time, held(90));
+      report(ORDERS, records, 95, null, time, held(90));
     }
     assertEquals("", told(), "it reads as fast as it can");
   }
@@ -161,7 +161,7 @@ final class TroubleRulesTest {
   @Test
   void aWatermarkAheadOfTheClockIsToldAsAheadAndIsCriticalOnceRecordsAreDropped() {
     Time ahead = new Time(NOON + 240_000, -1, "orders-3");
-    says(ORDERS, 0, 0, null, ahead, TaskHealth.NONE);
+    report(ORDERS, 0, 0, null, ahead, TaskHealth.NONE);
     String why =
         "its watermark is ahead of the clock: by 4 min, at 2027-01-15 08:04:00 UTC, from orders/0:"
             + " orders-3";
@@ -169,15 +169,15 @@ final class TroubleRulesTest {
     assertEquals(
         "2027-01-15 08:04:00 UTC, 4 min ahead of the clock; held by orders/0: orders-3",
         WatermarkText.of(job(), NOON));
-    says(DAILY, 0, 0, null, null, new TaskHealth(null, null, new Tally(1, 0), none(), none(), 0));
+    report(DAILY, 0, 0, null, null, new TaskHealth(null, null, new Tally(1, 0), none(), none(), 0));
     assertEquals("!! " + why, told().lines().findFirst().orElseThrow());
   }
 
   @Test
   void aJobThatAllowsFutureTimestampsMayBeAheadOfTheClock() {
     long tomorrow = NOON + 86_400_000;
-    says(ORDERS, 0, 0, null, new Time(tomorrow, -1, "", false, true), TaskHealth.NONE);
-    says(DAILY, 0, 0, null, new Time(tomorrow, ORDERS, ""), TaskHealth.NONE);
+    report(ORDERS, 0, 0, null, new Time(tomorrow, -1, "", false, true), TaskHealth.NONE);
+    report(DAILY, 0, 0, null, new Time(tomorrow, ORDERS, ""), TaskHealth.NONE);
     assertEquals("", told());
     assertEquals(86_400_000, Watermarks.aheadMillis(job(), NOON), "the metric still shows it");
   }
@@ -185,22 +185,23 @@ final class TroubleRulesTest {
   @Test
   void theOldWatermarkOfAnIdleSourceIsNotThatOfTheJob() {
     Time yesterday = new Time(NOON - 86_400_000, -1, "", true, false);
-    says(ORDERS, 0, 0, null, yesterday, TaskHealth.NONE);
-    says(ORDERS + 1, 0, 0, null, new Time(NOON - 5_000, -1, ""), TaskHealth.NONE);
+    report(ORDERS, 0, 0, null, yesterday, TaskHealth.NONE);
+    report(ORDERS + 1, 0, 0, null, new Time(NOON - 5_000, -1, ""), TaskHealth.NONE);
     assertEquals(
         "2027-01-15 07:59:55 UTC, 5 s behind; held by orders/1", WatermarkText.of(job(), NOON));
-    says(ORDERS + 1, 0, 0, null, new Time(NOON - 5_000, -1, "", true, false), TaskHealth.NONE);
+    report(ORDERS + 1, 0, 0, null, new Time(NOON - 5_000, -1, "", true, false), TaskHealth.NONE);
     assertEquals(
         "2027-01-15 07:59:55 UTC, 5 s behind; all input is idle", WatermarkText.of(job(), NOON));
   }
 
   @Test
   void recordsThatAreLeftOutAreWarningsWithTheirRateUntilTheLastOneIsOld() {
-    says(DAILY, 0, 0, null, null, TaskHealth.NONE);
+    report(DAILY, 0, 0, null, null, TaskHealth.NONE);
     seconds += 10;
-    says(DAILY, 0, 0, null, null, new TaskHealth(null, null, new Tally(35, 0), none(), none(), 0));
+    report(
+        DAILY, 0, 0, null, null, new TaskHealth(null, null, new Tally(35, 0), none(), none(), 0));
     Tally one = new Tally(1, 180_000);
-    says(ORDERS, 0, 0, null, null, new TaskHealth(null, null, none(), one, one, 0));
+    report(ORDERS, 0, 0, null, null, new TaskHealth(null, null, none(), one, one, 0));
     assertEquals(
         """
         ! orders reads timestamps far ahead of the clock: 1 so far, the last 3 min ago
@@ -210,15 +211,15 @@ final class TroubleRulesTest {
     assertEquals("it keeps up", ProgressText.of(job(), judge()));
     seconds += 300;
     Tally old = new Tally(35, 300_000);
-    says(DAILY, 0, 0, null, null, new TaskHealth(null, null, old, none(), none(), 0));
+    report(DAILY, 0, 0, null, null, new TaskHealth(null, null, old, none(), none(), 0));
     assertEquals("", told());
   }
 
   @Test
   void aSourceThatEmitsNothingIsNeverBlamedForASlowOperator() {
     for (; seconds <= 10; seconds += 10) {
-      says(ORDERS, 0, 100, null, null, TaskHealth.NONE);
-      says(DAILY, seconds, 99, null, null, TaskHealth.NONE);
+      report(ORDERS, 0, 100, null, null, TaskHealth.NONE);
+      report(DAILY, seconds, 99, null, null, TaskHealth.NONE);
     }
     assertEquals(DAILY, job().slowest().orElseThrow().task());
   }

@@ -85,7 +85,7 @@ class LeaderWatchTest {
   }
 
   @Test
-  void whoHasPromisedItsVoteLetsTheOtherTryAndWhoTriesInsists() {
+  void aReplicaThatGrantedAPreVoteWaitsAndACandidateDoesNotYield() {
     watch.heard(3, millis(1_000));
     assertFalse(watch.insists(millis(1_300)));
     watch.stood(millis(1_300));

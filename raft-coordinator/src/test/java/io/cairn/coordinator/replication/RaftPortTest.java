@@ -182,11 +182,11 @@ class RaftPortTest {
     }
   }
 
-  private void assertRefused(int port, byte[] octets, String why) throws IOException {
+  private void assertRefused(int port, byte[] data, String why) throws IOException {
     synchronized (lines) {
       lines.list.clear();
     }
-    assertEquals(-1, answer(port, octets), why);
+    assertEquals(-1, answer(port, data), why);
     Await.until("a line", () -> warnings("") > 0);
     List<ILoggingEvent> said =
         said().stream().filter(line -> line.getLevel().isGreaterOrEqual(Level.WARN)).toList();
@@ -208,9 +208,9 @@ class RaftPortTest {
   }
 
   /** What comes back: -1 when the connection ends. */
-  private static int answer(int port, byte[] octets) throws IOException {
+  private static int answer(int port, byte[] data) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.getOutputStream().write(octets);
+      socket.getOutputStream().write(data);
       socket.setSoTimeout(30_000);
       return socket.getInputStream().read();
     } catch (java.net.SocketException reset) {
@@ -238,8 +238,8 @@ class RaftPortTest {
     out.writeShort(0);
     out.writeInt(body.length);
     out.write(name);
-    for (int octet : body) {
-      out.writeByte(octet);
+    for (int value : body) {
+      out.writeByte(value);
     }
     return bytes.toByteArray();
   }

@@ -64,7 +64,7 @@ class SleepingTimerTest {
   }
 
   @Test
-  void whatWaitsFollowsThePaceAndIsToldFromWhatBeginsAnew() throws Exception {
+  void aWaitingTaskFollowsThePaceAndIsDistinguishedFromANewOne() throws Exception {
     CountDownLatch repeated = new CountDownLatch(3);
     TimerTask again =
         new TimerTask() {

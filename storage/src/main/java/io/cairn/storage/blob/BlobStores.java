@@ -173,7 +173,7 @@ public final class BlobStores {
     try {
       return opening.open();
     } catch (StoreNotReadyException e) {
-      LOG.warn("{} cannot be used yet, which each use tries again: {}", root, e.getMessage());
+      LOG.warn("{} cannot be used yet; every access will try again: {}", root, e.getMessage());
       return new LateBlobStore(opening);
     }
   }

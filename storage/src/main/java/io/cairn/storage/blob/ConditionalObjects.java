@@ -106,8 +106,8 @@ final class ConditionalObjects implements FileWriting {
     throw new BlobRefusedException(
         probe.getParent().toString(),
         new IOException(
-            "this store replaces objects that a write on condition (If-None-Match) must spare;"
-                + " use one that keeps to it"));
+            "this store ignores conditional writes (If-None-Match) and overwrites objects;"
+                + " use a store that supports them"));
   }
 
   private void write(Path file, int value) throws IOException {

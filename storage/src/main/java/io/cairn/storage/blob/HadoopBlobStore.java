@@ -162,7 +162,7 @@ final class HadoopBlobStore implements BlobStore {
 
   private static IOException missingConnector(URI root, Exception cause) {
     return new IOException(
-        "nothing here can read "
+        "no connector is installed for "
             + root.getScheme()
             + "://; put the jars of its Hadoop connector into the directory lib",
         cause);

@@ -79,7 +79,7 @@ final class KerberosLogin {
   private void ensure(Configuration configuration, KerberosIdentity wanted) throws IOException {
     KerberosIdentity known = begin(configuration, wanted);
     if (!known.equals(wanted)) {
-      throw new IOException("this process uses " + known + "; another login has no place in it");
+      throw new IOException("this process uses " + known + "; a second login is not possible");
     }
     try {
       boolean unused = attempted.await(FIRST_SECONDS, TimeUnit.SECONDS);

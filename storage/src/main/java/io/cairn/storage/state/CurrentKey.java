@@ -36,7 +36,7 @@ final class CurrentKey {
   void set(byte[] bytes, int length, int keyGroup) {
     if (!range.contains(keyGroup)) {
       throw new IllegalArgumentException(
-          "key group " + keyGroup + " is not of this task, which owns " + range);
+          "key group " + keyGroup + " does not belong to this task, which owns " + range);
     }
     prefix = prefixOf(bytes, length, keyGroup);
   }

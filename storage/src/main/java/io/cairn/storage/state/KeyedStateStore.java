@@ -316,7 +316,7 @@ public final class KeyedStateStore implements AutoCloseable {
   /** Returns the current metrics of this store's RocksDB. This takes a few microseconds. */
   public StateMetrics figures() {
     checkOpen();
-    return database == null ? StateMetrics.NONE : database.figures();
+    return database == null ? StateMetrics.NONE : database.metrics();
   }
 
   /**

@@ -69,7 +69,7 @@ public interface OperatorStateStore {
    *     the case in tests
    */
   default void putList(String name, Redistribution redistribution, List<byte[]> elements) {
-    throw new UnsupportedOperationException("no lists are kept, so not " + name + " either");
+    throw new UnsupportedOperationException("no lists are kept, so " + name + " cannot be stored");
   }
 
   /** Removes an entry if it exists. */

@@ -259,7 +259,7 @@ final class StateDatabase implements AutoCloseable {
     return pressure.waitedNanos();
   }
 
-  StateMetrics figures() {
+  StateMetrics metrics() {
     try {
       return new StateMetrics(
           db.getAggregatedLongProperty("rocksdb.live-sst-files-size"),

@@ -123,7 +123,7 @@ class SegmentUploaderTest {
   }
 
   @Test
-  void aSmallTaskStateTravelsInlineWithoutAFile() throws Exception {
+  void aSmallOperatorStateTravelsInlineWithoutAFile() throws Exception {
     LocalSnapshot local = snapshot("s", Map.of("task-state", 1024));
     CompletableFuture<StoredSnapshot> upload =
         uploader.upload(LocalSnapshots.request(1, local, null));

@@ -51,18 +51,17 @@ final class SnapshotFormatsFuzzTest {
 
   /** The input: blocks, then the footer's body, then its length (1 byte), as a writer might lie. */
   @FuzzTest(maxDuration = "2m")
-  void aSegmentIsWholeOrCorrupt(byte[] octets) throws IOException {
-    verify(octets);
-    if (octets.length > 0) {
-      int length = Math.min(octets[octets.length - 1] & 0xff, octets.length - 1);
-      int footer = octets.length - 1 - length;
+  void aSegmentIsWholeOrCorrupt(byte[] data) throws IOException {
+    verify(data);
+    if (data.length > 0) {
+      int length = Math.min(data[data.length - 1] & 0xff, data.length - 1);
+      int footer = data.length - 1 - length;
       verify(
           segment(
-              Arrays.copyOfRange(octets, 0, footer),
+              Arrays.copyOfRange(data, 0, footer),
               sealed(
-                  SegmentFormat.FOOTER_MAGIC,
-                  Arrays.copyOfRange(octets, footer, octets.length - 1))));
-      verify(withTrailer(octets));
+                  SegmentFormat.FOOTER_MAGIC, Arrays.copyOfRange(data, footer, data.length - 1))));
+      verify(withTrailer(data));
     }
   }
 
@@ -91,13 +90,13 @@ final class SnapshotFormatsFuzzTest {
   }
 
   /** Puts the header before, and a checksum that is right and the end behind. */
-  private static byte[] withTrailer(byte[] octets) throws IOException {
+  private static byte[] withTrailer(byte[] data) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     out.write(SegmentFormat.MAGIC.getBytes(StandardCharsets.US_ASCII));
-    out.write(octets);
-    int checked = Math.min(12, octets.length);
-    out.writeInt(Crc32c.of(octets, octets.length - checked, checked));
+    out.write(data);
+    int checked = Math.min(12, data.length);
+    out.writeInt(Crc32c.of(data, data.length - checked, checked));
     out.write(SegmentFormat.END_MAGIC.getBytes(StandardCharsets.US_ASCII));
     return bytes.toByteArray();
   }

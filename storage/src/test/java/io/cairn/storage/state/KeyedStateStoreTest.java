@@ -248,7 +248,7 @@ class KeyedStateStoreTest {
   }
 
   @Test
-  void taskStateIsPartOfTheSnapshotAndNeedsNoDatabase() throws IOException {
+  void operatorStateIsPartOfTheSnapshotAndNeedsNoDatabase() throws IOException {
     Path snapshot = directory.resolve("s");
     try (KeyedStateStore store = open("a")) {
       store.operatorState().put("position", new byte[] {1, 2, 3});
@@ -267,7 +267,7 @@ class KeyedStateStoreTest {
   }
 
   @Test
-  void taskStateIsBounded() throws IOException {
+  void operatorStateIsBounded() throws IOException {
     try (KeyedStateStore store = open("a")) {
       byte[] half = new byte[OperatorStateStore.MAX_BYTES / 2];
       store.operatorState().put("a", half);
@@ -277,7 +277,7 @@ class KeyedStateStoreTest {
   }
 
   @Test
-  void anyFlippedByteOfTheTaskStateIsNoticed() throws IOException {
+  void anyFlippedByteOfTheOperatorStateIsNoticed() throws IOException {
     Path snapshot = directory.resolve("s");
     try (KeyedStateStore store = open("a")) {
       store.operatorState().put("position", "0123456789".getBytes(UTF_8));

@@ -53,7 +53,7 @@ final class SmallRowsTest {
   }
 
   @Test
-  void theTaskStateOfANewerReleaseIsNamedSo() throws IOException {
+  void theOperatorStateOfANewerReleaseIsNamedSo() throws IOException {
     Path file = directory.resolve(LocalSnapshot.TASK_STATE_FILE);
     Files.write(file, SealedBytes.seal("CRNTASK4", out -> out.writeInt(0)));
     CorruptSnapshotException refused =
@@ -62,7 +62,7 @@ final class SmallRowsTest {
   }
 
   @Test
-  void theTaskStateIsAllThereIsAndHoldsEverything() throws IOException {
+  void theOperatorStateIsAllThereIsAndHoldsEverything() throws IOException {
     Path snapshot = directory.resolve("s");
     try (KeyedStateStore store = open("a")) {
       fill(store, 20);
@@ -126,7 +126,7 @@ final class SmallRowsTest {
   }
 
   @Test
-  void aLargeTaskStateLeavesNoRoomForRows() throws IOException {
+  void aLargeOperatorStateLeavesNoRoomForRows() throws IOException {
     try (KeyedStateStore store = open("a")) {
       fill(store, 1);
       store.operatorState().put("user", new byte[SmallRows.MAX_BYTES]);

@@ -62,7 +62,7 @@ public final class StateRoundTrip implements AutoCloseable {
     return lastLocal;
   }
 
-  /** Sets some keys, and the task state, to new values. */
+  /** Sets some keys, and the operator state, to new values. */
   public void change(int keys) {
     for (int i = 0; i < keys; i++) {
       String key = "some-longer-key-" + random.nextInt(50_000);

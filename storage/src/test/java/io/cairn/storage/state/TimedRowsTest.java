@@ -26,11 +26,11 @@ final class TimedRowsTest {
 
   @TempDir Path directory;
 
-  private record Entry(long time, int key, String word) {
+  private record Entry(long time, int key, String tag) {
     static final Comparator<Entry> ORDER =
         Comparator.comparingLong(Entry::time)
             .thenComparingInt(Entry::key)
-            .thenComparing(Entry::word);
+            .thenComparing(Entry::tag);
   }
 
   private static byte[] key(int number) {
@@ -94,13 +94,13 @@ final class TimedRowsTest {
       int kind = random.nextInt(100);
       if (kind < 70) {
         store.setCurrentKey(key(entry.key()));
-        rows.add(entry.time(), entry.word());
+        rows.add(entry.time(), entry.tag());
         model.add(entry);
       } else if (kind < 80) {
         Entry near = model.ceiling(entry);
         if (near != null) {
           store.setCurrentKey(key(near.key()));
-          rows.remove(near.time(), near.word());
+          rows.remove(near.time(), near.tag());
           model.remove(near);
         }
       } else if (kind < 82) {

@@ -87,7 +87,7 @@ final class WatchedFile<T> {
     } catch (IOException e) {
       if (!seen.equals(complained)) {
         complained = seen;
-        LOG.warn("what {} said before stays in force: {}", file, e.getMessage());
+        LOG.warn("the previous content of {} stays in effect: {}", file, e.getMessage());
       }
     }
   }

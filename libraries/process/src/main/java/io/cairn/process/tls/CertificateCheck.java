@@ -24,7 +24,7 @@ final class CertificateCheck {
       throw refused(settings, "expired at " + until + "; issue a new one");
     }
     if (now.isBefore(from)) {
-      throw refused(settings, "counts from " + from + " on; is the clock right?");
+      throw refused(settings, "is not valid before " + from + "; is the clock right?");
     }
     PeerName named = PeerName.of(own);
     if (!named.equals(settings.self())) {

@@ -46,7 +46,7 @@ record Credentials(
     PrivateKey secret = key("key", key, chain.get(0).getPublicKey().getAlgorithm());
     if (!belong(secret, chain.get(0).getPublicKey())) {
       throw new TlsFileException(
-          "key", key + " is not the key of the certificate " + certificate + "; issue both anew");
+          "key", key + " is not the key of the certificate " + certificate + "; issue both again");
     }
     return new Credentials(chain, secret, certificates("authorities", authorities));
   }

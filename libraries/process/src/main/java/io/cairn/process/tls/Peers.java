@@ -23,13 +23,16 @@ public enum Peers {
     PeerName peer = PeerName.of(certificate);
     if (!kind.isEmpty() && !peer.kind().equals(kind)) {
       throw new CertificateException(
-          "only a certificate with OU=" + kind + " counts here, and this one is " + printed(peer));
+          "only a certificate with OU="
+              + kind
+              + " is accepted here, and this one is "
+              + printed(peer));
     }
   }
 
   /** Shortens and sanitizes a name, because it comes from the peer and ends up in the log. */
   private static String printed(PeerName peer) {
-    String text = "of " + peer;
+    String text = "for " + peer;
     return (text.length() > 100 ? text.substring(0, 100) : text).replaceAll("[^ -~]", "?");
   }
 }

@@ -161,7 +161,7 @@ public final class Tls implements AutoCloseable {
       if (!found.equals(current.credentials())) {
         CertificateCheck.check(found, settings, now);
         current = Loaded.of(found, expired);
-        log.info("certificates were read anew; this one counts until {}", expires());
+        log.info("certificates were reloaded; the new one is valid until {}", expires());
         listeners.forEach(Runnable::run);
       }
       problem = "";
@@ -177,7 +177,7 @@ public final class Tls implements AutoCloseable {
    */
   private void complain(String what) {
     if (what.equals(problem)) {
-      log.warn("{}; what was read before is used on", what);
+      log.warn("{}; the previous certificates stay in use", what);
       problem = what + " (told)";
     } else if (!problem.equals(what + " (told)")) {
       problem = what;
@@ -189,7 +189,7 @@ public final class Tls implements AutoCloseable {
     if (now.isAfter(expires().minus(WARN_BEFORE))
         && (last == null || now.isAfter(last.plus(WARN_EVERY)))) {
       warned = now;
-      log.warn("the certificate {} counts until {} only", settings.certificate(), expires());
+      log.warn("the certificate {} expires soon, at {}", settings.certificate(), expires());
     }
   }
 

@@ -112,7 +112,7 @@ final class LaunchTest {
   }
 
   @Test
-  void aChildThatEndsTooEarlyIsReportedWithItsLastWords() throws Exception {
+  void aChildThatEndsTooEarlyIsReportedWithTheEndOfItsLog() throws Exception {
     Launch failing = shell("echo 'the disk is full' >&2; exit 3").endingWithParent(Signal.KILL);
     try (ChildProcess child = start(failing)) {
       assertEquals(

@@ -143,7 +143,7 @@ final class SecuritySettingsTest {
   }
 
   @Test
-  void beyondLoopbackTlsAndAuthenticationAreNeededOrAWord() {
+  void beyondLoopbackTlsAndAuthenticationAreNeededUnlessWaived() {
     List<String> tokens = List.of("security.tokens");
     assertEquals(Optional.empty(), Exposure.refusal(List.of(LOOPBACK), false, tokens, false));
     assertEquals(

@@ -34,7 +34,7 @@ abstract class AdmissionGate extends ByteToMessageDecoder {
   void refusing(ChannelHandlerContext context, String why) {}
 
   /** Starts the deadline. If it passes, the peer is refused with the given reason. */
-  final void giveTime(ChannelHandlerContext context, String why) {
+  final void startDeadline(ChannelHandlerContext context, String why) {
     deadline =
         context.executor().schedule(() -> refuse(context, why), DEADLINE_SECONDS, TimeUnit.SECONDS);
   }
@@ -45,9 +45,9 @@ abstract class AdmissionGate extends ByteToMessageDecoder {
   }
 
   /** Admits the peer. Any further bytes that were already read go to the next handlers. */
-  final void admit(ChannelHandlerContext context, Runnable tellThem) {
+  final void admit(ChannelHandlerContext context, Runnable notifyNext) {
     cancelDeadline();
-    tellThem.run();
+    notifyNext.run();
     context.pipeline().remove(this);
   }
 

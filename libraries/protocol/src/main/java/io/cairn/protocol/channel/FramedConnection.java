@@ -20,7 +20,7 @@ public interface FramedConnection<O extends MessageLite> {
 
   /**
    * Sends a final message and closes the connection once it is written. If the peer does not read,
-   * the connection is closed after {@value NettyConnection#LAST_WORD_SECONDS} seconds anyway.
+   * the connection is closed after {@value NettyConnection#LAST_MESSAGE_SECONDS} seconds anyway.
    */
   void sendAndClose(O message);
 

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 final class NettyConnection<O extends MessageLite> implements FramedConnection<O> {
 
   /** How long {@link #sendAndClose} waits for its message to be written. */
-  static final int LAST_WORD_SECONDS = 5;
+  static final int LAST_MESSAGE_SECONDS = 5;
 
   private final Channel channel;
 
@@ -30,7 +30,7 @@ final class NettyConnection<O extends MessageLite> implements FramedConnection<O
   @Override
   public void sendAndClose(O message) {
     ScheduledFuture<?> deadline =
-        channel.eventLoop().schedule(() -> channel.close(), LAST_WORD_SECONDS, TimeUnit.SECONDS);
+        channel.eventLoop().schedule(() -> channel.close(), LAST_MESSAGE_SECONDS, TimeUnit.SECONDS);
     channel
         .writeAndFlush(message)
         .addListener(

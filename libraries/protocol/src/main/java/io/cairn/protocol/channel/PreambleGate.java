@@ -24,7 +24,7 @@ final class PreambleGate extends AdmissionGate {
   @Override
   public void channelActive(ChannelHandlerContext context) {
     context.writeAndFlush(preamble.toBytes());
-    giveTime(context, "it sent no preamble in " + DEADLINE_SECONDS + " s");
+    startDeadline(context, "it sent no preamble in " + DEADLINE_SECONDS + " s");
     context.fireChannelActive();
   }
 

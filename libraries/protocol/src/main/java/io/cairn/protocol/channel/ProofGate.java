@@ -51,7 +51,7 @@ public final class ProofGate extends AdmissionGate {
     if (!accepting) {
       greet(context);
     }
-    giveTime(context, "no proof of security.agentSecret in " + DEADLINE_SECONDS + " s");
+    startDeadline(context, "no proof of security.agentSecret in " + DEADLINE_SECONDS + " s");
   }
 
   private void greet(ChannelHandlerContext context) {

@@ -34,7 +34,7 @@ public final class TlsGate extends ChannelInboundHandlerAdapter {
   static final int HANDSHAKE_SECONDS = 5;
 
   /** The time limit for sending TLS's close_notify message when a connection is closed. */
-  private static final int FAREWELL_MILLIS = 500;
+  private static final int CLOSE_NOTIFY_MILLIS = 500;
 
   private static final AttributeKey<Boolean> PASSED = AttributeKey.valueOf(TlsGate.class, "passed");
   private static final Logger log = LoggerFactory.getLogger(TlsGate.class);
@@ -82,7 +82,7 @@ public final class TlsGate extends ChannelInboundHandlerAdapter {
   private static SslHandler handler(SSLEngine engine) {
     SslHandler handler = new SslHandler(engine);
     handler.setHandshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS);
-    handler.setCloseNotifyFlushTimeoutMillis(FAREWELL_MILLIS);
+    handler.setCloseNotifyFlushTimeoutMillis(CLOSE_NOTIFY_MILLIS);
     return handler;
   }
 

@@ -29,15 +29,15 @@ public final class TlsWords {
       }
       root = at;
     }
-    String words = String.valueOf(root.getMessage());
-    if (words.contains("nrecognized SSL message")) { // This is the JDK's wording.
+    String message = String.valueOf(root.getMessage());
+    if (message.contains("nrecognized SSL message")) { // This is the JDK's wording.
       return "it does not speak TLS";
     }
-    if (words.startsWith("Empty client certificate chain")) {
+    if (message.startsWith("Empty client certificate chain")) {
       return "TLS: it shows no certificate";
     }
     // Sanitize the message, because it may contain data from an untrusted peer.
-    String line = words.replaceAll("[^ -~]", "?");
+    String line = message.replaceAll("[^ -~]", "?");
     return "TLS: " + (line.length() > LONGEST ? line.substring(0, LONGEST) : line);
   }
 }

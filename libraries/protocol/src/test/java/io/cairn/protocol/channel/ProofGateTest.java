@@ -204,7 +204,7 @@ class ProofGateTest {
     assertNothingServed();
   }
 
-  /** A false server that knows no secret: the client says no word of the session to it. */
+  /** A false server that knows no secret: the client sends it no session message. */
   @Test
   void aClientTellsNothingToAServerWithoutTheSecret() throws Exception {
     try (FramedServer other = bind(FramedPreamble.SESSION.provenBy(keys(OTHER)));

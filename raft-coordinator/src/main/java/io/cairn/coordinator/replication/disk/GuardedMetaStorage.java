@@ -108,7 +108,7 @@ public final class GuardedMetaStorage implements RaftMetaStorage {
       // lost.
       LOG.atInfo()
           .addKeyValue(LogFields.TERM, newTerm)
-          .log("no vote in term {} for {}: it has not got back all that it had", newTerm, peer);
+          .log("no vote in term {} for {}: this replica has not caught up yet", newTerm, peer);
       return false;
     }
     term = newTerm;
