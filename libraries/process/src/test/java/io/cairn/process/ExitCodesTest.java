@@ -34,9 +34,9 @@ class ExitCodesTest {
     assertFalse(incurable.isEmpty());
     for (String process : List.of("coordinator", "agent")) {
       String unit = Files.readString(Path.of("../../deploy/systemd/cairn-" + process + ".service"));
-      Matcher told = PREVENTED.matcher(unit);
-      assertTrue(told.find(), process);
-      assertEquals(String.join(" ", incurable), told.group(1), process);
+      Matcher listed = PREVENTED.matcher(unit);
+      assertTrue(listed.find(), process);
+      assertEquals(String.join(" ", incurable), listed.group(1), process);
     }
   }
 }

@@ -105,8 +105,8 @@ final class LinearizableReads {
         status -> {
           try {
             threads.answers().execute(() -> confirmed.complete(status));
-            // The replica is closed, so complete the future on jraft's thread.
           } catch (RejectedExecutionException closed) {
+            // The replica is closed, so complete the future on jraft's thread.
             confirmed.completeExceptionally(closed);
           }
         });

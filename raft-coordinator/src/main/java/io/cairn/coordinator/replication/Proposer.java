@@ -161,10 +161,8 @@ final class Proposer implements Runnable {
       while (awaitWork()) {
         var unused = appendNow();
       }
-    } catch (InterruptedException
-        | RuntimeException
-        // Without this thread, the replica would stay leader but make no progress.
-        | Error broken) {
+    } catch (InterruptedException | RuntimeException | Error broken) {
+      // Without this thread, the replica would stay leader but make no progress.
       faults.halt("the appender failed: " + broken, broken);
     }
   }

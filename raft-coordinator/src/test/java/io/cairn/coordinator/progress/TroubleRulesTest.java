@@ -51,7 +51,7 @@ final class TroubleRulesTest {
     return memory.troubles(now);
   }
 
-  private String told() {
+  private String troubleText() {
     return judge().stream()
         .map(one -> (one.critical() ? "!! " : "! ") + one.what() + ": " + one.why())
         .collect(Collectors.joining("\n"));
@@ -80,9 +80,9 @@ final class TroubleRulesTest {
   @Test
   void aStoreThatTakesNothingIsNamedWithItsErrorAndTheJobDoesNotKeepUp() {
     sinkSays(11, 11, "Connection refused");
-    assertEquals("", told());
+    assertEquals("", troubleText());
     sinkSays(12, 12, "IOException: jdbc:postgresql://db:5432/shop: Connection refused");
-    assertEquals("!! output waits for db:5432: Connection refused", told());
+    assertEquals("!! output waits for db:5432: Connection refused", troubleText());
     assertEquals("output waits for db:5432, for 12 s now", ProgressText.of(job(), judge()));
   }
 
@@ -91,17 +91,19 @@ final class TroubleRulesTest {
     checkpointMillis = 600_000;
     sinkSays(15, 15, "");
     assertEquals(
-        "!! output waits for db:5432: a call has not returned, and there is no error", told());
+        "!! output waits for db:5432: a call has not returned, and there is no error",
+        troubleText());
   }
 
   @Test
   void aStoreThatTakesOutputIsTooSlowOnlyIfItNeedsLongerThanTheCheckpointInterval() {
     checkpointMillis = 60_000;
     sinkSays(59, 1, "");
-    assertEquals("", told());
+    assertEquals("", troubleText());
     sinkSays(60, 1, "");
     assertEquals(
-        "!! output waits for db:5432: it takes output more slowly than the job makes it", told());
+        "!! output waits for db:5432: it takes output more slowly than the job makes it",
+        troubleText());
   }
 
   @Test
@@ -122,7 +124,7 @@ final class TroubleRulesTest {
     assertEquals(seconds * 1_000 + 16_000, judge().get(0).forMillis(), "since it first began");
     seconds += 10;
     sinkSays(0, 0, "");
-    assertEquals("", told());
+    assertEquals("", troubleText());
   }
 
   @Test
@@ -131,17 +133,18 @@ final class TroubleRulesTest {
     report(DAILY, 0, 0, null, new Time(NOON, ORDERS, ""), held(70));
     InputTrouble away = new InputTrouble("Kafka at k:9092 does not answer", 70_000);
     report(ORDERS, 0, 0, null, time, new TaskHealth(null, away, none(), none(), none(), 0));
-    assertEquals("!! orders cannot read its input: Kafka at k:9092 does not answer", told());
+    assertEquals("!! orders cannot read its input: Kafka at k:9092 does not answer", troubleText());
   }
 
   @Test
   void aWatermarkThatStandsWhileRecordsComeNamesTheSplitThatHoldsIt() {
     report(ORDERS + 1, 0, 0, null, new Time(NOON, -1, "orders-3"), TaskHealth.NONE);
     report(DAILY, 0, 0, null, new Time(NOON, ORDERS + 1, ""), held(59));
-    assertEquals("", told());
+    assertEquals("", troubleText());
     report(DAILY, 0, 0, null, new Time(NOON, ORDERS + 1, ""), held(60));
     assertEquals(
-        "!! its watermark stands still while records come: held by orders/1: orders-3", told());
+        "!! its watermark stands still while records come: held by orders/1: orders-3",
+        troubleText());
   }
 
   @Test
@@ -150,12 +153,12 @@ final class TroubleRulesTest {
     report(ORDERS, 0, 5, new Input(0, 9_000), time, held(60));
     seconds += 10;
     report(ORDERS, 1_000, 5, new Input(1_000, 8_000), time, held(70));
-    assertEquals("", told(), "its backlog shrinks");
+    assertEquals("", troubleText(), "its backlog shrinks");
     for (int records = 2_000; records <= 3_000; records += 1_000) {
       seconds += 10;
       report(ORDERS, records, 95, null, time, held(90));
     }
-    assertEquals("", told(), "it reads as fast as it can");
+    assertEquals("", troubleText(), "it reads as fast as it can");
   }
 
   @Test
@@ -165,12 +168,12 @@ final class TroubleRulesTest {
     String why =
         "its watermark is ahead of the clock: by 4 min, at 2027-01-15 08:04:00 UTC, from orders/0:"
             + " orders-3";
-    assertEquals("! " + why, told());
+    assertEquals("! " + why, troubleText());
     assertEquals(
         "2027-01-15 08:04:00 UTC, 4 min ahead of the clock; held by orders/0: orders-3",
         WatermarkText.of(job(), NOON));
     report(DAILY, 0, 0, null, null, new TaskHealth(null, null, new Tally(1, 0), none(), none(), 0));
-    assertEquals("!! " + why, told().lines().findFirst().orElseThrow());
+    assertEquals("!! " + why, troubleText().lines().findFirst().orElseThrow());
   }
 
   @Test
@@ -178,7 +181,7 @@ final class TroubleRulesTest {
     long tomorrow = NOON + 86_400_000;
     report(ORDERS, 0, 0, null, new Time(tomorrow, -1, "", false, true), TaskHealth.NONE);
     report(DAILY, 0, 0, null, new Time(tomorrow, ORDERS, ""), TaskHealth.NONE);
-    assertEquals("", told());
+    assertEquals("", troubleText());
     assertEquals(86_400_000, Watermarks.aheadMillis(job(), NOON), "the metric still shows it");
   }
 
@@ -207,12 +210,12 @@ final class TroubleRulesTest {
         ! orders reads timestamps far ahead of the clock: 1 so far, the last 3 min ago
         ! daily drops late records: 35 so far, now 3.5 records/s
         ! orders skips bad records or writes dead letters: 1 so far, the last 3 min ago""",
-        told());
+        troubleText());
     assertEquals("it keeps up", ProgressText.of(job(), judge()));
     seconds += 300;
     Tally old = new Tally(35, 300_000);
     report(DAILY, 0, 0, null, null, new TaskHealth(null, null, old, none(), none(), 0));
-    assertEquals("", told());
+    assertEquals("", troubleText());
   }
 
   @Test

@@ -261,24 +261,24 @@ class JraftReplicatedStateTest {
       cluster.startAll();
       String leader = cluster.awaitLeader();
       Term term = term(cluster, leader);
-      List<String> told = new CopyOnWriteArrayList<>();
+      List<String> reported = new CopyOnWriteArrayList<>();
       cluster
           .replica(leader)
           .subscribe(
               new LeadershipListener() {
                 @Override
                 public void onLeaderReady(Term ready) {
-                  told.add("ready " + ready);
+                  reported.add("ready " + ready);
                 }
 
                 @Override
                 public void onLeaderLost(Term lost) {
-                  told.add("lost " + lost);
+                  reported.add("lost " + lost);
                 }
               });
       assertTrue(cluster.replica(leader).transferLeadership());
-      Await.until("another leads", () -> told.contains("lost " + term));
-      assertEquals(List.of("ready " + term, "lost " + term), told.subList(0, 2));
+      Await.until("another leads", () -> reported.contains("lost " + term));
+      assertEquals(List.of("ready " + term, "lost " + term), reported.subList(0, 2));
       assertNotEquals("", cluster.awaitLeader());
     }
   }

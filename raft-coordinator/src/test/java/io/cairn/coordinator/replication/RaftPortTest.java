@@ -99,8 +99,8 @@ class RaftPortTest {
       for (int i = 0; i < 10 * Complaints.LINES_PER_PERIOD; i++) {
         assertEquals(-1, answer(port, new byte[] {99, 98, 97}));
       }
-      long said = warnings("does not speak Raft");
-      assertTrue(said >= 1 && said <= 5 * Complaints.LINES_PER_PERIOD, "lines: " + said);
+      long logged = warnings("does not speak Raft");
+      assertTrue(logged >= 1 && logged <= 5 * Complaints.LINES_PER_PERIOD, "lines: " + logged);
       writes(replica, "a1");
     }
   }
@@ -188,20 +188,20 @@ class RaftPortTest {
     }
     assertEquals(-1, answer(port, data), why);
     Await.until("a line", () -> warnings("") > 0);
-    List<ILoggingEvent> said =
-        said().stream().filter(line -> line.getLevel().isGreaterOrEqual(Level.WARN)).toList();
-    assertEquals(1, said.size(), said::toString);
-    assertTrue(said.get(0).getFormattedMessage().contains(why), said::toString);
+    List<ILoggingEvent> logged =
+        logged().stream().filter(line -> line.getLevel().isGreaterOrEqual(Level.WARN)).toList();
+    assertEquals(1, logged.size(), logged::toString);
+    assertTrue(logged.get(0).getFormattedMessage().contains(why), logged::toString);
   }
 
-  private List<ILoggingEvent> said() {
+  private List<ILoggingEvent> logged() {
     synchronized (lines) { // as its own doAppend is
       return List.copyOf(lines.list);
     }
   }
 
   private long warnings(String part) {
-    return said().stream()
+    return logged().stream()
         .filter(line -> line.getLevel().isGreaterOrEqual(Level.WARN))
         .filter(line -> line.getFormattedMessage().contains(part))
         .count();

@@ -136,8 +136,8 @@ final class KerberosLogin {
       }
       trouble = "";
       return ticket.renewal().isBefore(soon) ? soon : ticket.renewal();
-      // Java throws either kind of exception for a bad principal or a bad krb5.conf.
     } catch (IOException | RuntimeException e) {
+      // Java throws either kind of exception for a bad principal or a bad krb5.conf.
       String why = e instanceof IOException ? String.valueOf(e.getMessage()) : who + ": " + e;
       if (!why.equals(trouble)) {
         LOG.warn("{}; it is tried every {} s", why, RETRY.toSeconds());

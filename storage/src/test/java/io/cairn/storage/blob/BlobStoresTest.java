@@ -26,16 +26,16 @@ class BlobStoresTest {
     "hdfs://name_node:8020/path, takes no host of this name"
   })
   void anAddressThatCannotServeIsRefusedWithWhatToWrite(String root, String part) {
-    String said = messageOf(IllegalArgumentException.class, () -> BlobStores.root(root));
-    assertTrue(said.contains(root) && said.contains(part), said);
+    String message = messageOf(IllegalArgumentException.class, () -> BlobStores.root(root));
+    assertTrue(message.contains(root) && message.contains(part), message);
   }
 
   @ParameterizedTest
   @CsvSource({"gs://bucket/path", "abfs://container@account.dfs.core.windows.net/path"})
   void aStoreWhoseConnectorLacksSaysWhereToPutIt(String root) {
-    String said =
+    String message =
         messageOf(IOException.class, () -> BlobStores.open(URI.create(root), Map.of()).close());
-    assertTrue(said.contains("into the directory lib"), said);
+    assertTrue(message.contains("into the directory lib"), message);
   }
 
   /** As in containers that start together. */
@@ -44,8 +44,8 @@ class BlobStoresTest {
     try (BlobStore store =
         BlobStores.open(URI.create("hdfs://not-there.invalid:8020/cairn"), Map.of())) {
       for (int i = 0; i < 2; i++) {
-        String said = messageOf(IOException.class, () -> store.exists("a"));
-        assertTrue(said.startsWith("the host not-there.invalid is not known here"), said);
+        String message = messageOf(IOException.class, () -> store.exists("a"));
+        assertTrue(message.startsWith("the host not-there.invalid is not known here"), message);
       }
     }
   }

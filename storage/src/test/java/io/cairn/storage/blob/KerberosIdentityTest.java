@@ -94,9 +94,9 @@ class KerberosIdentityTest {
 
   private static void assertSays(String part, Path keytab) throws IOException {
     KerberosIdentity identity = KerberosIdentity.of("cairn@EXAMPLE.COM", keytab.toString());
-    String said = String.valueOf(assertThrows(IOException.class, identity::ticket).getMessage());
-    assertTrue(said.contains(part), said);
-    assertTrue(said.contains(keytab.toString()), said);
+    String message = String.valueOf(assertThrows(IOException.class, identity::ticket).getMessage());
+    assertTrue(message.contains(part), message);
+    assertTrue(message.contains(keytab.toString()), message);
   }
 
   @Test

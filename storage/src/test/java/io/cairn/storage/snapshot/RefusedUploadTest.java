@@ -71,7 +71,7 @@ class RefusedUploadTest {
   @Test
   void eachTryThatFailsIsTold() throws Exception {
     store.createFailures.set(2);
-    Queue<IOException> told = new ConcurrentLinkedQueue<>();
+    Queue<IOException> reported = new ConcurrentLinkedQueue<>();
     UploadListener listener =
         new UploadListener() {
           @Override
@@ -79,7 +79,7 @@ class RefusedUploadTest {
 
           @Override
           public void failed(IOException why) {
-            told.add(why);
+            reported.add(why);
           }
         };
     try (SegmentUploader uploader = new SegmentUploader(store, FAST)) {
@@ -88,7 +88,7 @@ class RefusedUploadTest {
           new UploadRequest(LocalSnapshots.JOB_ROOT, 1, 1, "a1", "t/0", local, null, listener);
       uploader.upload(request).get(20, TimeUnit.SECONDS);
     }
-    assertEquals(2, told.size());
+    assertEquals(2, reported.size());
   }
 
   @Test

@@ -125,22 +125,22 @@ final class StateFamilyTest {
       }
     }
 
-    private void check(long key, int action, String told) {
+    private void check(long key, int action, String context) {
       switch (action) {
         case 6 -> {
           StringBuilder expected = lists.getOrDefault(key, new StringBuilder());
-          assertEquals(expected.toString(), String.join("", list.get()), told);
+          assertEquals(expected.toString(), String.join("", list.get()), context);
         }
         case 7 -> {
           Map<Long, Long> found = new TreeMap<>();
           map.forEach(found::put);
-          assertEquals(maps.getOrDefault(key, Map.of()), found, told);
-          assertEquals(found.isEmpty(), map.isEmpty(), told);
+          assertEquals(maps.getOrDefault(key, Map.of()), found, context);
+          assertEquals(found.isEmpty(), map.isEmpty(), context);
           for (long entry = 0; entry < 4; entry++) {
-            assertEquals(found.get(entry), map.get(entry), told);
+            assertEquals(found.get(entry), map.get(entry), context);
           }
         }
-        default -> assertEquals(values.get(key), value.get(), told);
+        default -> assertEquals(values.get(key), value.get(), context);
       }
     }
 

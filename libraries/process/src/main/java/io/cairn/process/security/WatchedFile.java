@@ -83,8 +83,8 @@ final class WatchedFile<T> {
       stamp = seen;
       complained = null;
       LOG.info("{} has changed, and was read again", file);
-      // Retry at the next check, because fixing the permissions would not change the stamp.
     } catch (IOException e) {
+      // Retry at the next check, because fixing the permissions would not change the stamp.
       if (!seen.equals(complained)) {
         complained = seen;
         LOG.warn("the previous content of {} stays in effect: {}", file, e.getMessage());

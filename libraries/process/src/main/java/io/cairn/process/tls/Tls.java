@@ -178,8 +178,8 @@ public final class Tls implements AutoCloseable {
   private void complain(String what) {
     if (what.equals(problem)) {
       log.warn("{}; the previous certificates stay in use", what);
-      problem = what + " (told)";
-    } else if (!problem.equals(what + " (told)")) {
+      problem = what + " (logged)";
+    } else if (!problem.equals(what + " (logged)")) {
       problem = what;
     }
   }

@@ -41,15 +41,16 @@ final class FailpointPlanTest {
 
   @Test
   void anObserverIsToldOfEveryFailpointOnTheThreadThatReachesIt() {
-    List<String> told = new ArrayList<>();
+    List<String> reported = new ArrayList<>();
     Failpoint.arm(
-        FailpointPlan.observed(at -> told.add(at.kebab() + " " + Thread.currentThread().getId())));
+        FailpointPlan.observed(
+            at -> reported.add(at.kebab() + " " + Thread.currentThread().getId())));
 
     Failpoint.AFTER_LOCAL.reached();
     Failpoint.BEFORE_ACK.reached();
 
     long here = Thread.currentThread().getId();
-    assertEquals(List.of("after-local " + here, "before-ack " + here), told);
+    assertEquals(List.of("after-local " + here, "before-ack " + here), reported);
     assertEquals(1, Failpoint.AFTER_LOCAL.hits());
   }
 

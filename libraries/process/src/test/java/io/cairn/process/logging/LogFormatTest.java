@@ -53,9 +53,9 @@ class LogFormatTest {
   void saysInFieldsWhatALineIsAbout() throws Exception {
     Finished speaker = Jvm.plain().launch(Speaker.class).runWithErrorsApart(Duration.ofMinutes(1));
     assertTrue(speaker.exitCode().isPresent(), speaker::toString);
-    String said = speaker.errors();
-    List<String> lines = said.lines().toList();
-    assertEquals(4, lines.size(), said);
+    String logged = speaker.errors();
+    List<String> lines = logged.lines().toList();
+    assertEquals(4, lines.size(), logged);
     JsonNode first = new ObjectMapper().readTree(lines.get(0));
     assertEquals("checkpoint 5 is late", first.path("message").asText());
     assertEquals(7, first.path("job").asInt());

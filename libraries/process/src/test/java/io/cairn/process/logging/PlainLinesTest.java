@@ -20,7 +20,7 @@ class PlainLinesTest {
       "x.Job\n12:00:00.000 INFO  Leader [main] all is well\u001b[2J";
 
   /** What a process says through this logger, set up as each is. */
-  private static List<String> said(String logger) {
+  private static List<String> logged(String logger) {
     LoggerContext context = new LoggerContext();
     context.setMDCAdapter(new LogbackMDCAdapter());
     new LogSetup().configure(context);
@@ -42,7 +42,7 @@ class PlainLinesTest {
     Thread.currentThread().setName(FORGED);
     List<String> lines;
     try {
-      lines = said("io.cairn.Speaker");
+      lines = logged("io.cairn.Speaker");
     } finally {
       Thread.currentThread().setName(name);
     }
@@ -63,6 +63,6 @@ class PlainLinesTest {
 
   @Test
   void aLibraryThatRepeatsItselfHasNoTraces() {
-    assertEquals(1, said("com.alipay.sofa.common.log").size());
+    assertEquals(1, logged("com.alipay.sofa.common.log").size());
   }
 }

@@ -29,7 +29,7 @@ class RepeatedLinesTest {
     root.addAppender(lines);
   }
 
-  private List<String> said() {
+  private List<String> logged() {
     return lines.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
   }
 
@@ -40,10 +40,10 @@ class RepeatedLinesTest {
       library.error("no connection to {}, attempt {}", "c2", i);
     }
     assertEquals(
-        List.of("no connection to c3, attempt 0", "no connection to c2, attempt 0"), said());
+        List.of("no connection to c3, attempt 0", "no connection to c2, attempt 0"), logged());
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(10));
     library.error("no connection to {}, attempt {}", "c3", 9);
-    assertEquals("no connection to c3, attempt 9", said().get(2));
+    assertEquals("no connection to c3, attempt 9", logged().get(2));
   }
 
   @Test
@@ -52,7 +52,7 @@ class RepeatedLinesTest {
     library.setLevel(Level.INFO);
     library.info("started");
     library.info("started");
-    assertEquals(List.of("started", "started"), said());
+    assertEquals(List.of("started", "started"), logged());
   }
 
   @Test
@@ -60,6 +60,6 @@ class RepeatedLinesTest {
     Logger own = context.getLogger("io.cairn.coordinator.Something");
     own.warn("again");
     own.warn("again");
-    assertEquals(List.of("again", "again"), said());
+    assertEquals(List.of("again", "again"), logged());
   }
 }

@@ -45,10 +45,10 @@ class TlsSettingsTest {
   }
 
   private void assertRefused(String line, String what, PeerName self, List<String> hosts) {
-    String told = assertThrows(ConfigException.class, () -> read(self, hosts)).getMessage();
-    assertTrue(told.startsWith("c.yaml:" + line + ": "), told);
-    assertTrue(told.contains(what), told);
-    assertFalse(told.contains("\n"), told);
+    String message = assertThrows(ConfigException.class, () -> read(self, hosts)).getMessage();
+    assertTrue(message.startsWith("c.yaml:" + line + ": "), message);
+    assertTrue(message.contains(what), message);
+    assertFalse(message.contains("\n"), message);
   }
 
   @Test
@@ -135,8 +135,8 @@ class TlsSettingsTest {
   @Test
   void aKeyThatIsMissingInTheSectionIsNamed() {
     ConfigSection top = ConfigFile.parse("c.yaml", "tls:\n  certificate: a.pem\n");
-    String told =
+    String message =
         assertThrows(ConfigException.class, () -> TlsSettings.read(top, C1, LOOPBACK)).getMessage();
-    assertTrue(told.contains("tls.key: is missing"), told);
+    assertTrue(message.contains("tls.key: is missing"), message);
   }
 }

@@ -9,8 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Implements {@link FramedConnection} on a Netty channel. This class is thread-safe. */
-// A failed write closes the channel, and onClosed reports that.
-@SuppressWarnings("FutureReturnValueIgnored")
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
 final class NettyConnection<O extends MessageLite> implements FramedConnection<O> {
 
   /** How long {@link #sendAndClose} waits for its message to be written. */

@@ -67,13 +67,13 @@ class GuardedLogStorageTest {
   /** What a process that was killed now would say when it starts again; empty when it starts. */
   private String afterCrash() throws Exception {
     Path copy = CopiedDirectory.copy(files.directory(), root.resolve("crash" + crashes++));
-    Refusals told = new Refusals();
+    Refusals recorded = new Refusals();
     GuardedLogStorage opened =
-        new GuardedLogStorage(new ReplicaFiles(copy), new RaftOptions(), told);
+        new GuardedLogStorage(new ReplicaFiles(copy), new RaftOptions(), recorded);
     boolean open = opened.init(options());
     opened.shutdown();
-    assertEquals(open, told.first().isEmpty());
-    return told.first().map(Refusal::what).orElse("");
+    assertEquals(open, recorded.first().isEmpty());
+    return recorded.first().map(Refusal::what).orElse("");
   }
 
   @Test
