@@ -251,28 +251,29 @@ final class Cluster {
 
   private SimAttempt attempt(Deploy deploy, int task) {
     SimAgent agent = agents.get(deploy.getPlaces(task).getAgentId());
-    int part = deploy.getPlaces(task).getPart();
-    SimAttempt attempt = agent == null ? null : agent.attempt(deploy.getJobId(), part);
+    int region = deploy.getPlaces(task).getPart();
+    SimAttempt attempt = agent == null ? null : agent.attempt(deploy.getJobId(), region);
     return attempt != null && attempt.attempt() == deploy.getAttempt() ? attempt : null;
   }
 
-  /** Whether every task of the part has its state, so that channels can be connected. */
-  boolean isPrepared(Deploy deploy, int part) {
+  /** Whether every task of the region has its state, so that channels can be connected. */
+  boolean isPrepared(Deploy deploy, int region) {
     for (int task = 0; task < deploy.getPlacesCount(); task++) {
       SimAttempt attempt = attempt(deploy, task);
-      if (deploy.getPlaces(task).getPart() == part && (attempt == null || !attempt.isPrepared())) {
+      if (deploy.getPlaces(task).getPart() == region
+          && (attempt == null || !attempt.isPrepared())) {
         return false;
       }
     }
     return true;
   }
 
-  /** Whether every task of its part runs, in the same attempt. */
+  /** Whether every task of its region runs, in the same attempt. */
   boolean isRunning(SimAttempt one) {
     Deploy deploy = one.deploy();
     for (int task = 0; task < deploy.getPlacesCount(); task++) {
       SimAttempt attempt = attempt(deploy, task);
-      if (deploy.getPlaces(task).getPart() == one.part()
+      if (deploy.getPlaces(task).getPart() == one.region()
           && (attempt == null || !attempt.isRunning())) {
         return false;
       }
@@ -300,7 +301,7 @@ final class Cluster {
   /** An attempt's tasks on an agent are gone: their peers see the channels break. */
   void channelsBroke(SimAttempt gone) {
     for (SimAgent agent : agents.values()) {
-      SimAttempt attempt = agent.attempt(gone.jobId(), gone.part());
+      SimAttempt attempt = agent.attempt(gone.jobId(), gone.region());
       if (attempt != null && attempt != gone && attempt.attempt() == gone.attempt()) {
         attempt.later(world.delay(100, 5 * World.MILLI), attempt::peerGone);
       }

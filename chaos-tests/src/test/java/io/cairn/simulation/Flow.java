@@ -14,16 +14,16 @@ import java.util.TreeMap;
 
 /**
  * What a task has said and heard: after a restore it misses no record and sees none again, also of
- * those that barriers had overtaken.
+ * those that were in flight.
  *
  * @param emitted records, of the job's life at this parallelism
  * @param seen the number of the last record of each sender
- * @param overtaken the list in the task state
- * @param parts another one there, of a source: what the time of its stream was promised to be
+ * @param inFlight the list in the operator state
+ * @param parts another one there, of a source: its watermark
  * @param time how far that had come
  */
 record Flow(
-    long emitted, Map<Integer, Long> seen, List<byte[]> overtaken, List<byte[]> parts, long time) {
+    long emitted, Map<Integer, Long> seen, List<byte[]> inFlight, List<byte[]> parts, long time) {
   static final Flow BEGIN = new Flow(0, Map.of(), List.of(), List.of(), SimulatedTime.UNKNOWN);
 
   byte[] encode() {
@@ -35,7 +35,7 @@ record Flow(
         out.writeInt(last.getKey());
         out.writeLong(last.getValue());
       }
-      write(overtaken, out);
+      write(inFlight, out);
       write(parts, out);
       out.writeLong(time);
     } catch (IOException e) {

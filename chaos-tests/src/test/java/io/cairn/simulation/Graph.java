@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 /**
  * The job of every simulation: sources, all to all with counters, each with a sink of its own; or
- * instance by instance all along, so that the job has parts which exchange no records.
+ * forward edges all along, so that the job has failover regions which exchange no records.
  *
  * @param sources 1 or 2, for two inputs
  * @param lanes counters, and sinks; as many as sources, if they are apart

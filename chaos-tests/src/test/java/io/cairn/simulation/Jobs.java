@@ -125,7 +125,7 @@ final class Jobs {
       case 6 -> values.put(Setting.TIMEOUT_MILLIS, world.delay(300, 8_000));
       case 7 -> values.put(Setting.MAX_CONCURRENT, 1L + world.random.nextInt(3));
       case 8 -> {
-        // Whether barriers overtake stays as it was: Operations.rescale asks for that.
+        // Whether checkpoints may be unaligned stays as it was: Operations.rescale asks for that.
         boolean never =
             job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS) == CheckpointPolicy.NEVER;
         values.put(

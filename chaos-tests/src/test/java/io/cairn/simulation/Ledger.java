@@ -170,7 +170,7 @@ final class Ledger {
     int part = new FailoverRegions(job.spec().graph()).of(ack.getTask());
     return attempt != null
         && attempt.number().equals(checkpoint.attempt())
-        && attempt.parts().attempt(part).value() == ack.getAttempt();
+        && attempt.regions().attempt(part).value() == ack.getAttempt();
   }
 
   /** A file of the store becomes another one, for good. */

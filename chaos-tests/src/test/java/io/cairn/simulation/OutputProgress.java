@@ -31,45 +31,46 @@ final class OutputProgress {
     if (!load.isBusy()) {
       return;
     }
-    for (List<SimAttempt> part : parts(job)) {
-      SimAttempt any = part.get(0);
+    for (List<SimAttempt> region : regions(job)) {
+      SimAttempt any = region.get(0);
       long since = 0;
-      boolean quiet = !cluster.isRunning(any);
-      for (SimAttempt each : part) {
-        quiet |= each.isQuiet();
+      boolean stopsReading = !cluster.isRunning(any);
+      for (SimAttempt each : region) {
+        stopsReading |= each.stopsReading();
         since = Math.max(since, Math.max(each.undisturbedSince(), each.lastOutput()));
       }
       Violation.unless(
-          quiet || world.micros() - since <= load.outputWithin(),
-          "%s stands still: part %d has input, and no output since %d ms",
+          stopsReading || world.micros() - since <= load.outputWithin(),
+          "%s stands still: region %d has input, and no output since %d ms",
           job,
-          any.part(),
+          any.region(),
           since / World.MILLI);
     }
   }
 
-  /** What agents run of the newest attempt of each part. */
-  private List<List<SimAttempt>> parts(JobId job) {
-    Map<Integer, List<SimAttempt>> parts = new TreeMap<>();
+  /** What agents run of the newest attempt of each region. */
+  private List<List<SimAttempt>> regions(JobId job) {
+    Map<Integer, List<SimAttempt>> regions = new TreeMap<>();
     for (SimAgent agent : cluster.agents()) {
       for (SimAttempt attempt : agent.attempts(job.value())) {
-        List<SimAttempt> part = parts.computeIfAbsent(attempt.part(), first -> new ArrayList<>());
-        if (!part.isEmpty() && part.get(0).attempt() < attempt.attempt()) {
-          part.clear();
+        List<SimAttempt> region =
+            regions.computeIfAbsent(attempt.region(), first -> new ArrayList<>());
+        if (!region.isEmpty() && region.get(0).attempt() < attempt.attempt()) {
+          region.clear();
         }
-        if (part.isEmpty() || part.get(0).attempt() == attempt.attempt()) {
-          part.add(attempt);
+        if (region.isEmpty() || region.get(0).attempt() == attempt.attempt()) {
+          region.add(attempt);
         }
       }
     }
-    return List.copyOf(parts.values());
+    return List.copyOf(regions.values());
   }
 
   /** A task that has read nothing since then though there is input; "" if there is none. */
   String still(JobId job, long sinceMicros) {
     if (cluster.load(job.value()).isBusy()) {
-      for (List<SimAttempt> part : parts(job)) {
-        for (SimAttempt attempt : part) {
+      for (List<SimAttempt> region : regions(job)) {
+        for (SimAttempt attempt : region) {
           int task = attempt.still(sinceMicros);
           if (task >= 0) {
             return "task " + task + " reads on";
@@ -87,11 +88,11 @@ final class OutputProgress {
    */
   long piledUp(JobId job) {
     long piled = 0;
-    for (List<SimAttempt> part : parts(job)) {
-      List<SimTask> tasks = part.stream().flatMap(attempt -> attempt.tasks().stream()).toList();
+    for (List<SimAttempt> region : regions(job)) {
+      List<SimTask> tasks = region.stream().flatMap(attempt -> attempt.tasks().stream()).toList();
       for (SimTask reader : tasks) {
         for (SimTask sender : tasks) {
-          boolean feeds = part.get(0).graph().outputs(sender.task).contains(reader.task);
+          boolean feeds = region.get(0).graph().outputs(sender.task).contains(reader.task);
           piled += feeds ? Math.max(0, reader.behind(sender) - Load.UNDER_WAY) : 0;
         }
       }

@@ -19,10 +19,10 @@ import java.util.Set;
  * be can be joined or late, as the order of reading has it; for all others there is one answer.
  */
 final class PlainJoins {
-  /** So much older than the newest one of its part a record may be. */
+  /** So much older than the newest one of its split a record may be. */
   static final long LATENESS = 50_000;
 
-  private static final int PARTS = 2;
+  private static final int SPLITS = 2;
   private static final int KEYS = 4;
   private static final int THINGS = 100;
 
@@ -59,7 +59,7 @@ final class PlainJoins {
     long[] next = {0};
     for (int stream = 0; stream < 2; stream++) {
       List<List<Thing>> parts = new ArrayList<>();
-      for (int part = 0; part < PARTS; part++) {
+      for (int part = 0; part < SPLITS; part++) {
         parts.add(part(random, someLate, next));
       }
       streams.add(parts);
@@ -76,7 +76,7 @@ final class PlainJoins {
         newest += random.nextInt(20_000);
         at = newest;
       }
-      while (kind == Kind.AS_OF && next[0] >= PARTS * THINGS && !moments.add(at)) {
+      while (kind == Kind.AS_OF && next[0] >= SPLITS * THINGS && !moments.add(at)) {
         at++;
         newest = Math.max(newest, at);
       }
@@ -85,7 +85,7 @@ final class PlainJoins {
     return things;
   }
 
-  /** The parts of the first stream, or of the second. */
+  /** The splits of the first stream, or of the second. */
   List<List<Thing>> parts(int stream) {
     return streams.get(kind == Kind.WITH_ITSELF ? 0 : stream);
   }

@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * others are where they belong.
  */
 final class PlainWindows {
-  /** So much older than the newest one of its part a record may be. */
+  /** So much older than the newest one of its split a record may be. */
   static final long LATENESS = 50;
 
   private static final int KEYS = 5;

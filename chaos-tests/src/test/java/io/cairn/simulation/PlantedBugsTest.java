@@ -390,7 +390,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void aSnapshotWithoutWhatItsBarriersHaveOvertaken() throws Exception {
+  void aSnapshotWithoutItsInFlightRecords() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "after record",
@@ -439,7 +439,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void aPartThatFailsWhileAnotherOneIsDownAndIsForgotten() throws Exception {
+  void aRegionThatFailsWhileAnotherOneIsDownAndIsForgotten() throws Exception {
     AsmVisitorWrapper bug =
         MemberSubstitution.relaxed()
             .method(named("failMore"))

@@ -36,7 +36,7 @@ final class PlantedClassLoader extends ClassLoader {
   }
 
   /** Messages and stores have no bugs planted and know nothing of the rest: they are shared. */
-  private boolean isAnew(String name) {
+  private boolean isReloaded(String name) {
     return (all && name.startsWith("io.cairn."))
         || name.startsWith("io.cairn.coordinator.")
         || name.startsWith("io.cairn.agent.")
@@ -50,7 +50,7 @@ final class PlantedClassLoader extends ClassLoader {
       if (loaded != null) {
         return loaded;
       }
-      if (!isAnew(name)) {
+      if (!isReloaded(name)) {
         return super.loadClass(name, resolve);
       }
       try {

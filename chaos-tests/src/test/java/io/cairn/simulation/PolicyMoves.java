@@ -61,7 +61,7 @@ final class PolicyMoves {
           newest);
     }
     if (now.isPartlyDown() && !was.isPartlyDown()) {
-      world.count("parts of a job go on without others");
+      world.count("regions of a job go on without others");
     }
     if (fresh || was.status() != now.status()) {
       world.count("attempt " + (fresh ? "-" : was.status()) + "->" + now.status());

@@ -59,7 +59,7 @@ record Position(long first, long second) {
    * What a task's snapshot holds.
    *
    * @param since where the job stood when this operator got its parallelism
-   * @param flow what it has seen and said, and what barriers have overtaken; see {@link Flow}
+   * @param flow what it has seen and said, and its in-flight records; see {@link Flow}
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record State(Position position, Position since, boolean ended, byte[] flow, byte[] transactions) {

@@ -60,7 +60,7 @@ final class Reached {
         "COMMITTING->ABORTED NEWER_COMPLETION",
         "COMMITTING->ABORTED PERSON");
     add("goal for recovery ", "met");
-    add("parts of a job ", "go on without others");
+    add("regions of a job ", "go on without others");
     add(
         "job ",
         "-->SUBMITTED",
@@ -203,8 +203,8 @@ final class Reached {
         "",
         "ack confirmed",
         "barrier HOLD",
-        "overtaken records in a snapshot",
-        "overtaken records restored",
+        "in-flight records in a snapshot",
+        "in-flight records restored",
         "coordinator retires",
         "barrier PASS_OVER",
         "barrier TAKE",

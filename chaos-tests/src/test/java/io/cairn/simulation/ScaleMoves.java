@@ -79,7 +79,7 @@ final class ScaleMoves {
     FailoverRegions parts = new FailoverRegions(job.spec().graph());
     for (int task = 0; task < attempt.placement().size(); task++) {
       AgentState agent = after.agent(attempt.placement().get(task).agent());
-      boolean stays = !attempt.parts().attempt(parts.of(task)).equals(attempt.number());
+      boolean stays = !attempt.regions().attempt(parts.of(task)).equals(attempt.number());
       Violation.unless(
           stays || agent.drain() == null, "attempt %s is placed on %s", attempt.number(), agent);
     }

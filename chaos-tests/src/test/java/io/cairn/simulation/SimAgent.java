@@ -43,7 +43,7 @@ final class SimAgent {
     private final Uploads uploads;
     private final PeerGrace grace = new PeerGrace();
 
-    /** By job, then by part. */
+    /** By job, then by region. */
     private final Map<Long, Map<Integer, SimAttempt>> attempts = new TreeMap<>();
 
     private final Set<CheckpointComplete> confirmed = new HashSet<>();
@@ -77,7 +77,7 @@ final class SimAgent {
       for (TaskPlace place : deploy.getPlacesList()) {
         if (place.getAgentId().equals(id) && place.getAttempt() == 0) {
           begun.computeIfAbsent(
-              place.getPart(), part -> new SimAttempt(deploy, part, SimAgent.this));
+              place.getPart(), region -> new SimAttempt(deploy, region, SimAgent.this));
         }
       }
       attempts.computeIfAbsent(deploy.getJobId(), job -> new TreeMap<>()).putAll(begun);
@@ -131,8 +131,8 @@ final class SimAgent {
       SimDisk.Kept kept = wanted.kept();
       world.count("upload resumed");
       world.trace(id, "resumes task %d of checkpoint %d", kept.task(), kept.checkpoint());
-      int part = kept.deploy().getPlaces(kept.task()).getPart();
-      SimAttempt past = new SimAttempt(kept.deploy(), part, SimAgent.this);
+      int region = kept.deploy().getPlaces(kept.task()).getPart();
+      SimAttempt past = new SimAttempt(kept.deploy(), region, SimAgent.this);
       if (disk.handle(kept) != null) {
         uploads.acknowledge(past, kept.task(), wanted.running(), disk.handle(kept));
       } else {
@@ -235,14 +235,14 @@ final class SimAgent {
     }
   }
 
-  /** What began last here of that part of the job, or null. */
-  SimAttempt attempt(long job, int part) {
+  /** What began last here of that region of the job, or null. */
+  SimAttempt attempt(long job, int region) {
     return life.isOver() || running == null
         ? null
-        : running.attempts.getOrDefault(job, Map.of()).get(part);
+        : running.attempts.getOrDefault(job, Map.of()).get(region);
   }
 
-  /** Of all parts. */
+  /** Of all regions. */
   List<SimAttempt> attempts(long job) {
     return life.isOver() || running == null
         ? List.of()

@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
- * The tasks of a part of a job on one agent that begin with one attempt: the model behind the
+ * The tasks of a region of a job on one agent that begin with one attempt: the model behind the
  * shipped {@link HostedJobs}.
  */
 final class SimAttempt implements HostedJobs.Host {
@@ -41,7 +41,7 @@ final class SimAttempt implements HostedJobs.Host {
   }
 
   private final Deploy deploy;
-  private final int part;
+  private final int region;
   private final SimAgent agent;
   private final Cluster cluster;
   private final World world;
@@ -62,7 +62,7 @@ final class SimAttempt implements HostedJobs.Host {
   private long runningSince;
 
   /** Whether sources read nothing more in this attempt. */
-  private boolean quiet;
+  private boolean stopsReading;
 
   private JobView view;
 
@@ -70,9 +70,9 @@ final class SimAttempt implements HostedJobs.Host {
   @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Local(int task, long checkpoint, byte[] bytes) {}
 
-  SimAttempt(Deploy deploy, int part, SimAgent agent) {
+  SimAttempt(Deploy deploy, int region, SimAgent agent) {
     this.deploy = deploy;
-    this.part = part;
+    this.region = region;
     this.agent = agent;
     this.life = agent.life().part();
     this.cluster = agent.cluster();
@@ -137,8 +137,8 @@ final class SimAttempt implements HostedJobs.Host {
   }
 
   @Override
-  public int part() {
-    return part;
+  public int region() {
+    return region;
   }
 
   @Override
@@ -153,12 +153,12 @@ final class SimAttempt implements HostedJobs.Host {
 
   boolean hosts(int task) {
     TaskPlace place = deploy.getPlaces(task);
-    return place.getPart() == part && place.getAgentId().equals(agent.id);
+    return place.getPart() == region && place.getAgentId().equals(agent.id);
   }
 
   @Override
   public void begin(CompletableFuture<Void> after) {
-    cluster.ledger().tasksStart(jobId(), attempt(), part, agent.id);
+    cluster.ledger().tasksStart(jobId(), attempt(), region, agent.id);
     var unused =
         after.thenRun(() -> later(world.delay(World.MILLI, 30 * World.MILLI), this::prepare));
   }
@@ -206,7 +206,7 @@ final class SimAttempt implements HostedJobs.Host {
   }
 
   private void connect() {
-    if (cluster.isPrepared(deploy, part)) {
+    if (cluster.isPrepared(deploy, region)) {
       state = State.RUNNING;
       runningSince = world.micros();
       chains.forEach(SimChain::open);
@@ -322,8 +322,8 @@ final class SimAttempt implements HostedJobs.Host {
     chainOf.get(task).spend(micros);
   }
 
-  boolean isQuiet() {
-    return quiet;
+  boolean stopsReading() {
+    return stopsReading;
   }
 
   /** Its process was paused before, or it did not run. */
@@ -374,7 +374,7 @@ final class SimAttempt implements HostedJobs.Host {
         });
   }
 
-  /** The barrier can be faster than the word of its checkpoint; what is over is not uploaded. */
+  /** The barrier can be faster than the view of its checkpoint; what is over is not uploaded. */
   private void beginUploads() {
     Map<Long, RunningCheckpoint> running = new TreeMap<>();
     if (view != null) {
@@ -394,8 +394,9 @@ final class SimAttempt implements HostedJobs.Host {
   }
 
   private void tell(Orders orders) {
-    quiet |= orders.draining();
-    quiet |= orders.triggers().stream().anyMatch(barrier -> barrier.halts() || barrier.last());
+    stopsReading |= orders.draining();
+    stopsReading |=
+        orders.triggers().stream().anyMatch(barrier -> barrier.halts() || barrier.last());
     chains.forEach(chain -> chain.tell(orders));
   }
 }

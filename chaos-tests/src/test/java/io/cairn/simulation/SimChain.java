@@ -90,8 +90,8 @@ final class SimChain implements AttemptControl {
               : List.of(output(task, outputs, next, i + 1, chain));
       next = task.code(all, i == 0);
       stages.add(0, new Task(task.task, next, all, task.state, task));
-      for (InFlightRecords records : overtaken(task)) {
-        world.count("overtaken records restored");
+      for (InFlightRecords records : inFlight(task)) {
+        world.count("in-flight records restored");
         backlog.add(i, records, serializer(task.task), recordCode(next), record -> true);
       }
     }
@@ -110,7 +110,7 @@ final class SimChain implements AttemptControl {
     return ChainMachine.ofInputs(stages, channels, this::aligning, chain, ends);
   }
 
-  private static List<InFlightRecords> overtaken(SimTask task) {
+  private static List<InFlightRecords> inFlight(SimTask task) {
     try {
       return InFlightRecords.of(task.state);
     } catch (IOException e) {

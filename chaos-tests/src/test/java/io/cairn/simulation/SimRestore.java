@@ -115,7 +115,7 @@ final class SimRestore {
 
   private static Position.State begun(Position.State state) {
     Violation.unless(
-        Flow.decode(state.flow()).overtaken().isEmpty(),
+        Flow.decode(state.flow()).inFlight().isEmpty(),
         "records are on their way in a cut that another graph begins from");
     return new Position.State(
         state.position(), state.since(), state.ended(), new byte[0], state.transactions());

@@ -57,9 +57,9 @@ final class SimTask implements TaskSnapshots {
     this.seen = new HashMap<>(flow.seen());
     this.time = flow.time();
     SimulatedTime.restore(flow.parts(), state);
-    if (!flow.overtaken().isEmpty()) {
+    if (!flow.inFlight().isEmpty()) {
       state.putList(
-          OperatorStateNames.OVERTAKEN, OperatorStateStore.Redistribution.UNION, flow.overtaken());
+          OperatorStateNames.OVERTAKEN, OperatorStateStore.Redistribution.UNION, flow.inFlight());
     }
     if (restored.state().ended()) {
       state.put(OperatorStateNames.ENDED, new byte[] {1});
@@ -168,16 +168,16 @@ final class SimTask implements TaskSnapshots {
       attempt.report(task, TaskPhase.TASK_PHASE_DECLINED, checkpointId);
       return;
     }
-    List<byte[]> overtaken = state.getList(OperatorStateNames.OVERTAKEN);
-    if (overtaken != null) {
-      world.count("overtaken records in a snapshot");
+    List<byte[]> inFlight = state.getList(OperatorStateNames.OVERTAKEN);
+    if (inFlight != null) {
+      world.count("in-flight records in a snapshot");
     }
     time = check == null ? time : check.reached();
     byte[] flow =
         new Flow(
                 emitted,
                 seen,
-                overtaken == null ? List.of() : overtaken,
+                inFlight == null ? List.of() : inFlight,
                 SimulatedTime.kept(state),
                 time)
             .encode();

@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
  * PlainWindows}. {@link OutageWalk} does the same with input that is written while the job runs.
  */
 public final class WindowWalk {
-  private static final int PARTS = 3;
+  private static final int SPLITS = 3;
   private static final int STEPS = 40;
   private static final SideOutput<Click> LATE =
       new SideOutput<>("late", Serializers.records(Click.class));
@@ -41,7 +41,7 @@ public final class WindowWalk {
 
   private WindowWalk(long seed) {
     this.random = new Random(seed);
-    this.plain = PlainWindows.random(random, PARTS);
+    this.plain = PlainWindows.random(random, SPLITS);
   }
 
   /** What went wrong with the first such seed; null: nothing. */
@@ -84,7 +84,7 @@ public final class WindowWalk {
   }
 
   private JobDefinition definition(int version) {
-    int sources = 1 + random.nextInt(PARTS);
+    int sources = 1 + random.nextInt(SPLITS);
     int counters = 1 + random.nextInt(3);
     return JobDefinition.of(
         (builder, arguments) -> {
@@ -93,7 +93,7 @@ public final class WindowWalk {
                   .source(
                       "clicks",
                       sources,
-                      () -> new PartsReader<>(random, plain.parts()),
+                      () -> new SplitsReader<>(random, plain.parts()),
                       Serializers.records(Click.class))
                   .withWatermarksMillis(Click::at, Duration.ofMillis(PlainWindows.LATENESS));
           if (version % 2 == 1) { // an operator that the other versions do not have

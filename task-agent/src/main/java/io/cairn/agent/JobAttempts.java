@@ -20,7 +20,7 @@ public final class JobAttempts {
             && (view.getWholeAttempt() == 0
                 || (attempt != view.getWholeAttempt()
                     && view.getPartsList().stream()
-                        .noneMatch(part -> part.getAttempt() == attempt))));
+                        .noneMatch(region -> region.getAttempt() == attempt))));
   }
 
   /** Returns the oldest attempt that may still be running. */
@@ -29,12 +29,12 @@ public final class JobAttempts {
   }
 
   /** Returns whether the tasks of a failover region that started with this attempt may run. */
-  public static boolean mayRun(JobView view, int part, long attempt) {
+  public static boolean mayRun(JobView view, int region, long attempt) {
     if (view.getEnded() || attempt > view.getAttempt()) {
       return !view.getEnded();
     }
     for (RegionAttempt one : view.getPartsList()) {
-      if (one.getPart() == part) {
+      if (one.getPart() == region) {
         return one.getAttempt() == attempt && !one.getHeld() && !view.getHeld();
       }
     }

@@ -89,14 +89,14 @@ public final class Thrown {
    * @throws Unanswered if the message cannot be obtained
    */
   static @Nullable String messageOf(Throwable thrown) throws Unanswered {
-    return saysWhatItWasGiven(thrown) ? thrown.getMessage() : ask(thrown::getMessage);
+    return hasPlainMessage(thrown) ? thrown.getMessage() : ask(thrown::getMessage);
   }
 
   /**
    * Returns whether {@code getMessage} is the JDK's implementation, as it nearly always is. Then no
    * user code runs, and no extra thread is needed.
    */
-  private static boolean saysWhatItWasGiven(Throwable thrown) {
+  private static boolean hasPlainMessage(Throwable thrown) {
     try {
       ClassLoader by =
           thrown.getClass().getMethod("getMessage").getDeclaringClass().getClassLoader();

@@ -105,7 +105,7 @@ final class AdminHandler extends Handler.Abstract {
     if (path.equals(TextPages.METRICS)) {
       access.authenticateForMetrics(request);
       requireRead(request.getMethod());
-      return afterBody(request, pages.texts().figures());
+      return afterBody(request, pages.texts().metrics());
     }
     Caller caller = access.authenticate(request);
     if (path.equals(TextPages.OPENAPI)) {

@@ -1,9 +1,9 @@
 package io.cairn.coordinator.admin;
 
-import io.cairn.coordinator.admin.commands.GivenSecrets;
 import io.cairn.coordinator.admin.commands.JarReceiver;
 import io.cairn.coordinator.admin.commands.MemberCommands;
 import io.cairn.coordinator.admin.commands.Orphans;
+import io.cairn.coordinator.admin.commands.PlainSecretCheck;
 import io.cairn.coordinator.admin.commands.PlanCommands;
 import io.cairn.coordinator.admin.commands.RestoreCommands;
 import io.cairn.coordinator.admin.commands.StoreOpener;
@@ -130,18 +130,19 @@ public final class AdminServer implements AutoCloseable {
     Forwarding forwarding = new Forwarding(cluster.members().selfId(), peers);
     LeaderRoute toLeader =
         new LeaderRoute(cluster.replica(), cluster.members(), forwarding, routeThreads);
-    ProgressQueries movements =
+    ProgressQueries progressQueries =
         new ProgressQueries(cluster.replica(), live.movement(), toLeader, System::nanoTime);
-    HealthMeters.register(observation.metrics(), movements);
+    HealthMeters.register(observation.metrics(), progressQueries);
     this.paces =
         new JobPaces(
             cluster.replica(),
-            movements,
+            progressQueries,
             live.paces(),
             toLeader,
             new JobPaces.Leading(cluster.members(), peers),
             System::nanoTime);
-    this.self = new ReplicaRoute(cluster, sights(entrance, live, movements), routeThreads);
+    this.self =
+        new ReplicaRoute(cluster, observations(entrance, live, progressQueries), routeThreads);
     HealthCheck health = new HealthCheck(cluster, self, peers, readThreads);
     this.alarms = new AlarmWatch(health, cluster.replica()::leadership);
     this.routes =
@@ -150,11 +151,11 @@ public final class AdminServer implements AutoCloseable {
             toLeader,
             new Routes.Subjects(
                 new Reads(cluster, live, readThreads),
-                new GivenSecrets(stores.own(), restoreThreads),
+                new PlainSecretCheck(stores.own(), restoreThreads),
                 new Orphans(orphans, toLeader),
                 self,
                 health,
-                movements,
+                progressQueries,
                 paces,
                 new PlanCommands(live.plans(), toLeader),
                 new MemberCommands(cluster, toLeader, peers, routeThreads),
@@ -222,8 +223,8 @@ public final class AdminServer implements AutoCloseable {
    * for its status, and remembers that its disk has failed. This method blocks for as long as the
    * disk does.
    */
-  public CompletableFuture<Void> tellOfFailedDisk() {
-    self.getsNoFurther();
+  public CompletableFuture<Void> reportFailedDisk() {
+    self.markStuck();
     disk.ifPresent(probe -> probe.failedForGood("it failed or was full"));
     return CompletableFuture.allOf(
         cluster.members().members().stream()
@@ -266,19 +267,19 @@ public final class AdminServer implements AutoCloseable {
    * Returns the observations that only this coordinator can make. Each key is the name of a field
    * in the status that the other coordinators fetch.
    */
-  private Map<String, Supplier<@Nullable Object>> sights(
-      Entrance entrance, LiveProgress live, ProgressQueries movements) {
+  private Map<String, Supplier<@Nullable Object>> observations(
+      Entrance entrance, LiveProgress live, ProgressQueries progressQueries) {
     Links links = new Links(cluster.replica(), live.links());
-    Map<String, Supplier<@Nullable Object>> sights = new LinkedHashMap<>();
-    sights.put("storeTrouble", store::trouble);
-    sights.put("diskTrouble", () -> disk.map(Probe::trouble).orElse(null));
-    sights.put("standstills", movements::standstills);
-    sights.put("jobTroubles", movements::allTroubles);
-    sights.put("failedLinks", links::failed);
-    sights.put("refusedAgents", () -> live.refusals().of(cluster.replica().state()));
-    sights.put(
+    Map<String, Supplier<@Nullable Object>> observations = new LinkedHashMap<>();
+    observations.put("storeTrouble", store::trouble);
+    observations.put("diskTrouble", () -> disk.map(Probe::trouble).orElse(null));
+    observations.put("standstills", progressQueries::standstills);
+    observations.put("jobTroubles", progressQueries::allTroubles);
+    observations.put("failedLinks", links::failed);
+    observations.put("refusedAgents", () -> live.refusals().of(cluster.replica().state()));
+    observations.put(
         "uploadTroubles", () -> UploadTroubles.TroubleJson.of(live, cluster.replica().state()));
-    sights.put("expiredPeers", () -> Certificates.ExpiredJson.of(entrance.tls()));
-    return sights;
+    observations.put("expiredPeers", () -> Certificates.ExpiredJson.of(entrance.tls()));
+    return observations;
   }
 }

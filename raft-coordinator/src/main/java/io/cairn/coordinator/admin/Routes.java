@@ -8,10 +8,10 @@ import io.cairn.coordinator.admin.commands.AgentCommands;
 import io.cairn.coordinator.admin.commands.BadRecordCommands;
 import io.cairn.coordinator.admin.commands.CheckpointingCommands;
 import io.cairn.coordinator.admin.commands.Command;
-import io.cairn.coordinator.admin.commands.GivenSecrets;
 import io.cairn.coordinator.admin.commands.JobCommands;
 import io.cairn.coordinator.admin.commands.MemberCommands;
 import io.cairn.coordinator.admin.commands.Orphans;
+import io.cairn.coordinator.admin.commands.PlainSecretCheck;
 import io.cairn.coordinator.admin.commands.PlanCommands;
 import io.cairn.coordinator.admin.commands.RestoreCommands;
 import io.cairn.coordinator.admin.views.JobPaces;
@@ -83,11 +83,11 @@ final class Routes {
   /** The objects that answer the routes. */
   record Subjects(
       Reads reads,
-      GivenSecrets secrets,
+      PlainSecretCheck secrets,
       Orphans orphans,
       ReplicaRoute self,
       HealthCheck health,
-      ProgressQueries movements,
+      ProgressQueries progressQueries,
       JobPaces paces,
       PlanCommands plans,
       MemberCommands members,
@@ -108,7 +108,7 @@ final class Routes {
     add(VIEWER, "GET jobs/*/logs", call -> leader.onLeader(call, term -> of.reads.logs(call)));
     add(VIEWER, "GET jobs/*/bad-records", of.reads::badRecords);
     add(VIEWER, "GET jobs/*/settings", of.reads::settings);
-    add(VIEWER, "GET jobs/*/movement", call -> of.movements.movement(call, of.paces::recent));
+    add(VIEWER, "GET jobs/*/movement", call -> of.progressQueries.progress(call, of.paces::recent));
     add(VIEWER, "GET movement", of.paces::all);
     add(VIEWER, "GET replica", of.self::replica);
     add(VIEWER, "GET health", of.health::health);

@@ -33,7 +33,7 @@ final class TextPages implements AutoCloseable {
     this.metrics = metrics;
   }
 
-  CompletableFuture<Reply> figures() {
+  CompletableFuture<Reply> metrics() {
     return Futures.call(thread, () -> new Reply(200, Metrics.CONTENT_TYPE, metrics.page()));
   }
 

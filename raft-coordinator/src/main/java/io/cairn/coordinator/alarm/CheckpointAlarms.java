@@ -35,7 +35,7 @@ final class CheckpointAlarms {
   static final int INTERVALS = 3;
 
   /** The number of recent checkpoints from which the usual duration is computed. */
-  private static final int LATELY = 20;
+  private static final int RECENT = 20;
 
   /** The reasons for an abort that do not indicate a problem. */
   private static final Set<AbortReason> HARMLESS =
@@ -85,7 +85,7 @@ final class CheckpointAlarms {
     List<Long> durations = new ArrayList<>();
     int seen = 0;
     for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
-      if (seen++ == LATELY) {
+      if (seen++ == RECENT) {
         break;
       }
       AbortReason abort = checkpoint.abort();
@@ -190,8 +190,8 @@ final class CheckpointAlarms {
     JobGraph graph = job.graphOf(checkpoint);
     String where =
         cause.hasTask() && graph.hasTask(cause.task()) ? graph.taskName(cause.task()) + ", " : "";
-    String told = cause.detail().contains(where.replace(", ", "")) ? "" : where;
-    return told + cause.reason() + (cause.detail().isEmpty() ? "" : ": " + cause.detail());
+    String prefix = cause.detail().contains(where.replace(", ", "")) ? "" : where;
+    return prefix + cause.reason() + (cause.detail().isEmpty() ? "" : ": " + cause.detail());
   }
 
   private Optional<Alarm> late() {

@@ -100,14 +100,14 @@ public record RankedAlarms(List<Alarm> alarms, int hidden) {
         same || speaks.why().isEmpty() ? speaks.why() : "for one: " + speaks.why(),
         speaks.detail(),
         since,
-        wayOut(speaks));
+        remedy(speaks));
   }
 
   /**
    * Returns the remedy for a merged alarm. A command that names only one of many subjects would not
    * help.
    */
-  private static String wayOut(Alarm speaks) {
+  private static String remedy(Alarm speaks) {
     return switch (speaks.kind()) {
       case JOB_FAILED, JOB_HELD, JOB_NOT_RUNNING, JOB_KEEPS_FAILING, JOB_STANDS_STILL ->
           "cairn job list";

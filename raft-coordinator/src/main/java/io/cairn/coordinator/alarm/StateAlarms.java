@@ -35,7 +35,7 @@ public final class StateAlarms {
    */
   static final int FAILURES = 3;
 
-  private static final long LATELY_MILLIS = 60_000;
+  private static final long RECENT_MILLIS = 60_000;
 
   private final ClusterState state;
   private final Ages ages;
@@ -93,8 +93,8 @@ public final class StateAlarms {
           case FAILED -> Optional.of(failed(job));
           case HELD ->
               Optional.of(
-                  told(job, AlarmKind.JOB_HELD, "is HELD: what it restores is damaged")
-                      .because(job.reason() + "\n" + HoldRules.wayOut(job)));
+                  critical(job, AlarmKind.JOB_HELD, "is HELD: what it restores is damaged")
+                      .because(job.reason() + "\n" + HoldRules.remedy(job)));
           case RUNNING, STOPPING -> running(job);
           case SUBMITTED, DEPLOYING, SALVAGING, RESTARTING -> Optional.of(notRunning(job));
         };
@@ -103,7 +103,7 @@ public final class StateAlarms {
 
   private static Alarm failed(JobState job) {
     String name = job.spec().name();
-    return told(job, AlarmKind.JOB_FAILED, "has FAILED for good")
+    return critical(job, AlarmKind.JOB_FAILED, "has FAILED for good")
         .next(
             Advice.in(job.reason())
                 .map(Advice::command)
@@ -142,7 +142,7 @@ public final class StateAlarms {
     return Optional.of(
         alarm
             .because(
-                "somebody deleted or damaged " + file + (needed ? "; all is uploaded anew" : ""))
+                "somebody deleted or damaged " + file + (needed ? "; all is uploaded again" : ""))
             .next("cairn checkpoint list " + name));
   }
 
@@ -165,16 +165,17 @@ public final class StateAlarms {
     int inRow = job.budget().failuresInRow();
     if (inRow >= FAILURES) {
       String what = "failed " + inRow + " times since its last checkpoint";
-      return Optional.of(told(job, AlarmKind.JOB_KEEPS_FAILING, what));
+      return Optional.of(critical(job, AlarmKind.JOB_KEEPS_FAILING, what));
     }
-    long lately = attemptsLately(job) - 1;
-    if (lately < FAILURES || job.reason().isEmpty()) {
+    long recent = recentAttempts(job) - 1;
+    if (recent < FAILURES || job.reason().isEmpty()) {
       return Optional.empty();
     }
-    Alarm alarm = told(job, AlarmKind.JOB_KEEPS_FAILING, "failed " + lately + " times in a minute");
+    Alarm alarm =
+        critical(job, AlarmKind.JOB_KEEPS_FAILING, "failed " + recent + " times in a minute");
     long runs = ages.ofStatus(job);
     // An attempt that has already run longer than the previous ones may be stable.
-    boolean outlives = job.status() == JobStatus.RUNNING && runs > LATELY_MILLIS / lately;
+    boolean outlives = job.status() == JobStatus.RUNNING && runs > RECENT_MILLIS / recent;
     return Optional.of(outlives ? alarm.lessened() : alarm);
   }
 
@@ -182,11 +183,11 @@ public final class StateAlarms {
    * Returns the number of attempts in the last minute, counted from the first one that requested a
    * checkpoint in that time.
    */
-  private long attemptsLately(JobState job) {
+  private long recentAttempts(JobState job) {
     long newest = job.attemptNumber().value();
     long oldest = newest;
     for (CheckpointState checkpoint : job.checkpoints().descendingValues()) {
-      if (ages.since(checkpoint.requestedElapsedMillis()) > LATELY_MILLIS) {
+      if (ages.since(checkpoint.requestedElapsedMillis()) > RECENT_MILLIS) {
         break;
       }
       oldest = checkpoint.attempt().value();
@@ -201,7 +202,7 @@ public final class StateAlarms {
     long free = partlyRuns ? Slots.free(state, Slots.usedExcept(state, job.id())) : freeSlots;
     boolean waits = job.status() == JobStatus.SUBMITTED || job.status() == JobStatus.RESTARTING;
     if (waits && needed > free) {
-      return told(job, AlarmKind.JOB_NOT_RUNNING, "does not run: too few free slots")
+      return critical(job, AlarmKind.JOB_NOT_RUNNING, "does not run: too few free slots")
           .because("it needs " + needed + ", " + free + " are free")
           .next("start another agent");
     }
@@ -209,7 +210,7 @@ public final class StateAlarms {
     if (failing.isPresent()) {
       return failing.get();
     }
-    Alarm alarm = told(job, AlarmKind.JOB_NOT_RUNNING, "is " + job.status());
+    Alarm alarm = critical(job, AlarmKind.JOB_NOT_RUNNING, "is " + job.status());
     if (ages.ofStatus(job) > NOT_RUNNING_MILLIS) {
       return alarm;
     }
@@ -218,7 +219,7 @@ public final class StateAlarms {
     return worse(job, Optional.of(alarm.lessened())).orElse(alarm);
   }
 
-  private static Alarm told(JobState job, AlarmKind kind, String what) {
+  private static Alarm critical(JobState job, AlarmKind kind, String what) {
     String name = job.spec().name();
     Alarm alarm = Alarm.critical(kind, name, what).since(job.counters().statusSinceWallMillis());
     return Advice.in(job.reason())

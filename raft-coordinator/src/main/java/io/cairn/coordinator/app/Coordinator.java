@@ -52,7 +52,7 @@ final class Coordinator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
 
   /** The started components, which are closed in the reverse order of their start. */
-  private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+  private final Deque<AutoCloseable> components = new ArrayDeque<>();
 
   private Coordinator() {}
 
@@ -73,7 +73,8 @@ final class Coordinator implements AutoCloseable {
     Coordinator coordinator = new Coordinator();
     boolean started = false;
     try {
-      coordinator.startParts(config, new LastWord(faults, LastWord.LONGEST), removed);
+      coordinator.startComponents(
+          config, new DiskFailureNotice(faults, DiskFailureNotice.LONGEST), removed);
       started = true;
       return coordinator;
     } finally {
@@ -83,7 +84,8 @@ final class Coordinator implements AutoCloseable {
     }
   }
 
-  private void startParts(CoordinatorConfig config, LastWord faults, Consumer<String> removed)
+  private void startComponents(
+      CoordinatorConfig config, DiskFailureNotice faults, Consumer<String> removed)
       throws ReplicaStartException, IOException {
     DirectoryLock unused = opened(lock(config));
     Optional<Tls> tls = openTls(config);
@@ -105,14 +107,14 @@ final class Coordinator implements AutoCloseable {
     liveness.startedSlower(StartPace.timesSlower());
     Leading leading = new Leading(timed, blobs, progress, metrics, tls);
     startLeading(config, leading, liveness, faults);
-    faults.saidBy(startAdmin(config, cluster, leading)::tellOfFailedDisk);
+    faults.notifyWith(startAdmin(config, cluster, leading)::reportFailedDisk);
     boolean bootstrap = config.replication().bootstrap();
     Membership membership = config.replication().membership();
     ExecutorService answers = Executors.newSingleThreadExecutor(Daemons.named("peer-answers"));
-    parts.push(answers::shutdownNow);
+    components.push(answers::shutdownNow);
     PeerClient peers = new PeerClient(answers, tls, AdminAccess.of(config.security()));
-    parts.push(new MembershipWatch(cluster, membership, peers, bootstrap, removed).start());
-    parts.push(new FormatWatch(cluster, liveness, peers).start());
+    components.push(new MembershipWatch(cluster, membership, peers, bootstrap, removed).start());
+    components.push(new FormatWatch(cluster, liveness, peers).start());
   }
 
   /** The objects that the leader's loop and the sessions share with the other components. */
@@ -142,38 +144,38 @@ final class Coordinator implements AutoCloseable {
   }
 
   private void startLeading(
-      CoordinatorConfig config, Leading parts, AgentLiveness liveness, FaultHandler faults) {
+      CoordinatorConfig config, Leading components, AgentLiveness liveness, FaultHandler faults) {
     long leaseMillis = config.agentLease().toMillis();
     LeaderLoop loop =
         opened(
             new LeaderLoop(
-                parts.replica(),
-                parts.blobs(),
+                components.replica(),
+                components.blobs(),
                 StoreThreads.start(),
                 liveness,
                 new LeaderSettings(leaseMillis, config.longestAgentLease().toMillis()),
                 System::nanoTime));
-    loop.ask(parts.progress());
+    loop.ask(components.progress());
     loop.start(faults);
-    StoreClaim claim = new StoreClaim(parts.replica(), parts.blobs());
-    this.parts.push(claim.start());
+    StoreClaim claim = new StoreClaim(components.replica(), components.blobs());
+    this.components.push(claim.start());
     SessionServer sessions =
         opened(
             new SessionServer(
-                parts.replica(),
+                components.replica(),
                 config.replication().membership(),
                 liveness,
-                parts.progress(),
+                components.progress(),
                 new SessionSettings(leaseMillis)
                     .claimed(claim::isSettled)
                     .provenBy(config.security().agentSecret().map(file -> file::keys)),
                 faults));
-    SessionMeters.register(parts.metrics(), sessions::load);
-    startSessions(config, sessions, engines(parts.tls(), Peers.AGENTS));
+    SessionMeters.register(components.metrics(), sessions::load);
+    startSessions(config, sessions, engines(components.tls(), Peers.AGENTS));
   }
 
-  private AdminServer startAdmin(CoordinatorConfig config, Cluster cluster, Leading parts) {
-    OrphanSweep orphans = opened(new OrphanSweep(cluster.replica(), parts.blobs()));
+  private AdminServer startAdmin(CoordinatorConfig config, Cluster cluster, Leading components) {
+    OrphanSweep orphans = opened(new OrphanSweep(cluster.replica(), components.blobs()));
     orphans.startEvery(config.orphanSweep().toMillis());
     LogFile audit =
         opened(
@@ -182,15 +184,15 @@ final class Coordinator implements AutoCloseable {
         opened(
             new AdminServer(
                 new AdminServer.Entrance(
-                    config.bind().admin(), parts.tls(), AdminAccess.of(config.security())),
+                    config.bind().admin(), components.tls(), AdminAccess.of(config.security())),
                 cluster,
                 new AdminServer.Stores(
-                    parts.blobs(),
+                    components.blobs(),
                     root -> BlobStores.open(root, config.hadoop()),
                     Optional.of(config.dataDir())),
                 orphans,
-                parts.progress(),
-                new Observation(parts.metrics(), audit::write)));
+                components.progress(),
+                new Observation(components.metrics(), audit::write)));
     try {
       admin.start();
     } catch (IOException e) {
@@ -268,20 +270,20 @@ final class Coordinator implements AutoCloseable {
     }
   }
 
-  private <T extends AutoCloseable> T opened(T part) {
-    parts.push(part);
-    return part;
+  private <T extends AutoCloseable> T opened(T component) {
+    components.push(component);
+    return component;
   }
 
   @Override
   public void close() {
-    for (AutoCloseable part : parts) {
+    for (AutoCloseable component : components) {
       try {
-        part.close();
+        component.close();
       } catch (Exception e) { // the other components must be closed anyway
-        LOG.warn("{} did not close: {}", part.getClass().getSimpleName(), e.toString());
+        LOG.warn("{} did not close: {}", component.getClass().getSimpleName(), e.toString());
       }
     }
-    parts.clear();
+    components.clear();
   }
 }

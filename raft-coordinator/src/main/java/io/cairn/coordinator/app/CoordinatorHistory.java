@@ -37,11 +37,11 @@ final class CoordinatorHistory implements AutoCloseable {
   private final BlockingQueue<Runnable> queue = new ArrayBlockingQueue<>(QUEUE);
   private final AtomicLong lost = new AtomicLong();
   private final HistoryWriter writer;
-  private final WrittenBefore before;
+  private final HistoryPosition before;
   private final Thread thread;
   private volatile boolean closed;
 
-  private CoordinatorHistory(HistoryWriter writer, WrittenBefore before, String node) {
+  private CoordinatorHistory(HistoryWriter writer, HistoryPosition before, String node) {
     this.writer = writer;
     this.before = before;
     this.thread = Daemons.of(node + "-history", this::run);
@@ -50,7 +50,7 @@ final class CoordinatorHistory implements AutoCloseable {
   /** Creates or continues the history in the directory, and starts its thread. */
   static CoordinatorHistory open(Path directory, String node) throws IOException {
     Path file = directory.resolve("history.jsonl");
-    WrittenBefore before = WrittenBefore.of(file);
+    HistoryPosition before = HistoryPosition.of(file);
     CoordinatorHistory history =
         new CoordinatorHistory(HistoryWriter.open(file, node), before, node);
     history.thread.start();

@@ -56,8 +56,8 @@ final class MembershipWatch {
   private final boolean mayFound;
   private boolean founded;
   private long silentSince = System.nanoTime();
-  private String said = "";
-  private long saidAt;
+  private String lastWarning = "";
+  private long warnedAt;
 
   /**
    * Creates a watch that is not started yet.
@@ -100,14 +100,14 @@ final class MembershipWatch {
       return; // an election is under way
     }
     if (!mayFound) {
-      say("it holds no log: it waits until a cluster adds it, or sends it the log it has lost");
+      warn("it holds no log: it waits until a cluster adds it, or sends it the log it has lost");
       return;
     }
     Set<String> members = new TreeSet<>();
     configured.members().forEach(member -> members.add(member.raft().toString()));
     Optional<String> obstacle = Founding.obstacle(members, ask("replica", ANSWER, false));
     if (obstacle.isPresent()) {
-      say(obstacle.get());
+      warn(obstacle.get());
     } else if (cluster
         .group()
         .found(configured.members().stream().map(ClusterMember::raft).toList())) {
@@ -140,7 +140,7 @@ final class MembershipWatch {
                 + " first");
         return;
       }
-      say("it is no member of the cluster " + ours + "; add it with 'cairn member add'");
+      warn("it is no member of the cluster " + ours + "; add it with 'cairn member add'");
     }
   }
 
@@ -181,11 +181,11 @@ final class MembershipWatch {
     }
   }
 
-  private void say(String what) {
+  private void warn(String what) {
     long now = System.nanoTime();
-    if (!what.equals(said) || now - saidAt > REPEAT.toNanos()) {
-      said = what;
-      saidAt = now;
+    if (!what.equals(lastWarning) || now - warnedAt > REPEAT.toNanos()) {
+      lastWarning = what;
+      warnedAt = now;
       LOG.warn("{}: {}", configured.selfId(), what);
     }
   }

@@ -192,7 +192,7 @@ public final class LeaderRoute {
      */
     private Throwable why(Throwable failure) {
       Throwable before = failed;
-      return told(failure instanceof TimeoutException && before != null ? before : failure);
+      return reported(failure instanceof TimeoutException && before != null ? before : failure);
     }
   }
 
@@ -215,7 +215,7 @@ public final class LeaderRoute {
    * Reports a network error as an unknown outcome, because the leader may have executed the
    * command.
    */
-  private static Throwable told(Throwable failure) {
+  private static Throwable reported(Throwable failure) {
     return failure instanceof IOException
         ? new OutcomeUnknownException("the leader does not answer: " + failure)
         : failure;

@@ -44,9 +44,9 @@ public final class AckRunCodec {
     long[][] columns = new long[SnapshotStats.COUNT][acks.size()];
     for (int i = 0; i < acks.size(); i++) {
       codec.add(acks.get(i).task(), acks.get(i).handle(), inline);
-      long[] figures = acks.get(i).stats().figures();
-      for (int figure = 0; figure < figures.length; figure++) {
-        columns[figure][i] = figures[figure];
+      long[] values = acks.get(i).stats().values();
+      for (int column = 0; column < values.length; column++) {
+        columns[column][i] = values[column];
       }
     }
     StatsColumns.put(columns, codec.out);
@@ -106,14 +106,14 @@ public final class AckRunCodec {
       lists.add(List.copyOf(places.stream().map(paths::get).toList()));
     }
     long[][] columns = new long[SnapshotStats.COUNT][];
-    for (int figure = 0; figure < columns.length; figure++) {
-      columns[figure] = StatsColumns.get(run, figure);
+    for (int column = 0; column < columns.length; column++) {
+      columns[column] = StatsColumns.get(run, column);
     }
     List<Ack> acks = new ArrayList<>(count);
-    long[] figures = new long[columns.length];
+    long[] values = new long[columns.length];
     for (int i = 0; i < count; i++) {
-      for (int figure = 0; figure < figures.length; figure++) {
-        figures[figure] = columns[figure][i];
+      for (int column = 0; column < values.length; column++) {
+        values[column] = columns[column][i];
       }
       SnapshotHandle handle =
           new SnapshotHandle(
@@ -126,7 +126,7 @@ public final class AckRunCodec {
               run.getInlinesCount() == 0
                   ? InlineBytes.EMPTY
                   : InlineBytes.of(run.getInlines(i).toByteArray()));
-      acks.add(new Ack(run.getTasks(i), handle, SnapshotStats.of(figures)));
+      acks.add(new Ack(run.getTasks(i), handle, SnapshotStats.of(values)));
     }
     return acks;
   }

@@ -68,11 +68,12 @@ final class JobAssembly {
   }
 
   private AttemptState whole(AttemptState read) {
-    RegionAttempts parts = read.parts();
+    RegionAttempts regions = read.regions();
     return AttemptStateEdit.of(read)
         .placementHash(AttemptState.hashOf(read.placement()))
         .tasks(tasks)
-        .parts(parts.whole().isNone() ? new RegionAttempts(read.number(), parts.apart()) : parts)
+        .regions(
+            regions.whole().isNone() ? new RegionAttempts(read.number(), regions.apart()) : regions)
         .done();
   }
 

@@ -70,7 +70,7 @@ public final class MetadataCodec {
 
   /** Encodes the metadata as a file. */
   public static byte[] encode(StoredMetadata metadata) {
-    Octets out = new Octets(metadata.handles().size() * EXPECTED_BYTES_EACH);
+    WireBuffer out = new WireBuffer(metadata.handles().size() * EXPECTED_BYTES_EACH);
     out.raw(MAGIC);
     RecordFormat.of(StoredMetadata.class).write(out, metadata);
     out.fixed(Integer.reverseBytes(out.crc32c()), Integer.BYTES);

@@ -62,7 +62,7 @@ final class OneOfFormat implements ValueFormat {
   }
 
   /** Writes the value in the field of its type. */
-  void write(Octets out, Object value) {
+  void write(WireBuffer out, Object value) {
     Integer field = fields.get(value.getClass());
     ValueFormat format = field == null ? null : formats.get(field);
     if (field == null || format == null) {
@@ -72,7 +72,7 @@ final class OneOfFormat implements ValueFormat {
   }
 
   @Override
-  public void write(Octets out, int field, Object value, boolean always) {
+  public void write(WireBuffer out, int field, Object value, boolean always) {
     write(out, value);
   }
 

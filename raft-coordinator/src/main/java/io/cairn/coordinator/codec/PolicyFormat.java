@@ -17,8 +17,8 @@ final class PolicyFormat implements ValueFormat {
   private static final int EXPECTED_BYTES = 64;
 
   @Override
-  public void write(Octets out, int field, Object value, boolean always) {
-    Octets policy = new Octets(EXPECTED_BYTES);
+  public void write(WireBuffer out, int field, Object value, boolean always) {
+    WireBuffer policy = new WireBuffer(EXPECTED_BYTES);
     for (Setting setting : Setting.values()) {
       long number = ((CheckpointPolicy) value).get(setting);
       if (setting.field() > 0 && number != setting.usual()) {

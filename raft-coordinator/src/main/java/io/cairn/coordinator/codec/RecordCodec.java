@@ -18,7 +18,7 @@ public final class RecordCodec {
 
   /** Encodes a record as a protobuf message. */
   public static byte[] encode(Object record) {
-    Octets out = new Octets(EXPECTED_BYTES);
+    WireBuffer out = new WireBuffer(EXPECTED_BYTES);
     RecordFormat.of(record.getClass()).write(out, record);
     return out.toArray();
   }

@@ -84,7 +84,7 @@ final class RecordFormat {
    * Builds a component's value from the fields that were read. It returns null if those fields were
    * absent.
    */
-  private interface Part {
+  private interface Assembler {
     @Nullable Object of(@Nullable Object[] read);
   }
 
@@ -92,12 +92,12 @@ final class RecordFormat {
   private final Leaf[] leaves;
 
   private final @Nullable Leaf[] byField;
-  private final Part whole;
+  private final Assembler whole;
 
   private RecordFormat(Class<?> type) {
     TreeMap<Integer, Leaf> fields = new TreeMap<>();
     List<Leaf> found = new ArrayList<>();
-    this.whole = new Parts(found, fields).group(type, Path.START, new int[0], false);
+    this.whole = new Layout(found, fields).group(type, Path.START, new int[0], false);
     this.leaves = fields.values().stream().distinct().toArray(Leaf[]::new);
     this.byField = new @Nullable Leaf[fields.isEmpty() ? 0 : fields.lastKey() + 1];
     fields.forEach((field, leaf) -> byField[field] = leaf);
@@ -112,7 +112,7 @@ final class RecordFormat {
     return List.of(leaves);
   }
 
-  void write(Octets out, Object message) {
+  void write(WireBuffer out, Object message) {
     for (Leaf leaf : leaves) {
       Object value = leaf.getter.of(message);
       if (value != null) {
@@ -152,19 +152,19 @@ final class RecordFormat {
   }
 
   /** Collects the fields of a record, including the fields of its flattened records. */
-  private record Parts(List<Leaf> found, TreeMap<Integer, Leaf> fields) {
+  private record Layout(List<Leaf> found, TreeMap<Integer, Leaf> fields) {
     /**
      * Collects the fields of a record whose components belong directly to the message.
      *
      * @param numbers the field numbers of its components; empty if the components declare their own
      */
-    Part group(Class<?> type, Path path, int[] numbers, boolean nullable) {
+    Assembler group(Class<?> type, Path path, int[] numbers, boolean nullable) {
       RecordComponent[] components = type.getRecordComponents();
-      Part[] parts = new Part[components.length];
+      Assembler[] assemblers = new Assembler[components.length];
       int first = found.size();
       for (int i = 0; i < components.length; i++) {
         int[] number = numbers.length == 0 ? numbers : new int[] {numberOf(numbers, i)};
-        parts[i] = part(components[i], path, number);
+        assemblers[i] = assembler(components[i], path, number);
       }
       int end = found.size();
       MethodHandle constructor = Reflected.constructor(type);
@@ -176,9 +176,9 @@ final class RecordFormat {
         if (!isThere) {
           return null;
         }
-        @Nullable Object[] values = new @Nullable Object[parts.length];
-        for (int i = 0; i < parts.length; i++) {
-          values[i] = parts[i].of(read);
+        @Nullable Object[] values = new @Nullable Object[assemblers.length];
+        for (int i = 0; i < assemblers.length; i++) {
+          values[i] = assemblers[i].of(read);
         }
         return Reflected.make(constructor, values);
       };
@@ -192,7 +192,7 @@ final class RecordFormat {
       return component <= last ? numbers[component] : numbers[last] + component - last;
     }
 
-    private Part part(RecordComponent component, Path outer, int[] number) {
+    private Assembler assembler(RecordComponent component, Path outer, int[] number) {
       Field field = component.getAnnotation(Field.class);
       boolean numbered = field != null || number.length > 0;
       if (numbered == component.isAnnotationPresent(NotStored.class)) {
@@ -215,14 +215,14 @@ final class RecordFormat {
       if (other == null) {
         return group(type, path, numbers, nullable);
       }
-      Part stood = group(type, path.through(other), numbers, nullable);
+      Assembler stood = group(type, path.through(other), numbers, nullable);
       return read -> {
         Object value = stood.of(read);
         return value == null ? null : other.from().apply(value);
       };
     }
 
-    private Part leaf(int[] numbers, Path path, ValueFormat format, boolean nullable) {
+    private Assembler leaf(int[] numbers, Path path, ValueFormat format, boolean nullable) {
       int slot = found.size();
       Iterable<Integer> all =
           format instanceof OneOfFormat oneOf ? oneOf.fields() : List.of(numbers[0]);

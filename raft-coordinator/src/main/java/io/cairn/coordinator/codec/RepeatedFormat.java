@@ -39,7 +39,7 @@ record RepeatedFormat(
   }
 
   @Override
-  public void write(Octets out, int field, Object value, boolean always) {
+  public void write(WireBuffer out, int field, Object value, boolean always) {
     if (!(element instanceof Numbers numbers)) {
       elements.apply(value).forEach(each -> element.write(out, field, each, true));
       return;
@@ -80,7 +80,7 @@ record RepeatedFormat(
   /** The format of a map entry, which is a message with a key field and a value field. */
   record Entries(ValueFormat key, ValueFormat value) implements ValueFormat {
     @Override
-    public void write(Octets out, int field, Object of, boolean always) {
+    public void write(WireBuffer out, int field, Object of, boolean always) {
       Map.Entry<?, ?> entry = (Map.Entry<?, ?>) of;
       boolean all = key instanceof Texts && value instanceof Texts; // as protobuf's own maps do
       int begun = out.begin(field);

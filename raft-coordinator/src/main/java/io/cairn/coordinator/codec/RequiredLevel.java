@@ -104,7 +104,7 @@ public record RequiredLevel(int level, String feature) {
    * disagree.
    */
   private static boolean isWritten(RecordFormat.Leaf leaf, Object value) {
-    Octets bytes = new Octets(EXPECTED_BYTES);
+    WireBuffer bytes = new WireBuffer(EXPECTED_BYTES);
     leaf.format().write(bytes, leaf.field(), value, false);
     return bytes.size() > 0;
   }

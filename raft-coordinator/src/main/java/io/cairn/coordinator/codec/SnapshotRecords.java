@@ -86,9 +86,9 @@ final class SnapshotRecords {
   record End(@Field(1) long records, @Field(value = 2, fixed = true) long stateHash) {}
 
   static void write(Object record, OutputStream out) throws IOException {
-    Octets message = new Octets(EXPECTED_BYTES);
+    WireBuffer message = new WireBuffer(EXPECTED_BYTES);
     KINDS.write(message, record);
-    Octets length = new Octets(Integer.BYTES + 1);
+    WireBuffer length = new WireBuffer(Integer.BYTES + 1);
     length.varint(message.size());
     out.write(length.toArray());
     out.write(message.toArray());

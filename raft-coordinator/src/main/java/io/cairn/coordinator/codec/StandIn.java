@@ -19,9 +19,11 @@ import org.pcollections.TreePMap;
  * @param from converts a substitute back to the value
  */
 record StandIn(Class<?> type, Function<Object, Object> to, Function<Object, Object> from) {
-  private static final StandIn PARTS =
+  private static final StandIn REGIONS =
       new StandIn(
-          Parts.class, parts -> Parts.of((RegionAttempts) parts), parts -> ((Parts) parts).read());
+          Regions.class,
+          regions -> Regions.of((RegionAttempts) regions),
+          regions -> ((Regions) regions).read());
   private static final StandIn FOREIGN =
       new StandIn(
           ForeignCodec.Stored.class,
@@ -31,7 +33,7 @@ record StandIn(Class<?> type, Function<Object, Object> to, Function<Object, Obje
   /** Returns the substitute for a type, or null if the type is stored directly. */
   static @Nullable StandIn of(Class<?> type) {
     if (type == RegionAttempts.class) {
-      return PARTS;
+      return REGIONS;
     }
     return type == ForeignCheckpoint.class ? FOREIGN : null;
   }
@@ -42,23 +44,26 @@ record StandIn(Class<?> type, Function<Object, Object> to, Function<Object, Obje
    * @param whole the attempt of the regions that are not listed, or NONE if all regions started
    *     with the current attempt
    */
-  record Parts(@Field(11) Attempt whole, @Field(12) List<Part> apart) {
-    record Part(@Field(1) int part, @Field(2) Attempt attempt, @Field(3) boolean down) {}
+  record Regions(@Field(11) Attempt whole, @Field(12) List<Region> apart) {
+    record Region(@Field(1) int region, @Field(2) Attempt attempt, @Field(3) boolean down) {}
 
-    static Parts of(RegionAttempts parts) {
-      List<Part> apart = new ArrayList<>();
-      parts
+    static Regions of(RegionAttempts regions) {
+      List<Region> apart = new ArrayList<>();
+      regions
           .apart()
-          .forEach((number, part) -> apart.add(new Part(number, part.attempt(), part.down())));
-      return new Parts(parts.isWhole() ? Attempt.NONE : parts.whole(), apart);
+          .forEach(
+              (number, region) -> apart.add(new Region(number, region.attempt(), region.down())));
+      return new Regions(regions.isWhole() ? Attempt.NONE : regions.whole(), apart);
     }
 
     RegionAttempts read() {
-      TreePMap<Integer, RegionAttempts.Part> parts = TreePMap.empty();
-      for (Part part : apart) {
-        parts = parts.plus(part.part(), new RegionAttempts.Part(part.attempt(), part.down()));
+      TreePMap<Integer, RegionAttempts.Region> regions = TreePMap.empty();
+      for (Region region : apart) {
+        regions =
+            regions.plus(
+                region.region(), new RegionAttempts.Region(region.attempt(), region.down()));
       }
-      return new RegionAttempts(whole, parts);
+      return new RegionAttempts(whole, regions);
     }
   }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 interface ValueFormat {
   /** Writes the field. A default value is left out, unless {@code always} is true. */
-  void write(Octets out, int field, Object value, boolean always);
+  void write(WireBuffer out, int field, Object value, boolean always);
 
   /**
    * Reads the value that follows the tag.
@@ -48,7 +48,7 @@ interface ValueFormat {
   record Numbers(ToLongFunction<Object> to, LongFunction<Object> from, long absent, int bytes)
       implements ValueFormat {
     @Override
-    public void write(Octets out, int field, Object value, boolean always) {
+    public void write(WireBuffer out, int field, Object value, boolean always) {
       long number = to.applyAsLong(value);
       if (always || number != absent) {
         out.tag(field, wireType());
@@ -64,7 +64,7 @@ interface ValueFormat {
       };
     }
 
-    private void put(Octets out, long number) {
+    private void put(WireBuffer out, long number) {
       if (bytes == 0) {
         out.varint(number);
       } else {
@@ -73,7 +73,7 @@ interface ValueFormat {
     }
 
     /** Writes the value without a tag, for a field that holds many numbers. */
-    void put(Octets out, Object value) {
+    void put(WireBuffer out, Object value) {
       put(out, to.applyAsLong(value));
     }
 
@@ -106,7 +106,7 @@ interface ValueFormat {
         new Texts(text -> ((String) text).getBytes(StandardCharsets.UTF_8), text -> text);
 
     @Override
-    public void write(Octets out, int field, Object value, boolean always) {
+    public void write(WireBuffer out, int field, Object value, boolean always) {
       byte[] bytes = to.apply(value);
       if (always || bytes.length > 0) {
         out.field(field, bytes);
@@ -128,7 +128,7 @@ interface ValueFormat {
   /** The format of values that are stored as bytes. */
   record Bytes(Function<Object, byte[]> to, Function<byte[], Object> from) implements ValueFormat {
     @Override
-    public void write(Octets out, int field, Object value, boolean always) {
+    public void write(WireBuffer out, int field, Object value, boolean always) {
       byte[] bytes = to.apply(value);
       if (always || bytes.length > 0) {
         out.field(field, bytes);
@@ -160,7 +160,7 @@ interface ValueFormat {
       boolean sparse)
       implements ValueFormat {
     @Override
-    public void write(Octets out, int field, Object value, boolean always) {
+    public void write(WireBuffer out, int field, Object value, boolean always) {
       int before = out.size();
       int begun = out.begin(field);
       content.write(out, to.apply(value));

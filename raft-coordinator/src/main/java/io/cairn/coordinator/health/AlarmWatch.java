@@ -33,7 +33,7 @@ public final class AlarmWatch {
   private final HealthCheck health;
   private final Supplier<Leadership> leadership;
   private volatile RankedAlarms last = RankedAlarms.of(List.of());
-  private Map<String, Alarm> told = Map.of();
+  private Map<String, Alarm> logged = Map.of();
 
   public AlarmWatch(HealthCheck health, Supplier<Leadership> leadership) {
     this.health = health;
@@ -64,7 +64,7 @@ public final class AlarmWatch {
             .judged(false)
             .handle((found, none) -> found == null ? NO_MAJORITY : found.verdict())
             .join();
-    tell(last);
+    logChanges(last);
   }
 
   /**
@@ -75,7 +75,7 @@ public final class AlarmWatch {
     return alarm.kind() == AlarmKind.OUTPUT_WAITS ? " " + alarm.what() : "";
   }
 
-  private void tell(RankedAlarms verdict) {
+  private void logChanges(RankedAlarms verdict) {
     Map<String, Alarm> now = new LinkedHashMap<>();
     if (leadership.get().isReady()) {
       for (Alarm alarm : verdict.alarms()) {
@@ -85,7 +85,7 @@ public final class AlarmWatch {
       }
       now.forEach(
           (key, alarm) -> {
-            if (!told.containsKey(key)) {
+            if (!logged.containsKey(key)) {
               log.warn(
                   "alarm: {}: {}; {}; {}",
                   alarm.subject(),
@@ -94,13 +94,13 @@ public final class AlarmWatch {
                   alarm.next());
             }
           });
-      told.forEach(
+      logged.forEach(
           (key, alarm) -> {
             if (!now.containsKey(key)) {
               log.info("over: {}: {}", alarm.subject(), alarm.what());
             }
           });
     }
-    told = now;
+    logged = now;
   }
 }

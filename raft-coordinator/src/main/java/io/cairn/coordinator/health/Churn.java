@@ -22,14 +22,14 @@ public record Churn(int leaders, long latestMillis, String what) {
    */
   static final int MANY = 3;
 
-  private static final long LATELY_MILLIS = 60_000;
+  private static final long RECENT_MILLIS = 60_000;
 
   /**
    * Returns the churn, or null if there is none. Manual transfers and rolling upgrades do not
    * count, because no messages are late during them.
    */
   public static @Nullable Churn of(ClusterState state, Ages ages, Lateness lateness) {
-    int leaders = ages.leadersWithin(LATELY_MILLIS, state);
+    int leaders = ages.leadersWithin(RECENT_MILLIS, state);
     if (leaders < MANY || !lateness.isUnusual()) {
       return null;
     }

@@ -38,7 +38,7 @@ public final class Founding {
       }
     }
     List<String> silent = new ArrayList<>();
-    others.forEach((id, answer) -> answer.ifPresentOrElse(told -> {}, () -> silent.add(id)));
+    others.forEach((id, answer) -> answer.ifPresentOrElse(status -> {}, () -> silent.add(id)));
     String why =
         silent.isEmpty()
             ? obstacle(members, others).orElse("all its members answer: it begins now")

@@ -50,8 +50,8 @@ public final class HealthCheck {
   private final ReplicaRoute self;
   private final PeerClient peers;
   private final Executor readers;
-  private final SharedRounds<HealthAnswers> linearizable;
-  private final SharedRounds<HealthAnswers> stale;
+  private final SharedRounds<HealthReport> linearizable;
+  private final SharedRounds<HealthReport> stale;
   private final LogClock clock;
   private final LastDiskTroubles disks = new LastDiskTroubles();
 
@@ -69,7 +69,7 @@ public final class HealthCheck {
    * Creates the scheduler of rounds. A round is started on the timer's thread, which is safe
    * because starting it does not block.
    */
-  private SharedRounds<HealthAnswers> rounds(boolean confirmed) {
+  private SharedRounds<HealthReport> rounds(boolean confirmed) {
     return new SharedRounds<>(
         PACE,
         deadline -> judge(confirmed, deadline),
@@ -82,15 +82,15 @@ public final class HealthCheck {
    * field {@code status} says whether the cluster is healthy.
    */
   public CompletableFuture<Reply> health(Call call) {
-    return judged(call).thenApplyAsync(HealthAnswers::health, readers);
+    return judged(call).thenApplyAsync(HealthReport::health, readers);
   }
 
   /** Answers {@code GET /members} with the status of every coordinator. */
   public CompletableFuture<Reply> members(Call call) {
-    return judged(call).thenApplyAsync(HealthAnswers::members, readers);
+    return judged(call).thenApplyAsync(HealthReport::members, readers);
   }
 
-  private CompletableFuture<HealthAnswers> judged(Call call) {
+  private CompletableFuture<HealthReport> judged(Call call) {
     return judged(call.wantsStale());
   }
 
@@ -99,12 +99,12 @@ public final class HealthCheck {
    *
    * @param alone whether to skip the linearizable read and use this replica's local state
    */
-  CompletableFuture<HealthAnswers> judged(boolean alone) {
-    SharedRounds<HealthAnswers> rounds = alone ? stale : linearizable;
+  CompletableFuture<HealthReport> judged(boolean alone) {
+    SharedRounds<HealthReport> rounds = alone ? stale : linearizable;
     return rounds.join(System.nanoTime() + Limits.judgement(cluster.replica()).toNanos());
   }
 
-  private CompletableFuture<HealthAnswers> judge(boolean confirmed, long deadline) {
+  private CompletableFuture<HealthReport> judge(boolean confirmed, long deadline) {
     CompletableFuture<ClusterState> read =
         confirmed ? confirm() : CompletableFuture.completedFuture(cluster.replica().state());
     long left = deadline - System.nanoTime();
@@ -116,7 +116,7 @@ public final class HealthCheck {
                   .thenApply(
                       answers -> {
                         disks.heard(answers);
-                        return new HealthAnswers(cluster, here, answers, confirmed, clock, disks);
+                        return new HealthReport(cluster, here, answers, confirmed, clock, disks);
                       });
             },
             readers);
@@ -192,7 +192,7 @@ public final class HealthCheck {
       return new Answer(member, status, "", theirs - now);
     }
     String why =
-        (failure == null ? "no answer" : Failures.inShort(failure)) + " at " + member.admin();
+        (failure == null ? "no answer" : Failures.summary(failure)) + " at " + member.admin();
     return new Answer(member, null, why);
   }
 }

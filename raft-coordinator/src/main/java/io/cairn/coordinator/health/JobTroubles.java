@@ -78,14 +78,14 @@ public final class JobTroubles {
         continue;
       }
       TroubleMemory memory = jobs.getOrDefault(job.id(), TroubleMemory.EMPTY);
-      JobProgress movement = heard.apply(job);
-      if (movement.tasks().isEmpty()) {
+      JobProgress progress = heard.apply(job);
+      if (progress.tasks().isEmpty()) {
         next.put(job.id(), memory.unchanged(nowMillis));
       } else {
         long every = Pace.of(job, state.elapsedMillis()).everyMillis();
         List<Trouble> known = memory.troubles(nowMillis);
         next.put(
-            job.id(), memory.with(TroubleRules.of(movement, known, every, wallMillis), nowMillis));
+            job.id(), memory.with(TroubleRules.of(progress, known, every, wallMillis), nowMillis));
       }
     }
     jobs = next;

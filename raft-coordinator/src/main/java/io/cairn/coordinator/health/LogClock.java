@@ -10,8 +10,8 @@ import java.util.function.LongSupplier;
  */
 final class LogClock {
   private final LongSupplier nanoClock;
-  private long toldMillis;
-  private long toldAtNanos;
+  private long loggedMillis;
+  private long loggedAtNanos;
 
   LogClock(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
@@ -24,10 +24,10 @@ final class LogClock {
    */
   synchronized long now(long wallMillis) {
     long nanos = nanoClock.getAsLong();
-    long here = toldMillis + (nanos - toldAtNanos) / 1_000_000;
-    if (toldMillis == 0 || wallMillis > here) {
-      toldMillis = wallMillis;
-      toldAtNanos = nanos;
+    long here = loggedMillis + (nanos - loggedAtNanos) / 1_000_000;
+    if (loggedMillis == 0 || wallMillis > here) {
+      loggedMillis = wallMillis;
+      loggedAtNanos = nanos;
       return wallMillis;
     }
     return here;

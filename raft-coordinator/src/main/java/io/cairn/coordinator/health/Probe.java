@@ -142,7 +142,7 @@ public final class Probe {
     try {
       ended(question.ask());
     } catch (IOException | RuntimeException e) { // clients of stores throw both kinds
-      ended(words(e));
+      ended(reasonOf(e));
     }
   }
 
@@ -158,7 +158,7 @@ public final class Probe {
   }
 
   /** Returns the exception's reason without the file name. */
-  private static String words(Exception e) {
+  private static String reasonOf(Exception e) {
     String why = e instanceof FileSystemException failed ? failed.getReason() : e.getMessage();
     return why == null ? e.getClass().getSimpleName() : why;
   }

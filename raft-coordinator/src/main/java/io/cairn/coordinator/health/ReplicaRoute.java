@@ -33,18 +33,18 @@ public final class ReplicaRoute {
   private static final long PAUSE_MILLIS = 10;
 
   private final Cluster cluster;
-  private final Map<String, Supplier<@Nullable Object>> sights;
+  private final Map<String, Supplier<@Nullable Object>> observations;
   private final Executor executor;
   private volatile boolean stuck;
 
   /**
-   * Creates the route. {@code sights} supplies the observations that only this coordinator can
-   * make, by their field names in the answer.
+   * Creates the route. {@code observations} supplies the observations that only this coordinator
+   * can make, by their field names in the answer.
    */
   public ReplicaRoute(
-      Cluster cluster, Map<String, Supplier<@Nullable Object>> sights, Executor executor) {
+      Cluster cluster, Map<String, Supplier<@Nullable Object>> observations, Executor executor) {
     this.cluster = cluster;
-    this.sights = Collections.unmodifiableMap(new LinkedHashMap<>(sights));
+    this.observations = Collections.unmodifiableMap(new LinkedHashMap<>(observations));
     this.executor = executor;
   }
 
@@ -60,7 +60,7 @@ public final class ReplicaRoute {
    * Reports that this replica has stopped applying entries, so that callers no longer wait for an
    * index.
    */
-  public void getsNoFurther() {
+  public void markStuck() {
     stuck = true;
   }
 
@@ -94,7 +94,7 @@ public final class ReplicaRoute {
     view.put("formatLevel", cluster.knownFormat());
     view.put("waitsLongerMillis", Limits.longer(cluster.replica()).toMillis());
     view.put("wallMillis", System.currentTimeMillis());
-    sights.forEach((name, sight) -> view.put(name, sight.get()));
+    observations.forEach((name, observation) -> view.put(name, observation.get()));
     view.put("voters", texts(status.voters()));
     view.put("members", texts(raftAddresses()));
     if (index > 0) {

@@ -35,7 +35,7 @@ public final class AdminPort {
     threads.setName("admin");
     threads.setDaemon(true);
     Server server = new Server(threads);
-    server.setErrorHandler(new BadHttp());
+    server.setErrorHandler(new MalformedHttpHandler());
     return server;
   }
 

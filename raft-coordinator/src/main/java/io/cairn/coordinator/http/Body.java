@@ -63,11 +63,11 @@ public final class Body {
    * Boolean fields are always optional.
    */
   @Retention(RetentionPolicy.RUNTIME)
-  public @interface MayLack {}
+  public @interface OptionalField {}
 
   private record Nothing() {}
 
-  private record Sender(@MayLack String requestId, @MayLack String who) {}
+  private record Sender(@OptionalField String requestId, @OptionalField String who) {}
 
   private record Sample(String text, int number, boolean flag, Map<String, Long> numbers) {}
 
@@ -201,13 +201,13 @@ public final class Body {
     return Collection.class.isAssignableFrom(type) ? "a list" : "an object";
   }
 
-  /** Makes Jackson honour {@link MayLack} and refuse blank strings. */
+  /** Makes Jackson honour {@link OptionalField} and refuse blank strings. */
   private static final class Strict extends JacksonAnnotationIntrospector {
     private static final long serialVersionUID = 1L;
 
     @Override
     public Boolean hasRequiredMarker(AnnotatedMember field) {
-      return !field.hasAnnotation(MayLack.class) && field.getRawType() != boolean.class;
+      return !field.hasAnnotation(OptionalField.class) && field.getRawType() != boolean.class;
     }
 
     @Override

@@ -64,8 +64,8 @@ public record Caller(
       return new Caller(remote(request), sender.name(), "", type, sender);
     }
     String via = header(request, Caller.FORWARDED_BY);
-    String told = via.isEmpty() ? "" : header(request, ADDRESS);
-    String address = told.isEmpty() ? remote(request) : told;
+    String given = via.isEmpty() ? "" : header(request, ADDRESS);
+    String address = given.isEmpty() ? remote(request) : given;
     if (sender.kind() == Principal.Kind.COORDINATOR) {
       Principal named = via.isEmpty() ? sender : named(header(request, PRINCIPAL), sender);
       return new Caller(address, named.name(), via, type, named);

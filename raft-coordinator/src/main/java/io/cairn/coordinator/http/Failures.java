@@ -58,7 +58,7 @@ public final class Failures {
     }
     if (cause instanceof HttpException bad && bad.getCode() < 500) {
       return Problem.of(
-          bad.getCode(), BadHttp.code(bad.getCode()), String.valueOf(bad.getReason()));
+          bad.getCode(), MalformedHttpHandler.code(bad.getCode()), String.valueOf(bad.getReason()));
     }
     LOG.error("a request failed in a way that was not foreseen", cause);
     return Problem.of(500, "internal", "an error of this coordinator; its log says more");
@@ -78,7 +78,7 @@ public final class Failures {
   }
 
   /** Returns in a few words why another coordinator did not answer. */
-  public static String inShort(Throwable failure) {
+  public static String summary(Throwable failure) {
     Throwable cause = Futures.unwrap(failure);
     if (cause instanceof HttpTimeoutException || cause instanceof TimeoutException) {
       return "no answer";

@@ -43,7 +43,7 @@ public final class Json implements JsonSerializable {
   private final byte[] bytes;
 
   /** The text for embedding. It is created on first use. */
-  private volatile @Nullable SerializedString part;
+  private volatile @Nullable SerializedString embedded;
 
   private Json(byte[] bytes) {
     this.bytes = bytes;
@@ -72,10 +72,10 @@ public final class Json implements JsonSerializable {
 
   @Override
   public void serialize(JsonGenerator into, SerializerProvider serializers) throws IOException {
-    SerializedString made = part;
+    SerializedString made = embedded;
     if (made == null) {
       made = new SerializedString(toString());
-      part = made;
+      embedded = made;
     }
     into.writeRawValue(made);
   }

@@ -26,7 +26,7 @@ public final class AgentLiveness {
    * @param nanos the time of its last message, by the monotonic clock
    * @param connected whether its session is open
    */
-  public record Heard(Incarnation incarnation, long nanos, boolean connected) {}
+  public record Contact(Incarnation incarnation, long nanos, boolean connected) {}
 
   /**
    * The status of an agent according to its last heartbeat.
@@ -36,17 +36,18 @@ public final class AgentLiveness {
    * @param diskFull whether its disk is full or was full recently
    * @param kept the snapshots on its disk
    */
-  public record Said(int stuckTasks, boolean diskFull, KeptSnapshots kept) {
-    static final Said NOTHING = new Said(0, false, KeptSnapshots.NONE);
+  public record Reported(int stuckTasks, boolean diskFull, KeptSnapshots kept) {
+    static final Reported NOTHING = new Reported(0, false, KeptSnapshots.NONE);
   }
 
   /** The newest format level that an incarnation of an agent can read. */
   private record Known(Incarnation incarnation, int format) {}
 
   private final Map<AgentId, Known> formats = new ConcurrentHashMap<>();
-  private final Map<AgentId, Map.Entry<Incarnation, Said>> words = new ConcurrentHashMap<>();
+  private final Map<AgentId, Map.Entry<Incarnation, Reported>> heartbeats =
+      new ConcurrentHashMap<>();
   private final LongSupplier nanoClock;
-  private final Map<AgentId, Heard> rows = new ConcurrentHashMap<>();
+  private final Map<AgentId, Contact> rows = new ConcurrentHashMap<>();
 
   /** Measures the gaps between the messages of agents. */
   private final Patience pauses = new Patience(Duration.ofSeconds(1), Duration.ofMinutes(1));
@@ -73,11 +74,11 @@ public final class AgentLiveness {
    */
   public void heard(AgentId agent, Incarnation incarnation) {
     long now = nanoClock.getAsLong();
-    Heard last = rows.get(agent);
+    Contact last = rows.get(agent);
     if (last != null && last.connected() && last.incarnation().equals(incarnation)) {
       pauses.waited(now - last.nanos(), now);
     }
-    put(agent, new Heard(incarnation, now, true));
+    put(agent, new Contact(incarnation, now, true));
   }
 
   /**
@@ -89,13 +90,13 @@ public final class AgentLiveness {
   }
 
   /** Records the status from a heartbeat of this incarnation. */
-  public void says(AgentId agent, Incarnation incarnation, Said said) {
-    words.put(agent, Map.entry(incarnation, said));
+  public void recordHeartbeat(AgentId agent, Incarnation incarnation, Reported reported) {
+    heartbeats.put(agent, Map.entry(incarnation, reported));
   }
 
-  Said said(AgentId agent, Incarnation incarnation) {
-    Map.Entry<Incarnation, Said> last = words.get(agent);
-    return last != null && last.getKey().equals(incarnation) ? last.getValue() : Said.NOTHING;
+  Reported reported(AgentId agent, Incarnation incarnation) {
+    Map.Entry<Incarnation, Reported> last = heartbeats.get(agent);
+    return last != null && last.getKey().equals(incarnation) ? last.getValue() : Reported.NOTHING;
   }
 
   /** Records the newest format level that the incarnation announced when its session began. */
@@ -120,17 +121,17 @@ public final class AgentLiveness {
         agent,
         (id, row) ->
             row.incarnation().equals(incarnation)
-                ? new Heard(incarnation, row.nanos(), false)
+                ? new Contact(incarnation, row.nanos(), false)
                 : row);
   }
 
   /** Returns the last contact with this incarnation, or an empty result if there has been none. */
-  public Optional<Heard> of(AgentId agent, Incarnation incarnation) {
+  public Optional<Contact> of(AgentId agent, Incarnation incarnation) {
     return Optional.ofNullable(rows.get(agent))
         .filter(row -> row.incarnation().equals(incarnation));
   }
 
-  private void put(AgentId agent, Heard fresh) {
+  private void put(AgentId agent, Contact fresh) {
     rows.merge(
         agent, fresh, (old, now) -> old.incarnation().compareTo(now.incarnation()) > 0 ? old : now);
   }

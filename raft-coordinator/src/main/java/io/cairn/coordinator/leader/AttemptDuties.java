@@ -85,7 +85,7 @@ final class AttemptDuties {
           job, chains, present, taken, task -> view.keeper(job, present, task));
     }
     List<AgentState> roomy =
-        present.stream().filter(agent -> !view.seen(agent).said().diskFull()).toList();
+        present.stream().filter(agent -> !view.seen(agent).reported().diskFull()).toList();
     return TaskPlacement.place(job, chains, linked(view, roomy), taken, task -> null)
         .or(() -> TaskPlacement.place(job, chains, linked(view, present), taken, task -> null))
         .or(() -> TaskPlacement.place(job, chains, present, taken, task -> null));

@@ -40,9 +40,9 @@ public final class FailedLinks {
     }
   }
 
-  private record Said(Incarnation incarnation, long nanos, List<Link> links) {}
+  private record Reported(Incarnation incarnation, long nanos, List<Link> links) {}
 
-  private final Map<AgentId, Said> rows = new ConcurrentHashMap<>();
+  private final Map<AgentId, Reported> rows = new ConcurrentHashMap<>();
   private final Map<AgentId, Long> begun = new ConcurrentHashMap<>();
   private final LongSupplier nanoClock;
 
@@ -63,18 +63,18 @@ public final class FailedLinks {
     if (links.isEmpty()) {
       rows.remove(agent);
     } else {
-      rows.put(agent, new Said(incarnation, nanoClock.getAsLong(), List.copyOf(links)));
+      rows.put(agent, new Reported(incarnation, nanoClock.getAsLong(), List.copyOf(links)));
     }
   }
 
   /** Returns the failed connections from this agent to other registered agents. */
   public SortedMap<AgentId, Link> of(AgentState from, ClusterState state) {
     SortedMap<AgentId, Link> found = new TreeMap<>();
-    Said said = rows.get(from.id());
-    if (said != null && said.incarnation().equals(from.incarnation())) {
+    Reported report = rows.get(from.id());
+    if (report != null && report.incarnation().equals(from.incarnation())) {
       for (AgentState agent : state.agents().values()) {
-        said.links().stream()
-            .filter(link -> link.leadsTo(agent) && wasThere(agent.id(), said, link))
+        report.links().stream()
+            .filter(link -> link.leadsTo(agent) && wasThere(agent.id(), report, link))
             .findFirst()
             .ifPresent(link -> found.put(agent.id(), link));
       }
@@ -82,10 +82,10 @@ public final class FailedLinks {
     return found;
   }
 
-  private boolean wasThere(AgentId agent, Said said, Link link) {
+  private boolean wasThere(AgentId agent, Reported report, Link link) {
     Long since = begun.get(agent);
     return since != null
-        && said.nanos() - TimeUnit.MILLISECONDS.toNanos(link.lastMillis()) - since > 0;
+        && report.nanos() - TimeUnit.MILLISECONDS.toNanos(link.lastMillis()) - since > 0;
   }
 
   void clear() {

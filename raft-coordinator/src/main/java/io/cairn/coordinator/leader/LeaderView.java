@@ -41,13 +41,13 @@ record LeaderView(
    * @param connected whether it has a session
    * @param silentMillis the time since its last message, or since this leader became ready if that
    *     is later
-   * @param said the status from its last heartbeat
+   * @param reported the status from its last heartbeat
    */
-  record Seen(boolean connected, long silentMillis, AgentLiveness.Said said) {
+  record Seen(boolean connected, long silentMillis, AgentLiveness.Reported reported) {
     static final Seen NEVER = new Seen(false, 0);
 
     Seen(boolean connected, long silentMillis) {
-      this(connected, silentMillis, AgentLiveness.Said.NOTHING);
+      this(connected, silentMillis, AgentLiveness.Reported.NOTHING);
     }
   }
 
@@ -72,8 +72,8 @@ record LeaderView(
     SortedMap<AgentId, Integer> taken = new TreeMap<>(Slots.usedExcept(state, job));
     agents.forEach(
         (agent, seen) -> {
-          if (seen.said().stuckTasks() > 0) {
-            taken.merge(agent, seen.said().stuckTasks(), Integer::sum);
+          if (seen.reported().stuckTasks() > 0) {
+            taken.merge(agent, seen.reported().stuckTasks(), Integer::sum);
           }
         });
     return taken;
@@ -82,7 +82,7 @@ record LeaderView(
   /** Returns whether any agent reports a local snapshot of the job. */
   boolean isKept(JobState job) {
     return agents.values().stream()
-        .anyMatch(seen -> seen.said().kept().jobs().containsKey(job.id()));
+        .anyMatch(seen -> seen.reported().kept().jobs().containsKey(job.id()));
   }
 
   /**
@@ -91,7 +91,7 @@ record LeaderView(
    */
   boolean keeps(JobState job, AgentId agent, int task) {
     Seen seen = agents.getOrDefault(agent, Seen.NEVER);
-    return seen.said().kept().has(job.id(), job.newestCompleted(), task);
+    return seen.reported().kept().has(job.id(), job.newestCompleted(), task);
   }
 
   /** Returns the first of the agents that has such a copy, or null if there is none. */

@@ -140,7 +140,7 @@ final class LeaderViewBuilder {
   }
 
   private Seen seen(AgentState agent) {
-    Optional<AgentLiveness.Heard> heard = liveness.of(agent.id(), agent.incarnation());
+    Optional<AgentLiveness.Contact> heard = liveness.of(agent.id(), agent.incarnation());
     long since = later(heard.map(row -> row.nanos()).orElse(attentiveNanos), attentiveNanos);
     since = later(since, registeredNanos(agent));
     if (firstContactNanos.isEmpty() && heard.isPresent() && heard.get().nanos() - readyNanos >= 0) {
@@ -149,7 +149,7 @@ final class LeaderViewBuilder {
     return new Seen(
         heard.isPresent() && heard.get().connected(),
         millisSince(since),
-        liveness.said(agent.id(), agent.incarnation()));
+        liveness.reported(agent.id(), agent.incarnation()));
   }
 
   /**

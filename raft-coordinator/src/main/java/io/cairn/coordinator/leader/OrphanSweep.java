@@ -131,11 +131,11 @@ public final class OrphanSweep implements AutoCloseable {
     ClusterState before = readState();
     StoreListing listing = StoreListing.read(store);
     ClusterState after = readState();
-    tellMissing(before, listing, after);
+    reportMissing(before, listing, after);
     return follow(OrphanPlanner.plan(listing, after));
   }
 
-  private void tellMissing(ClusterState before, StoreListing listing, ClusterState after)
+  private void reportMissing(ClusterState before, StoreListing listing, ClusterState after)
       throws IOException {
     Optional<Term> term = replicated.leadership().readyTerm();
     if (term.isEmpty() || after.members().format() < MISSING_LEVEL) {

@@ -24,20 +24,20 @@ final class TaskGroups {
    * it needs at most {@code share} slots.
    */
   static List<List<Integer>> of(JobGraph graph, OperatorChains chains, int share) {
-    FailoverRegions parts = new FailoverRegions(graph);
+    FailoverRegions regions = new FailoverRegions(graph);
     Map<Integer, List<Integer>> whole = new TreeMap<>();
     Map<Integer, Integer> slots = new TreeMap<>();
     for (int task = 0; task < graph.taskCount(); task++) {
-      whole.computeIfAbsent(parts.of(task), part -> new ArrayList<>()).add(task);
-      slots.merge(parts.of(task), chains.isHead(task) ? 1 : 0, Integer::sum);
+      whole.computeIfAbsent(regions.of(task), region -> new ArrayList<>()).add(task);
+      slots.merge(regions.of(task), chains.isHead(task) ? 1 : 0, Integer::sum);
     }
     List<List<Integer>> groups = new ArrayList<>();
     for (List<Integer> chain : of(graph)) {
-      List<Integer> part = whole.get(parts.of(chain.get(0)));
-      if (part == null || slots.getOrDefault(parts.of(chain.get(0)), 0) > share) {
+      List<Integer> region = whole.get(regions.of(chain.get(0)));
+      if (region == null || slots.getOrDefault(regions.of(chain.get(0)), 0) > share) {
         groups.add(chain);
-      } else if (part.get(0).equals(chain.get(0))) {
-        groups.add(part);
+      } else if (region.get(0).equals(chain.get(0))) {
+        groups.add(region);
       }
     }
     return groups;

@@ -28,14 +28,14 @@ public final class HealthMeters {
   /** The value of a metric that is not known, as in the other metrics of jobs. */
   private static final long UNKNOWN = -1;
 
-  private final Heard heard;
+  private final Reports reports;
   private final Map<Gauge, MultiGauge> gauges = new EnumMap<>(Gauge.class);
   private final Map<Gauge, List<MultiGauge.Row<?>>> rows = new EnumMap<>(Gauge.class);
 
   /** The leader's knowledge from heartbeats. Any thread may call it. */
-  public interface Heard {
+  public interface Reports {
     /** Returns the replicated state if this coordinator is the leader, or else an empty state. */
-    ClusterState led();
+    ClusterState leaderState();
 
     /** Returns what a job's tasks have recently reported. */
     JobProgress of(JobState job);
@@ -65,8 +65,8 @@ public final class HealthMeters {
     }
   }
 
-  private HealthMeters(Heard heard, Metrics metrics) {
-    this.heard = heard;
+  private HealthMeters(Reports reports, Metrics metrics) {
+    this.reports = reports;
     for (Gauge gauge : Gauge.values()) {
       String name = "cairn." + gauge.name().toLowerCase(Locale.ROOT).replace('_', '.');
       gauges.put(
@@ -75,19 +75,19 @@ public final class HealthMeters {
   }
 
   /** Registers the metrics. */
-  public static void register(Metrics metrics, Heard heard) {
-    metrics.source(new HealthMeters(heard, metrics)::look);
+  public static void register(Metrics metrics, Reports reports) {
+    metrics.source(new HealthMeters(reports, metrics)::look);
   }
 
   private void look() {
-    for (JobState job : JobMeters.shown(heard.led())) {
+    for (JobState job : JobMeters.shown(reports.leaderState())) {
       if (!job.status().isEnded()) {
-        JobProgress movement = heard.of(job);
-        JobHealth health = JobHealth.of(movement);
+        JobProgress progress = reports.of(job);
+        JobHealth health = JobHealth.of(progress);
         Tags tags = JobMeters.tags(job);
-        sinks(movement, health, tags);
-        records(movement, health, tags);
-        alarms(heard.troubles(job), tags);
+        sinks(progress, health, tags);
+        records(progress, health, tags);
+        alarms(reports.troubles(job), tags);
       }
     }
     gauges.forEach((gauge, meter) -> meter.register(rows.getOrDefault(gauge, List.of()), true));
@@ -98,8 +98,8 @@ public final class HealthMeters {
     rows.computeIfAbsent(gauge, any -> new ArrayList<>()).add(MultiGauge.Row.of(tags, value));
   }
 
-  private void sinks(JobProgress movement, JobHealth health, Tags ofJob) {
-    for (OperatorNode node : movement.graph().operators()) {
+  private void sinks(JobProgress progress, JobHealth health, Tags ofJob) {
+    for (OperatorNode node : progress.graph().operators()) {
       if (node.kind() != OperatorNode.Kind.SINK) {
         continue;
       }
@@ -121,14 +121,14 @@ public final class HealthMeters {
     }
   }
 
-  private void records(JobProgress movement, JobHealth health, Tags tags) {
+  private void records(JobProgress progress, JobHealth health, Tags tags) {
     long unreachable =
         health.unreachableInputs().stream()
             .mapToLong(JobHealth.UnreachableInput::forMillis)
             .max()
             .orElse(0);
-    long stalled = Watermarks.stall(movement).map(Watermarks.Stall::millis).orElse(0L);
-    long ahead = Watermarks.aheadMillis(movement, System.currentTimeMillis());
+    long stalled = Watermarks.stall(progress).map(Watermarks.Stall::millis).orElse(0L);
+    long ahead = Watermarks.aheadMillis(progress, System.currentTimeMillis());
     add(Gauge.JOB_INPUT_UNREACHABLE_SECONDS, tags, unreachable / 1e3);
     add(Gauge.JOB_WATERMARK_STALLED_SECONDS, tags, stalled / 1e3);
     add(Gauge.JOB_WATERMARK_AHEAD_SECONDS, tags, ahead / 1e3);

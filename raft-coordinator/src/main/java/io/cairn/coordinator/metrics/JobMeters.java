@@ -29,7 +29,7 @@ public final class JobMeters {
   static final int MAX_JOBS = 200;
 
   private final Supplier<ClusterState> states;
-  private final Map<JobMetric, MultiGauge> figures = new LinkedHashMap<>();
+  private final Map<JobMetric, MultiGauge> gauges = new LinkedHashMap<>();
   private final MultiGauge jobs;
   private final MultiGauge agents;
   private ClusterState state = ClusterState.empty();
@@ -37,9 +37,9 @@ public final class JobMeters {
   private JobMeters(Supplier<ClusterState> states, Metrics metrics) {
     this.states = states;
     MeterRegistry registry = metrics.registry();
-    for (JobMetric figure : JobMetric.ALL) {
-      figures.put(
-          figure, MultiGauge.builder(figure.meter()).description(figure.what()).register(registry));
+    for (JobMetric metric : JobMetric.ALL) {
+      gauges.put(
+          metric, MultiGauge.builder(metric.meter()).description(metric.what()).register(registry));
     }
     jobs = MultiGauge.builder("cairn.jobs").description("Jobs by state").register(registry);
     agents = MultiGauge.builder("cairn.agents").description("Agents by state").register(registry);
@@ -64,12 +64,12 @@ public final class JobMeters {
   private void look() {
     state = states.get();
     List<JobState> shown = shown(state);
-    figures.forEach(
-        (figure, gauge) ->
+    gauges.forEach(
+        (metric, gauge) ->
             gauge.register(
                 shown.stream()
                     .<MultiGauge.Row<?>>map(
-                        job -> MultiGauge.Row.of(tags(job), figure.in(state, job)))
+                        job -> MultiGauge.Row.of(tags(job), metric.in(state, job)))
                     .toList(),
                 true));
     Map<JobStatus, Integer> byJobStatus = new EnumMap<>(JobStatus.class);

@@ -112,10 +112,10 @@ record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, Job
     return value.applyAsDouble(state, job);
   }
 
-  private static Function<JobState, Number> ofLast(Function<CheckpointState, Number> figure) {
+  private static Function<JobState, Number> ofLast(Function<CheckpointState, Number> metric) {
     return job -> {
       CheckpointState last = job.checkpoint(job.newestCompleted());
-      return last == null ? -1 : figure.apply(last);
+      return last == null ? -1 : metric.apply(last);
     };
   }
 

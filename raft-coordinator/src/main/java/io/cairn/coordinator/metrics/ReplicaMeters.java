@@ -22,7 +22,7 @@ public final class ReplicaMeters {
   /** The least time between two scans of the files, because scrapes may be frequent. */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private static final long LATELY = TimeUnit.MINUTES.toMillis(1);
+  private static final long RECENT = TimeUnit.MINUTES.toMillis(1);
 
   private final ReplicatedState replica;
   private final ReplicaGroup group;
@@ -88,7 +88,7 @@ public final class ReplicaMeters {
     metrics.gauge(
         "raft.leaders.lately",
         "Leaders that began in the last minute",
-        () -> leadersWithin(LATELY));
+        () -> leadersWithin(RECENT));
     metrics.gauge(
         "raft.patience",
         "seconds",

@@ -53,8 +53,8 @@ final class AgentSession {
 
   private long lastBatch;
   private long confirmed;
-  private long told;
-  private List<Member> toldMembers;
+  private long confirmationSent;
+  private List<Member> sentMembers;
 
   private static final class Pending {
     private final long batch;
@@ -68,14 +68,14 @@ final class AgentSession {
   /**
    * Creates the session after the message Welcome has been sent.
    *
-   * @param toldMembers the coordinators that were listed in that message
+   * @param sentMembers the coordinators that were listed in that message
    */
   AgentSession(
       FramedConnection<CoordinatorMessage> connection,
       Term term,
       Placement self,
-      List<Member> toldMembers) {
-    this.toldMembers = toldMembers;
+      List<Member> sentMembers) {
+    this.sentMembers = sentMembers;
     this.connection = connection;
     this.term = term;
     this.self = self;
@@ -133,7 +133,7 @@ final class AgentSession {
     confirm();
   }
 
-  static AgentLiveness.Said said(AgentHeartbeat heartbeat) {
+  static AgentLiveness.Reported reported(AgentHeartbeat heartbeat) {
     Map<JobId, KeptSnapshots.Of> jobs = new HashMap<>();
     for (io.cairn.protocol.v1.KeptSnapshots kept : heartbeat.getKeptList()) {
       jobs.put(
@@ -141,7 +141,7 @@ final class AgentSession {
           new KeptSnapshots.Of(
               new CheckpointId(kept.getCheckpointId()), new HashSet<>(kept.getTasksList())));
     }
-    return new AgentLiveness.Said(
+    return new AgentLiveness.Reported(
         heartbeat.getStuckTasks(), heartbeat.getDiskFull(), new KeptSnapshots(jobs));
   }
 
@@ -161,9 +161,9 @@ final class AgentSession {
     if (connection.isWritable()) {
       HeartbeatReply.Builder reply =
           HeartbeatReply.newBuilder().setTerm(term.value()).setSequence(heartbeat.getSequence());
-      if (!members.equals(toldMembers)) {
+      if (!members.equals(sentMembers)) {
         reply.addAllMembers(members);
-        toldMembers = members;
+        sentMembers = members;
       }
       for (JobPlans.Question asked : progress.plans().next(agent())) {
         reply.addPlans(RecordCodec.encode(asked, PlanQuestion.parser()));
@@ -190,7 +190,7 @@ final class AgentSession {
     for (TaskActivity task : heartbeat.getActivityList()) {
       progress
           .movement()
-          .put(new JobId(task.getJobId()), task.getTask(), ProgressReports.figures(task));
+          .put(new JobId(task.getJobId()), task.getTask(), ProgressReports.counters(task));
     }
     progress
         .links()
@@ -219,9 +219,9 @@ final class AgentSession {
   }
 
   private void confirm() {
-    if (confirmed > told && connection.isWritable()) {
+    if (confirmed > confirmationSent && connection.isWritable()) {
       Failpoint.BEFORE_CONFIRM.reached();
-      told = confirmed;
+      confirmationSent = confirmed;
       connection.send(
           CoordinatorMessage.newBuilder()
               .setConfirmed(Confirmed.newBuilder().setTerm(term.value()).setBatch(confirmed))

@@ -43,8 +43,8 @@ final class ConnectedAgent {
     return hello;
   }
 
-  void hello(AgentHello said) {
-    hello = said;
+  void hello(AgentHello given) {
+    hello = given;
   }
 
   boolean isRegistering() {

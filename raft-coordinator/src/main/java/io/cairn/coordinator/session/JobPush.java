@@ -27,7 +27,7 @@ final class JobPush {
   private final FramedConnection<CoordinatorMessage> connection;
   private final Term term;
   private final Placement self;
-  private final Map<JobId, JobView> told = new HashMap<>();
+  private final Map<JobId, JobView> sent = new HashMap<>();
   private final Map<JobId, Attempt> deployed = new HashMap<>();
   private final Set<JobId> postponed = new HashSet<>();
   private Set<JobId> hosted = Set.of();
@@ -44,9 +44,9 @@ final class JobPush {
    */
   void hosts(Set<JobId> jobs, ClusterState state, JobViewCache cache) {
     hosted = jobs;
-    told.values().removeIf(view -> view.getEnded() && !jobs.contains(new JobId(view.getJobId())));
+    sent.values().removeIf(view -> view.getEnded() && !jobs.contains(new JobId(view.getJobId())));
     for (JobId job : jobs) {
-      if (!told.containsKey(job)) {
+      if (!sent.containsKey(job)) {
         sync(job, state, cache);
       }
     }
@@ -57,7 +57,7 @@ final class JobPush {
     JobState job = state.job(id);
     boolean here = job != null && cache.isPlacedOn(job, self);
     boolean placedNow = here && job != null && !job.status().isEnded();
-    if (!placedNow && !told.containsKey(id) && !hosted.contains(id)) {
+    if (!placedNow && !sent.containsKey(id) && !hosted.contains(id)) {
       return;
     }
     if (!connection.isWritable()) {
@@ -69,7 +69,7 @@ final class JobPush {
     }
     JobView view =
         job == null ? JobViews.unknown(term, id) : cache.view(term, job, state.members().format());
-    if (!view.equals(told.put(id, view))) {
+    if (!view.equals(sent.put(id, view))) {
       connection.send(CoordinatorMessage.newBuilder().setView(view).build());
     }
   }

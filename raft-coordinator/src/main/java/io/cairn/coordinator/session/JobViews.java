@@ -49,7 +49,7 @@ final class JobViews {
             .setDraining(job.draining() || hasStopped(job))
             .setHeld(isHeld(job.status()));
     if (!ended && job.attempt() != null) {
-      addParts(view, job.attempt());
+      addRegions(view, job.attempt());
     }
     for (CheckpointState open : job.unfinished()) {
       SavepointInfo info = open.savepoint();
@@ -62,7 +62,7 @@ final class JobViews {
               .setAcksWanted(open.status().wantsAcks());
       long timeout = job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS);
       if (formatLevel >= FormatLevel.OVERTAKING
-          && open.kind().mayOvertake()
+          && open.kind().mayBeUnaligned()
           && timeout != CheckpointPolicy.NEVER) {
         running.setOvertakeAfterMillis(timeout);
       }
@@ -71,18 +71,18 @@ final class JobViews {
     return view.build();
   }
 
-  private static void addParts(JobView.Builder view, AttemptState attempt) {
-    RegionAttempts parts = attempt.parts();
-    if (!parts.isWhole()) {
-      view.setWholeAttempt(parts.whole().value());
+  private static void addRegions(JobView.Builder view, AttemptState attempt) {
+    RegionAttempts regions = attempt.regions();
+    if (!regions.isWhole()) {
+      view.setWholeAttempt(regions.whole().value());
       view.setHeld(view.getHeld() && !attempt.isPartlyDown());
-      parts
+      regions
           .apart()
           .forEach(
-              (part, one) ->
+              (region, one) ->
                   view.addParts(
                       RegionAttempt.newBuilder()
-                          .setPart(part)
+                          .setPart(region)
                           .setAttempt(one.attempt().value())
                           .setHeld(one.down())));
     }
@@ -144,10 +144,10 @@ final class JobViews {
 
   private static boolean addPlaces(
       Deploy.Builder deploy, ClusterState state, JobState job, AttemptState attempt) {
-    FailoverRegions parts = new FailoverRegions(job.spec().graph());
+    FailoverRegions regions = new FailoverRegions(job.spec().graph());
     for (Placement place : attempt.placement()) {
-      int part = parts.of(deploy.getPlacesCount());
-      Attempt began = attempt.parts().attempt(part);
+      int region = regions.of(deploy.getPlacesCount());
+      Attempt began = attempt.regions().attempt(region);
       AgentState agent = state.agent(place.agent());
       if (agent == null || !agent.incarnation().equals(place.incarnation())) {
         return false;
@@ -156,7 +156,7 @@ final class JobViews {
           TaskPlace.newBuilder()
               .setAgentId(place.agent().value())
               .setIncarnation(place.incarnation().value())
-              .setPart(part)
+              .setPart(region)
               .setAttempt(began.equals(attempt.number()) ? 0 : began.value())
               .setHost(agent.dataHost())
               .setPort(agent.dataPort()));

@@ -22,7 +22,7 @@ final class ProgressReports {
    * Converts a task's report. It throws {@link IllegalArgumentException} if a value is out of
    * range.
    */
-  static TaskCounters figures(TaskActivity task) {
+  static TaskCounters counters(TaskActivity task) {
     TaskCounters.Doing doing =
         switch (task.getDoing()) {
           case DOING_WORKING -> TaskCounters.Doing.WORKING;
@@ -68,20 +68,20 @@ final class ProgressReports {
     return health.equals(TaskHealth.NONE) ? TaskHealth.NONE : health;
   }
 
-  private static TaskHealth.Delivery delivery(SinkDelivery told) {
+  private static TaskHealth.Delivery delivery(SinkDelivery message) {
     return new TaskHealth.Delivery(
-        line(told.getStore()),
-        told.getWaitingMillis(),
-        told.getPausedMillis(),
-        told.getWaitingBytes(),
-        told.getDeliveredRecords(),
-        line(told.getLastError()));
+        line(message.getStore()),
+        message.getWaitingMillis(),
+        message.getPausedMillis(),
+        message.getWaitingBytes(),
+        message.getDeliveredRecords(),
+        line(message.getLastError()));
   }
 
-  private static TaskHealth.Tally tally(RecordTally told) {
-    return told.getTotal() <= 0
+  private static TaskHealth.Tally tally(RecordTally message) {
+    return message.getTotal() <= 0
         ? TaskHealth.Tally.NONE
-        : new TaskHealth.Tally(told.getTotal(), told.getAgoMillis());
+        : new TaskHealth.Tally(message.getTotal(), message.getAgoMillis());
   }
 
   private static String line(String text) {

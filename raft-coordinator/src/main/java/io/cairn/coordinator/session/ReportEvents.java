@@ -30,9 +30,9 @@ final class ReportEvents {
     checkCount(report.getStatusesCount() + report.getAcksCount() + report.getCommitsCount());
     List<Event> events = new ArrayList<>();
     for (TaskStatusUpdate status : report.getStatusesList()) {
-      Event.TaskStatusUpdate said = RecordCodec.decode(Event.TaskStatusUpdate.class, status);
-      boolean ends = said.phase() == TaskPhase.FAILED;
-      events.add(said.with(ends ? SalvageWait.OFFERED : SalvageWait.NONE));
+      Event.TaskStatusUpdate given = RecordCodec.decode(Event.TaskStatusUpdate.class, status);
+      boolean ends = given.phase() == TaskPhase.FAILED;
+      events.add(given.with(ends ? SalvageWait.OFFERED : SalvageWait.NONE));
     }
     for (CheckpointComplete ack : report.getAcksList()) {
       events.add(RecordCodec.decode(Event.CheckpointComplete.class, ack));

@@ -150,7 +150,8 @@ final class Sessions {
       if (message.getMessageCase() == AgentMessage.MessageCase.HEARTBEAT) {
         AgentHeartbeat heartbeat = message.getHeartbeat();
         session.heartbeat(heartbeat, progress, replicated.state(), cache, membership.members());
-        liveness.says(session.agent(), session.incarnation(), AgentSession.said(heartbeat));
+        liveness.recordHeartbeat(
+            session.agent(), session.incarnation(), AgentSession.reported(heartbeat));
         if (heartbeat.getLeaving()) {
           reports.leaves(session);
         }

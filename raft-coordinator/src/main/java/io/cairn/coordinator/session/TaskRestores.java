@@ -78,13 +78,13 @@ final class TaskRestores {
    * restore nothing, and get {@link Placement#NOWHERE}.
    */
   private static List<Placement> begun(JobState job, AttemptState attempt) {
-    if (attempt.parts().isWhole()) {
+    if (attempt.regions().isWhole()) {
       return attempt.placement();
     }
-    FailoverRegions parts = new FailoverRegions(job.spec().graph());
+    FailoverRegions regions = new FailoverRegions(job.spec().graph());
     List<Placement> begun = new ArrayList<>();
     for (Placement place : attempt.placement()) {
-      Attempt began = attempt.parts().attempt(parts.of(begun.size()));
+      Attempt began = attempt.regions().attempt(regions.of(begun.size()));
       begun.add(began.equals(attempt.number()) ? place : Placement.NOWHERE);
     }
     return begun;

@@ -186,7 +186,7 @@ class AccessTest {
   }
 
   @Test
-  void figuresAreOpenWhenThatIsWanted() throws Exception {
+  void metricsAreOpenWhereThatIsConfigured() throws Exception {
     assertEquals(401, access.admin.send("GET", "/metrics", "").status());
     try (AccessFixture open = new AccessFixture(directory, true)) {
       assertEquals(200, open.admin.send("GET", "/metrics", "").status());

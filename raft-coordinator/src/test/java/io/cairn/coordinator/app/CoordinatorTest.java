@@ -127,13 +127,13 @@ class CoordinatorTest {
         assertEquals("{\"jobId\":1}", answer.body());
         assertTrue(call(member, "GET", "jobs/flights", "").body().contains("SUBMITTED"));
       }
-      assertSameFiguresEverywhere();
+      assertSameMetricsEverywhere();
       assertAudited();
       running.remove(0).close();
       TestCluster.awaitFree(ports.get(0));
       running.add(restart(config("c1", 3, CALM)));
       Await.until("c1 serves", () -> answer(0, "GET", "jobs/1", "").startsWith("200 "));
-      assertSameFiguresEverywhere();
+      assertSameMetricsEverywhere();
     } finally {
       for (Coordinator coordinator : running) {
         coordinator.close();
@@ -146,7 +146,7 @@ class CoordinatorTest {
   }
 
   /** Those of leaders and jobs, which are read linearizably first. */
-  private void assertSameFiguresEverywhere() throws Exception {
+  private void assertSameMetricsEverywhere() throws Exception {
     Set<String> leaders = new HashSet<>();
     Set<String> figures = new HashSet<>();
     int withAlarms = 0;

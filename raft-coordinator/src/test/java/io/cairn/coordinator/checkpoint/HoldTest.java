@@ -57,7 +57,7 @@ class HoldTest {
     assertEquals(
         "repair what is damaged, then 'cairn job restart job'; or with '--from 1' from an older"
             + " checkpoint, which commits again what was committed since",
-        HoldRules.wayOut(scenario.job()));
+        HoldRules.remedy(scenario.job()));
     scenario.passing(10_000_000).then(start(1, 2, 2, 3, Scenario.PLACE));
     assertTrue(refusal(scenario, Outcome.Code.CONFLICT).contains("until a person decides"));
     Walk.checkRoundTrip(scenario.state());
@@ -106,7 +106,7 @@ class HoldTest {
         Scenario.deploying(JOB).then(status(1, 1, 0, TaskPhase.FAILED, 9)).then(back(9));
     assertEquals(JobStatus.HELD, scenario.job().status());
     assertTrue(refusal(scenario, Outcome.Code.NOT_FOUND).endsWith("none older is retained"));
-    assertTrue(HoldRules.wayOut(scenario.job()).endsWith("no older checkpoint is retained"));
+    assertTrue(HoldRules.remedy(scenario.job()).endsWith("no older checkpoint is retained"));
   }
 
   @Test
@@ -152,7 +152,7 @@ class HoldTest {
             .then(start(1, 1, 2, 3, Scenario.PLACE))
             .then(status(1, 2, 1, TaskPhase.FAILED, 2));
     assertEquals(JobStatus.HELD, scenario.job().status());
-    assertTrue(HoldRules.wayOut(scenario.job()).endsWith("submit it from another savepoint"));
+    assertTrue(HoldRules.remedy(scenario.job()).endsWith("submit it from another savepoint"));
     assertTrue(refusal(scenario.then(back(1)), Outcome.Code.CONFLICT).contains("cancel the job"));
   }
 }

@@ -108,7 +108,7 @@ final class JobInvariants {
     SavepointInvariants.check(old, event, job);
     ScaleInvariants.check(old, job);
     checkAttempt(job);
-    PartInvariants.check(old, job);
+    RegionInvariants.check(old, job);
   }
 
   /** A status that another replaced and that came back in one event may count as new or not. */
@@ -235,7 +235,7 @@ final class JobInvariants {
     require(ack.task() == row.task() && ack.checkpoint().equals(was.id()), "another task's ack");
     require(
         oldJob != null
-            && PartInvariants.isOf(oldJob, ack)
+            && RegionInvariants.isOf(oldJob, ack)
             && (oldJob.isLiveAttempt(was.attempt()) || SalvageInvariants.waits(oldJob, was)),
         "a stranger's ack");
     require(was.status().wantsAcks(), "an ack after the decision");

@@ -354,7 +354,7 @@ final class JobMoves {
   private long began(Attempt attempt, int task) {
     AttemptState now = job.attempt();
     return now != null && now.number().equals(attempt) && job.spec().graph().hasTask(task)
-        ? now.parts().attempt(new FailoverRegions(job.spec().graph()).of(task)).value()
+        ? now.regions().attempt(new FailoverRegions(job.spec().graph()).of(task)).value()
         : attempt.value();
   }
 

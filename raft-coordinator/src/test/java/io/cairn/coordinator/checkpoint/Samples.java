@@ -58,7 +58,10 @@ public final class Samples {
         POLICY);
   }
 
-  /** Sources and sinks, instance by instance: so many parts that exchange no records. */
+  /**
+   * Sources and sinks, connected by forward edges: so many failover regions that exchange no
+   * records.
+   */
   public static JobSpec apart(String name, int parallelism) {
     return spec(
         name,

@@ -44,7 +44,7 @@ class FormatLevelTest {
       events.add(new Event.FormatRaised(level));
     }
     if (level >= 5) {
-      events.addAll(jobWithAGoalOfWhichAPartIsDown());
+      events.addAll(jobWithAGoalOfWhichARegionIsDown());
     }
     if (level >= 6) {
       events.addAll(newCodeWithoutOneOfItsStates());
@@ -60,7 +60,7 @@ class FormatLevelTest {
         .next();
   }
 
-  private static List<Event> jobWithAGoalOfWhichAPartIsDown() {
+  private static List<Event> jobWithAGoalOfWhichARegionIsDown() {
     List<Event> events = new ArrayList<>();
     events.add(Samples.register("a1", "n1", 4));
     events.add(new Event.SubmitJob("submit", Samples.apart("job", 2)));

@@ -36,17 +36,17 @@ final class JobTroublesTest {
   }
 
   @Test
-  void outputThatWaitsIsACriticalAlarmAMetricAndPartOfTheJobsMovement() throws Exception {
+  void outputThatWaitsIsACriticalAlarmAMetricAndPartOfTheJobsProgress() throws Exception {
     AdminFixture admin = new AdminFixture();
     try {
       JobId job = new JobId(admin.run(1));
-      JsonNode movement;
+      JsonNode progress;
       do { // the leader judges once a second
         admin.progress.movement().put(job, 1, waiting(Duration.ofSeconds(40)));
-        movement = admin.get("jobs/flights/movement").json();
-      } while (movement.path("troubles").isEmpty());
-      assertTrue(movement.path("told").asText().startsWith("output waits for " + STORE));
-      JsonNode sink = movement.path("health").path("sinks").path(0);
+        progress = admin.get("jobs/flights/movement").json();
+      } while (progress.path("troubles").isEmpty());
+      assertTrue(progress.path("told").asText().startsWith("output waits for " + STORE));
+      JsonNode sink = progress.path("health").path("sinks").path(0);
       assertEquals(2_048, sink.path("waitingBytes").asLong());
       assertEquals(77, sink.path("deliveredRecords").asLong());
       assertTrue(admin.get("movement").json().path("jobs").path(0).path("delayed").asBoolean());

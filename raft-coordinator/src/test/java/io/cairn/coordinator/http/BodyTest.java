@@ -3,7 +3,7 @@ package io.cairn.coordinator.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.process.security.Principal;
 import java.util.List;
 import java.util.Map;
@@ -18,17 +18,17 @@ final class BodyTest {
     FAST
   }
 
-  private record Part(String id, @MayLack int size) {}
+  private record Part(String id, @OptionalField int size) {}
 
   private record Order(
       String name,
-      @MayLack String note,
+      @OptionalField String note,
       boolean urgent,
-      @MayLack @Nullable Speed speed,
-      @MayLack List<Part> parts,
-      @MayLack Map<String, String> labels,
-      @MayLack @Nullable Long limit,
-      @MayLack @Nullable Part spare) {}
+      @OptionalField @Nullable Speed speed,
+      @OptionalField List<Part> parts,
+      @OptionalField Map<String, String> labels,
+      @OptionalField @Nullable Long limit,
+      @OptionalField @Nullable Part spare) {}
 
   private static Order read(String json) {
     return new Body(json.replace('`', '"'), Principal.ANYBODY).as(Order.class);

@@ -60,7 +60,7 @@ final class LeaderViewBuilderTest {
   }
 
   @Test
-  void anAgentThatHasJustRegisteredHasALeaseBeforeItsFirstWord() {
+  void anAgentThatHasJustRegisteredHasALeaseBeforeItsFirstHeartbeat() {
     for (int look = 0; look < 20; look++) {
       boolean unused = isHeardAfter(500);
     }
@@ -135,7 +135,7 @@ final class LeaderViewBuilderTest {
   @Test
   void aLeaderThatStoodStillItselfBlamesNoAgentForTheSilence() {
     assertTrue(isHeardAfter(500));
-    assertTrue(isHeardAfter(LEASE_MILLIS), "the agents' words wait unread");
+    assertTrue(isHeardAfter(LEASE_MILLIS), "the agents' heartbeats wait unread");
     for (long passed = 0; passed < LEASE_MILLIS - 500; passed += 500) {
       assertTrue(isHeardAfter(500), "a new lease");
     }

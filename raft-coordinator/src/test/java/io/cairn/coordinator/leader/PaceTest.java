@@ -57,9 +57,9 @@ final class PaceTest {
   @Test
   void withoutAGoalTheIntervalIsWhatAPersonSays() {
     Scenario s = Scenario.running();
-    assertEquals("every 1 s, until the first one was measured", pace(s).told());
+    assertEquals("every 1 s, until the first one was measured", pace(s).summary());
     checkpoint(s, 200, 10);
-    assertEquals("every 1 s: replay ≤ 1.2 s; costs 1.0 %", pace(s).told());
+    assertEquals("every 1 s: replay ≤ 1.2 s; costs 1.0 %", pace(s).summary());
   }
 
   @Test
@@ -86,9 +86,9 @@ final class PaceTest {
   void whereBothGoalsCannotBeMetThatForRecoveryIs() {
     Scenario s = job(30_000, 1);
     checkpoint(s, 1_000, 600);
-    assertEquals("every 28 s: replay ≤ 30 s; costs 2.1 %, not 1 %", pace(s).told());
+    assertEquals("every 28 s: replay ≤ 30 s; costs 2.1 %, not 1 %", pace(s).summary());
     s.change(Setting.RECOVERY_GOAL_MILLIS, 0);
-    assertTrue(pace(s).costPercent() <= 1, pace(s).told());
+    assertTrue(pace(s).costPercent() <= 1, pace(s).summary());
   }
 
   @Test
@@ -97,7 +97,7 @@ final class PaceTest {
     checkpoint(s, 20_000, 100);
     assertEquals(
         "every 20 s: replay up to 40 s, not 30 s, as a checkpoint takes 20 s; costs 0.5 %",
-        pace(s).told());
+        pace(s).summary());
   }
 
   @Test

@@ -123,12 +123,13 @@ public final class Scenario {
   void stuck(String id, int tasks) {
     agents.put(
         new AgentId(id),
-        new Seen(true, 0, new AgentLiveness.Said(tasks, false, KeptSnapshots.NONE)));
+        new Seen(true, 0, new AgentLiveness.Reported(tasks, false, KeptSnapshots.NONE)));
   }
 
   void diskFull(String id) {
     agents.put(
-        new AgentId(id), new Seen(true, 0, new AgentLiveness.Said(0, true, KeptSnapshots.NONE)));
+        new AgentId(id),
+        new Seen(true, 0, new AgentLiveness.Reported(0, true, KeptSnapshots.NONE)));
   }
 
   /** The first cannot connect to the second. */
@@ -160,7 +161,8 @@ public final class Scenario {
     KeptSnapshots.Of kept = new KeptSnapshots.Of(new CheckpointId(checkpoint), Set.of(tasks));
     agents.put(
         new AgentId(id),
-        new Seen(true, 0, new AgentLiveness.Said(0, false, new KeptSnapshots(Map.of(JOB, kept)))));
+        new Seen(
+            true, 0, new AgentLiveness.Reported(0, false, new KeptSnapshots(Map.of(JOB, kept)))));
   }
 
   void phase(TaskPhase phase, int... tasks) {

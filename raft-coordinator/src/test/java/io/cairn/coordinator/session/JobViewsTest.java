@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What agents are told of barriers that may overtake. */
+/** What agents are told of unaligned checkpoints. */
 class JobViewsTest {
   private static JobState job(Event... last) {
     Placement place = new Placement(new AgentId("a1"), new Incarnation(1));
@@ -47,7 +47,7 @@ class JobViewsTest {
   }
 
   @Test
-  void barriersOvertakeOnceEveryoneKnowsSuchSnapshots() {
+  void checkpointsMayBeUnalignedOnceAllProcessesKnowSuchSnapshots() {
     JobState job = job(Samples.request(1, CheckpointKind.MANUAL, "one"));
     assertFalse(told(job, FormatLevel.OVERTAKING - 1).hasOvertakeAfterMillis());
     assertEquals(
@@ -56,7 +56,7 @@ class JobViewsTest {
   }
 
   @Test
-  void aSavepointHoldsNothingThatIsOnItsWay() {
+  void aSavepointHoldsNoInFlightRecords() {
     JobState job = job(Samples.request(1, CheckpointKind.SAVEPOINT, "one"));
     assertFalse(told(job, FormatLevel.NEWEST).hasOvertakeAfterMillis());
   }

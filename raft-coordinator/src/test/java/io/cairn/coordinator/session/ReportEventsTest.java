@@ -17,7 +17,7 @@ final class ReportEventsTest {
       value = TaskPhase.class,
       names = {"TASK_PHASE_UNSPECIFIED", "UNRECOGNIZED"},
       mode = EnumSource.Mode.EXCLUDE)
-  void howLongIsSalvagedIsTheLeadersWordAndNoAgents(TaskPhase phase) {
+  void theLeaderAndNotTheAgentSetsTheSalvageWait(TaskPhase phase) {
     TaskStatusUpdate.Builder status =
         TaskStatusUpdate.newBuilder()
             .setJobId(1)

@@ -57,7 +57,7 @@ public final class Agent implements AutoCloseable {
    */
   private static final Duration FINISH_UPLOADS_WITHIN = Duration.ofSeconds(5);
 
-  private static final Duration TELL_WITHIN = Duration.ofSeconds(1);
+  private static final Duration NOTIFY_WITHIN = Duration.ofSeconds(1);
   private static final long IDLE_POLL_MILLIS = 20;
 
   /**
@@ -113,7 +113,7 @@ public final class Agent implements AutoCloseable {
     AgentMeters meters = new AgentMeters(metrics);
     AgentReporter reporter = new AgentReporter(history, meters, this::report);
     BlobStore store = openStore();
-    StoreLook whose = resources.own(new StoreLook(store));
+    StoreOwnerCheck whose = resources.own(new StoreOwnerCheck(store));
     whose.start();
     HostServices services = hostServices(store, cluster, directory, reporter, meters, faults);
     pipeline = services.pipeline();
@@ -240,7 +240,7 @@ public final class Agent implements AutoCloseable {
                   tls,
                   config.security().figures()));
       log.warn(
-          "{} is taken, so this agent's figures are at port {} until it ends; set metrics.bind",
+          "{} is taken, so this agent's metrics are at port {} until it ends; set metrics.bind",
           wanted,
           elsewhere.port());
       return elsewhere;
@@ -263,7 +263,7 @@ public final class Agent implements AutoCloseable {
     resources.own(restorers, restorers::shutdownNow);
     WorkerPool localStages = new WorkerPool("local-stage", LOCAL_STAGES, faults);
     resources.own(localStages, localStages::shutdownNow);
-    DiskRoom room = DiskRoom.of(config.dataDir());
+    DiskSpace room = DiskSpace.of(config.dataDir());
     var unused =
         thread.scheduleWithFixedDelay(
             () -> workers.execute(room::look), 0, DISK_LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -300,7 +300,7 @@ public final class Agent implements AutoCloseable {
         config.slots(),
         meters,
         new PeerGrace(),
-        new LinesToTell(resources.own(JobLines.begin())),
+        new UnsentLogLines(resources.own(JobLines.begin())),
         directory.work());
   }
 
@@ -360,8 +360,8 @@ public final class Agent implements AutoCloseable {
     }
     closed = true;
     long begun = System.nanoTime();
-    boolean mayTell = !ended.isDone();
-    if (!mayTell) {
+    boolean mayNotify = !ended.isDone();
+    if (!mayNotify) {
       session.close();
     }
     CompletableFuture<Void> gone = new CompletableFuture<>();
@@ -370,7 +370,7 @@ public final class Agent implements AutoCloseable {
         () -> {
           var unused = jobs.stopAll().thenRun(() -> gone.complete(null));
         });
-    if (mayTell) {
+    if (mayNotify) {
       var polling =
           thread.scheduleWithFixedDelay(
               () -> {
@@ -396,8 +396,9 @@ public final class Agent implements AutoCloseable {
                 + " those that are still wanted",
             FINISH_UPLOADS_WITHIN.toSeconds());
       }
-      boolean told = within(TELL_WITHIN, System.nanoTime(), session.leave());
-      log.info(told ? "the coordinators know that this agent stops" : "no coordinator was told");
+      boolean notified = within(NOTIFY_WITHIN, System.nanoTime(), session.leave());
+      log.info(
+          notified ? "the coordinators know that this agent stops" : "no coordinator was told");
       session.close();
       stoppedWell = uploaded;
     }

@@ -74,7 +74,7 @@ final class AgentMeters {
 
   /** A running task, and its newest snapshot on this agent if it has one. */
   private record Shown(TaskLoad load, @Nullable TaskSnapshot newest) {
-    StateMetrics figures() {
+    StateMetrics state() {
       return newest == null ? StateMetrics.NONE : newest.figures();
     }
   }
@@ -108,11 +108,11 @@ final class AgentMeters {
     tasks("numRecordsOut", "Records emitted", shown -> shown.load().emitted());
     tasks(
         "currentInputWatermark",
-        "How far the time of the stream has come, in milliseconds since 1970",
+        "The watermark, in milliseconds since 1970",
         shown -> timeOf(shown.load()));
     tasks(
         "streamTimeLag",
-        "How far that is behind the clock, in milliseconds",
+        "How far the watermark is behind the wall clock, in milliseconds",
         shown -> System.currentTimeMillis() - timeOf(shown.load()));
     tasks(
         "checkpointAlignmentTime",
@@ -122,14 +122,13 @@ final class AgentMeters {
         "stateFiles",
         "Files of the newest snapshot",
         shown -> shown.newest() == null ? 0 : shown.newest().local().files().size());
-    tasks("stateSize", "RocksDB's files, in bytes", shown -> shown.figures().fileBytes());
-    tasks(
-        "memtableSize", "Rows not in files yet, in bytes", shown -> shown.figures().memoryBytes());
+    tasks("stateSize", "RocksDB's files, in bytes", shown -> shown.state().fileBytes());
+    tasks("memtableSize", "Rows not in files yet, in bytes", shown -> shown.state().memoryBytes());
     tasks(
         "pendingCompaction",
         "What RocksDB has to merge, in bytes",
-        shown -> shown.figures().pendingCompactionBytes());
-    tasks("runningCompactions", "Merges under way", shown -> shown.figures().runningCompactions());
+        shown -> shown.state().pendingCompactionBytes());
+    tasks("runningCompactions", "Merges under way", shown -> shown.state().runningCompactions());
     metrics.source(this::look);
     metrics.append(ofJobs::page);
   }

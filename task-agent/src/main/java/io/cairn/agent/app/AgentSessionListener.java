@@ -54,9 +54,9 @@ final class AgentSessionListener implements SessionListener {
   private final FaultHandler faults;
   private final FailedLinks links;
   private final StuckTasks stuck;
-  private final DiskRoom room;
+  private final DiskSpace room;
   private final PeerGrace grace;
-  private final LinesToTell lines;
+  private final UnsentLogLines lines;
   private final Consumer<AgentEnd> end;
   private final ProgressToReport movement;
   private final JobQuestions questions;

@@ -58,7 +58,7 @@ final class AttemptHost implements HostedJobs.Host {
   }
 
   private final Deploy deploy;
-  private final int part;
+  private final int region;
   private final SharedCode shared;
   private final HostServices services;
   private final AttemptDirectories directories;
@@ -78,34 +78,34 @@ final class AttemptHost implements HostedJobs.Host {
   private @Nullable AttemptRuntime runtime;
   private SharedCode.@Nullable Use code;
 
-  private AttemptHost(Deploy deploy, int part, SharedCode shared, HostServices services) {
+  private AttemptHost(Deploy deploy, int region, SharedCode shared, HostServices services) {
     this.deploy = deploy;
-    this.part = part;
+    this.region = region;
     this.shared = shared;
     this.services = services;
     this.directories =
         new AttemptDirectories(
-            services.work(), services.local(), deploy.getJobId(), deploy.getAttempt(), part);
-    this.tasks = tasksHere(deploy, part, services.agentId());
+            services.work(), services.local(), deploy.getJobId(), deploy.getAttempt(), region);
+    this.tasks = tasksHere(deploy, region, services.agentId());
   }
 
   /** Creates one host for each failover region that starts tasks on this agent. */
   static List<HostedJobs.Host> of(Deploy deploy, HostServices services) {
     SharedCode shared = new SharedCode(deploy.getJobId(), services.jars(), deploy.getSpec());
-    Set<Integer> parts = new TreeSet<>();
+    Set<Integer> regions = new TreeSet<>();
     for (TaskPlace place : deploy.getPlacesList()) {
       if (place.getAgentId().equals(services.agentId()) && place.getAttempt() == 0) {
-        parts.add(place.getPart());
+        regions.add(place.getPart());
       }
     }
     List<HostedJobs.Host> hosts = new ArrayList<>();
-    parts.forEach(part -> hosts.add(new AttemptHost(deploy, part, shared, services)));
+    regions.forEach(region -> hosts.add(new AttemptHost(deploy, region, shared, services)));
     return hosts;
   }
 
   @Override
-  public int part() {
-    return part;
+  public int region() {
+    return region;
   }
 
   @Override
@@ -151,7 +151,7 @@ final class AttemptHost implements HostedJobs.Host {
       services.agentThread().execute(() -> start(prepared));
     } catch (Throwable e) { // the preparation runs user code too
       DeploymentException known =
-          e instanceof DeploymentException said ? said : new DeploymentException(OneLine.of(e));
+          e instanceof DeploymentException given ? given : new DeploymentException(OneLine.of(e));
       String reason = String.valueOf(known.getMessage());
       log.atWarn()
           .addKeyValue(LogFields.JOB, jobId())
@@ -400,13 +400,13 @@ final class AttemptHost implements HostedJobs.Host {
     }
   }
 
-  private static Map<Integer, HostedTask> tasksHere(Deploy deploy, int part, String agentId) {
+  private static Map<Integer, HostedTask> tasksHere(Deploy deploy, int region, String agentId) {
     Map<Integer, HostedTask> tasks = new TreeMap<>();
     int task = 0;
     for (OperatorNode operator : deploy.getSpec().getGraph().getOperatorsList()) {
       for (int instance = 0; instance < operator.getParallelism(); instance++, task++) {
         if (task < deploy.getPlacesCount()
-            && deploy.getPlaces(task).getPart() == part
+            && deploy.getPlaces(task).getPart() == region
             && deploy.getPlaces(task).getAgentId().equals(agentId)) {
           tasks.put(
               task,

@@ -60,8 +60,8 @@ final class GraphComparison {
     return edge.getFrom() + "-" + partitioning + "->" + edge.getTo();
   }
 
-  private static String describe(JobPlan plan, JobPlan.Edge<?> way) {
-    String from = plan.nodes().get(way.from()).id();
-    return from + "-" + way.told() + "->" + plan.nodes().get(way.to()).id();
+  private static String describe(JobPlan plan, JobPlan.Edge<?> edge) {
+    String from = plan.nodes().get(edge.from()).id();
+    return from + "-" + edge.told() + "->" + plan.nodes().get(edge.to()).id();
   }
 }

@@ -28,11 +28,11 @@ record HostServices(
     LocalSnapshots local,
     AgentReporter reporter,
     StuckTasks stuck,
-    DiskRoom room,
+    DiskSpace room,
     int slots,
     AgentMeters meters,
     PeerGrace grace,
-    LinesToTell lines,
+    UnsentLogLines lines,
     Path work) {
 
   String agentId() {

@@ -47,7 +47,7 @@ public final class HostedJobs {
     long jobId();
 
     /** Returns the number of the failover region, as in the deployment. */
-    int part();
+    int region();
 
     /** Returns the attempt with which the tasks start. */
     long attempt();
@@ -125,13 +125,13 @@ public final class HostedJobs {
       return;
     }
     for (Host host : current.values()) {
-      if (goingOn.getOrDefault(host.part(), 0L) == host.attempt()) {
-        next.put(host.part(), host);
+      if (goingOn.getOrDefault(host.region(), 0L) == host.attempt()) {
+        next.put(host.region(), host);
       } else {
         stopping.add(host.stop());
       }
     }
-    begun.forEach(host -> next.put(host.part(), host));
+    begun.forEach(host -> next.put(host.region(), host));
     hosts.put(jobId, next);
     CompletableFuture<Void> before =
         CompletableFuture.allOf(stopping.toArray(CompletableFuture<?>[]::new));
@@ -150,13 +150,13 @@ public final class HostedJobs {
 
   /** Returns the failover regions that keep running, each with its attempt. */
   private static Map<Integer, Long> goingOn(Deploy deploy) {
-    Map<Integer, Long> parts = new HashMap<>();
+    Map<Integer, Long> regions = new HashMap<>();
     for (TaskPlace place : deploy.getPlacesList()) {
       if (place.getAttempt() > 0) {
-        parts.put(place.getPart(), place.getAttempt());
+        regions.put(place.getPart(), place.getAttempt());
       }
     }
-    return parts;
+    return regions;
   }
 
   /** Applies a job's newest view, and stops the regions that must no longer run. */
@@ -169,8 +169,8 @@ public final class HostedJobs {
     }
     Map<Integer, Host> here = hosts.getOrDefault(jobId, Map.of());
     for (Host host : List.copyOf(here.values())) {
-      if (!JobAttempts.mayRun(view, host.part(), host.attempt())) {
-        here.remove(host.part());
+      if (!JobAttempts.mayRun(view, host.region(), host.attempt())) {
+        here.remove(host.region());
         var unused = host.stop();
       } else if (host.attempt() <= view.getAttempt()) {
         host.view(view);
@@ -181,7 +181,7 @@ public final class HostedJobs {
   }
 
   private Stream<Host> all() {
-    return hosts.values().stream().flatMap(parts -> parts.values().stream());
+    return hosts.values().stream().flatMap(regions -> regions.values().stream());
   }
 
   /** Returns the attempts on this agent, for the heartbeat. */

@@ -26,7 +26,7 @@ final class ProgressMessages {
 
   static TaskActivity of(io.cairn.agent.runtime.TaskActivity task, long attempt) {
     TaskLoad load = task.load();
-    TaskActivity.Builder told =
+    TaskActivity.Builder message =
         TaskActivity.newBuilder()
             .setJobId(load.jobId())
             .setAttempt(attempt)
@@ -47,11 +47,11 @@ final class ProgressMessages {
                 });
     InputProgress input = load.input();
     if (input != null) {
-      told.setInput(InputLeft.newBuilder().setRead(input.read()).setLeft(input.left()));
+      message.setInput(InputLeft.newBuilder().setRead(input.read()).setLeft(input.left()));
     }
     TaskLoad.StreamClock time = load.time();
     if (time != null) {
-      told.setTime(
+      message.setTime(
           WatermarkValues.newBuilder()
               .setMillis(time.reached().millis())
               .setHeldBy(time.heldBy() + 1)
@@ -59,18 +59,18 @@ final class ProgressMessages {
               .setIdle(time.reached().idle())
               .setFutureAllowed(time.reached().maxAheadMillis() == Long.MAX_VALUE));
     }
-    add(task.health(), told);
-    return told.build();
+    add(task.health(), message);
+    return message.build();
   }
 
   /**
    * Adds the task's health. Fields without content are left out, which for most tasks is nearly all
    * of them.
    */
-  private static void add(TaskHealth health, TaskActivity.Builder told) {
+  private static void add(TaskHealth health, TaskActivity.Builder message) {
     TaskHealth.Delivery delivery = health.delivery();
     if (delivery != null) {
-      told.setDelivery(
+      message.setDelivery(
           SinkDelivery.newBuilder()
               .setStore(ShortLine.cut(delivery.store(), MAX_STORE_CHARS))
               .setWaitingMillis(millis(delivery.waitingNanos()))
@@ -81,13 +81,13 @@ final class ProgressMessages {
     }
     TaskHealth.InputTrouble trouble = health.inputTrouble();
     if (trouble != null) {
-      told.setInputTrouble(
+      message.setInputTrouble(
           InputTrouble.newBuilder().setWhy(trouble.why()).setForMillis(millis(trouble.forNanos())));
     }
-    add(health.late(), told::setLate);
-    add(health.future(), told::setFuture);
-    add(health.bad(), told::setBad);
-    told.setWatermarkHeldMillis(millis(health.watermarkHeldNanos()));
+    add(health.late(), message::setLate);
+    add(health.future(), message::setFuture);
+    add(health.bad(), message::setBad);
+    message.setWatermarkHeldMillis(millis(health.watermarkHeldNanos()));
   }
 
   private static void add(TaskHealth.Tally tally, Consumer<RecordTally> field) {

@@ -36,8 +36,8 @@ final class ProgressToReport {
       rest = look.get();
     }
     int count = Math.min(MOST, rest.size());
-    List<TaskActivity> told = rest.subList(0, count);
+    List<TaskActivity> sent = rest.subList(0, count);
     rest = rest.subList(count, rest.size());
-    return told;
+    return sent;
   }
 }

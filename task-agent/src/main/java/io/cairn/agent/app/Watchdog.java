@@ -23,7 +23,7 @@ final class Watchdog {
   static final long DEAF_MILLIS = 10_000;
 
   private final AgentReporter reporter;
-  private final Set<Thread> told = new HashSet<>();
+  private final Set<Thread> reported = new HashSet<>();
 
   Watchdog(AgentReporter reporter) {
     this.reporter = reporter;
@@ -32,9 +32,9 @@ final class Watchdog {
   /** Checks all tasks once. A thread is reported only once, until it has responded again. */
   void look(long jobId, long attempt, AttemptRuntime runtime) {
     List<Thread> deaf = runtime.deaf(DEAF_MILLIS);
-    told.retainAll(deaf);
+    reported.retainAll(deaf);
     for (Thread thread : deaf) {
-      if (told.add(thread)) {
+      if (reported.add(thread)) {
         log.warn(
             "job-{} attempt {}: a task has not reacted for {} s: {}",
             jobId,

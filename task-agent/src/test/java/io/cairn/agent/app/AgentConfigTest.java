@@ -53,7 +53,7 @@ class AgentConfigTest {
   }
 
   @Test
-  void figuresHaveADefaultAddressThatGivesWayAndOneInTheFileDoesNot() throws IOException {
+  void metricsMayLeaveTheirDefaultAddressButNotAConfiguredOne() throws IOException {
     AgentConfig config = AgentConfig.read(write(GOOD));
     assertEquals("127.0.0.1:7501", config.metrics().address().toString());
     assertFalse(config.metrics().inFile());

@@ -25,7 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** What an agent shows is what docs/metrics.md says; its tasks' figures are in AgentTest. */
+/** What an agent shows is what docs/metrics.md says; its tasks' metrics are in AgentTest. */
 class AgentMetersTest {
   private static final Set<String> OF_TIME =
       Set.of("cairn_task_currentInputWatermark", "cairn_task_streamTimeLag");

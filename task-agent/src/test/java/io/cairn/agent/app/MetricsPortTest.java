@@ -40,7 +40,7 @@ class MetricsPortTest {
   }
 
   @Test
-  void servesFiguresAsTheyAreWhenAskedAndNothingElse() throws Exception {
+  void servesCurrentMetricsAndNothingElse() throws Exception {
     AtomicLong value = new AtomicLong();
     try (Metrics metrics = Metrics.ofThisProcess();
         MetricsPort server =
@@ -65,7 +65,7 @@ class MetricsPortTest {
   }
 
   @Test
-  void figuresAreForThoseWhoHaveATokenWhereThatIsWanted() throws Exception {
+  void metricsNeedATokenWhereThatIsConfigured() throws Exception {
     String token = Token.create();
     Path file = directory.resolve("tokens");
     new TokenList(List.of(new StoredToken("prometheus", Role.VIEWER, Token.hash(token), "")))

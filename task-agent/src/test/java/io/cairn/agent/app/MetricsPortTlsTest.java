@@ -34,7 +34,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Figures over HTTPS. */
+/** Metrics over HTTPS. */
 class MetricsPortTlsTest {
   private static final PeerName A1 = new PeerName(PeerName.AGENT, "a1");
   private static final List<String> HOSTS = List.of("127.0.0.1");
@@ -97,7 +97,7 @@ class MetricsPortTlsTest {
   }
 
   @Test
-  void figuresAreServedWithTlsOnlyAndWithEachNewCertificate() throws Exception {
+  void metricsAreServedWithTlsOnlyAndWithEachNewCertificate() throws Exception {
     try (Tls tls = Tls.open(issue());
         Metrics metrics = Metrics.ofThisProcess();
         MetricsPort server = start(metrics, tls)) {

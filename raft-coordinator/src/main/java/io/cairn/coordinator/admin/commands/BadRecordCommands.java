@@ -6,7 +6,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.JobStatus;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.http.Body;
-import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.Reply;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,7 +14,8 @@ import java.util.concurrent.CompletableFuture;
 public final class BadRecordCommands {
   private BadRecordCommands() {}
 
-  private record Wanted(String operator, BadRecordOverride.Action action, @MayLack long limit) {}
+  private record Wanted(
+      String operator, BadRecordOverride.Action action, @OptionalField long limit) {}
 
   /**
    * Proposes the override and then restarts the job, because tasks read the policy only when they

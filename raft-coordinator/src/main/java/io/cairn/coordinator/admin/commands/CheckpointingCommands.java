@@ -9,7 +9,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointKind;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.http.Body;
-import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.JobLookup;
 import io.cairn.coordinator.http.Reply;
 import java.util.EnumMap;
@@ -32,7 +32,7 @@ public final class CheckpointingCommands {
     FULL
   }
 
-  private record Trigger(@MayLack @Nullable Mode mode) {}
+  private record Trigger(@OptionalField @Nullable Mode mode) {}
 
   /** Requests a checkpoint. The file docs/architecture.md describes the steps that follow. */
   public static CompletableFuture<Reply> trigger(Command command) {
@@ -44,7 +44,7 @@ public final class CheckpointingCommands {
         "checkpointId");
   }
 
-  private record Abort(@MayLack String reason) {}
+  private record Abort(@OptionalField String reason) {}
 
   public static CompletableFuture<Reply> abort(Command command) {
     Body body = command.body();
@@ -103,7 +103,7 @@ public final class CheckpointingCommands {
     return values;
   }
 
-  private record Savepoint(@MayLack String name) {}
+  private record Savepoint(@OptionalField String name) {}
 
   public static CompletableFuture<Reply> savepoint(Command command) {
     Body body = command.body();

@@ -38,9 +38,9 @@ final class ForeignReader {
   private static final Pattern ID = Pattern.compile("(?:.*-)?([0-9]{1,18})");
 
   private final BlobStore store;
-  private final ForeignPlace place;
+  private final ForeignLocation place;
 
-  ForeignReader(BlobStore store, ForeignPlace place) {
+  ForeignReader(BlobStore store, ForeignLocation place) {
     this.store = store;
     this.place = place;
   }

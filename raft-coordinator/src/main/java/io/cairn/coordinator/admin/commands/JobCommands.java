@@ -8,7 +8,7 @@ import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.StopMode;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.http.Body;
-import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.Problem;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 public final class JobCommands {
   private JobCommands() {}
 
-  public static CompletableFuture<Reply> submit(Command command, GivenSecrets secrets) {
+  public static CompletableFuture<Reply> submit(Command command, PlainSecretCheck secrets) {
     String requestId = command.body().requestId();
     Submission wanted = checked(() -> command.body().as(Submission.class));
     JobSpec spec = checked(wanted::spec);
@@ -49,7 +49,7 @@ public final class JobCommands {
     }
   }
 
-  private record Stop(StopMode mode, @MayLack String savepoint) {}
+  private record Stop(StopMode mode, @OptionalField String savepoint) {}
 
   public static CompletableFuture<Reply> stop(Command command) {
     Body body = command.body();
@@ -64,7 +64,8 @@ public final class JobCommands {
             body.requestId(), command.job().id(), stop.mode(), stop.savepoint(), who));
   }
 
-  private record Rescale(@MayLack int parallelism, @MayLack SortedMap<String, Integer> operators) {}
+  private record Rescale(
+      @OptionalField int parallelism, @OptionalField SortedMap<String, Integer> operators) {}
 
   public static CompletableFuture<Reply> rescale(Command command) {
     Body body = command.body();
@@ -75,13 +76,13 @@ public final class JobCommands {
             body.requestId(), job.id(), to.parallelism(), to.operators(), body.who());
     Optional<Reply> advice =
         RescaleAdvice.of(job.spec().graph(), event)
-            .map(words -> Reply.of(Problem.of(400, "invalid", words)));
+            .map(text -> Reply.of(Problem.of(400, "invalid", text)));
     return command
         .propose(event)
-        .thenApply(told -> told.status() == 400 ? advice.orElse(told) : told);
+        .thenApply(reply -> reply.status() == 400 ? advice.orElse(reply) : reply);
   }
 
-  private record Restart(@MayLack long from) {}
+  private record Restart(@OptionalField long from) {}
 
   /**
    * Restarts a job. A job that has failed or was cancelled is submitted again unchanged, and

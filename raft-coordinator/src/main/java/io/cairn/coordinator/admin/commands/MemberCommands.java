@@ -4,7 +4,7 @@ import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.cluster.PeerClient;
 import io.cairn.coordinator.http.Body;
-import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.Failures;
 import io.cairn.coordinator.http.Problem;
@@ -98,7 +98,7 @@ public final class MemberCommands {
               // Check this only now, because an earlier call may have begun the change during the
               // wait.
               boolean joining = changes.described(member);
-              String silence = failure == null ? "" : Failures.inShort(failure);
+              String silence = failure == null ? "" : Failures.summary(failure);
               return NewMemberCheck.refusal(member, ours, joining, view, silence);
             })
         .thenCompose(
@@ -108,7 +108,7 @@ public final class MemberCommands {
                     : SessionProbe.accepts(member));
   }
 
-  private record Transfer(@MayLack String from, @MayLack String to) {}
+  private record Transfer(@OptionalField String from, @OptionalField String to) {}
 
   public CompletableFuture<Reply> transfer(Call call) {
     Transfer wanted = Body.of(call).as(Transfer.class);

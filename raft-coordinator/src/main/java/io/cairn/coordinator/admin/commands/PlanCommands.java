@@ -2,7 +2,7 @@ package io.cairn.coordinator.admin.commands;
 
 import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.http.Body;
-import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
@@ -31,7 +31,9 @@ public final class PlanCommands {
   }
 
   private record Question(
-      String jarSha256, @MayLack String entryClass, @MayLack Map<String, String> arguments) {}
+      String jarSha256,
+      @OptionalField String entryClass,
+      @OptionalField Map<String, String> arguments) {}
 
   public CompletableFuture<Reply> plan(Call call) {
     Question asked = Body.of(call).as(Question.class);

@@ -58,7 +58,7 @@ final class RescaleAdvice {
     return String.join(", ", together.subList(0, last))
         + " and "
         + together.get(last)
-        + " feed each other instance by instance: rescale them together ("
+        + " are connected by forward edges: rescale them together ("
         + together.stream().map(id -> id + "=" + parallelism).collect(Collectors.joining(", "))
         + "), or write rebalance() between them in the job";
   }

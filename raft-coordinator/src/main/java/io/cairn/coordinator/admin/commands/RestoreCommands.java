@@ -8,7 +8,7 @@ import io.cairn.coordinator.cluster.LeaderRoute;
 import io.cairn.coordinator.codec.RecordCodec;
 import io.cairn.coordinator.codec.StoredMetadata;
 import io.cairn.coordinator.http.Body;
-import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.Call;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
@@ -63,13 +63,13 @@ public final class RestoreCommands {
   }
 
   /** The body of the request. */
-  private record Wish(String from, @MayLack String name, boolean older) {}
+  private record Wish(String from, @OptionalField String name, boolean older) {}
 
   public CompletableFuture<Reply> restore(Call call) {
     Body body = Body.of(call);
     String requestId = body.requestId();
     Wish wish = body.as(Wish.class);
-    ForeignPlace place = ForeignPlace.parse(wish.from());
+    ForeignLocation place = ForeignLocation.parse(wish.from());
     return CompletableFuture.supplyAsync(() -> prepare(requestId, wish, place), blocking)
         .thenCompose(
             event ->
@@ -77,7 +77,7 @@ public final class RestoreCommands {
                     call, term -> new Command(call, body, term, replica).propose(event, "jobId")));
   }
 
-  private Event.RestoreJob prepare(String requestId, Wish wish, ForeignPlace place) {
+  private Event.RestoreJob prepare(String requestId, Wish wish, ForeignLocation place) {
     String clusterId = replica.state().clusterId();
     if (clusterId.isEmpty()) {
       throw ProblemException.of(503, "no-leader", "the cluster is not founded yet; try again");
@@ -110,7 +110,7 @@ public final class RestoreCommands {
     }
   }
 
-  private ForeignCheckpoint checkpoint(ForeignPlace place, ForeignReader.Found found)
+  private ForeignCheckpoint checkpoint(ForeignLocation place, ForeignReader.Found found)
       throws IOException {
     StoredMetadata metadata = found.metadata();
     long jobs = Math.max(metadata.floors().job(), metadata.job().value());
@@ -152,7 +152,8 @@ public final class RestoreCommands {
   }
 
   /** Copies the job's jar into the cluster's own store, unless it is already there. */
-  private void fetchJar(BlobStore foreign, ForeignPlace place, String sha256) throws IOException {
+  private void fetchJar(BlobStore foreign, ForeignLocation place, String sha256)
+      throws IOException {
     String path = "jars/" + sha256 + ".jar";
     if (blobs.exists(path)) {
       return;

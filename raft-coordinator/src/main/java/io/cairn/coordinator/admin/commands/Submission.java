@@ -9,7 +9,7 @@ import io.cairn.coordinator.checkpoint.state.CheckpointPolicy;
 import io.cairn.coordinator.checkpoint.state.JobSpec;
 import io.cairn.coordinator.checkpoint.state.Setting;
 import io.cairn.coordinator.checkpoint.value.Text;
-import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Body.OptionalField;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -21,9 +21,9 @@ record Submission(
     Graph graph,
     String jarSha256,
     String entryClass,
-    @MayLack SortedMap<String, String> arguments,
-    @MayLack @JsonSetter(contentNulls = Nulls.SKIP) Map<String, Long> policy,
-    @MayLack @Nullable RestoreReader restore) {
+    @OptionalField SortedMap<String, String> arguments,
+    @OptionalField @JsonSetter(contentNulls = Nulls.SKIP) Map<String, Long> policy,
+    @OptionalField @Nullable RestoreRequest restore) {
   private static final int DEFAULT_KEY_GROUPS = 128;
 
   /**
@@ -39,14 +39,16 @@ record Submission(
       String to,
       Edge.Partitioning partitioning,
       boolean unchained,
-      @MayLack String side) {
+      @OptionalField String side) {
     Edge checked() {
       return new Edge(from, to, partitioning, unchained, Text.cut(side, Text.MAX_NAME_LENGTH));
     }
   }
 
   record Graph(
-      List<OperatorNode> operators, List<GraphEdge> edges, @MayLack @Nullable Integer keyGroups) {
+      List<OperatorNode> operators,
+      List<GraphEdge> edges,
+      @OptionalField @Nullable Integer keyGroups) {
     JobGraph checked() {
       return new JobGraph(
           operators,
@@ -58,11 +60,11 @@ record Submission(
   /** Returns the job's specification. The jitter defaults to one checkpoint interval. */
   JobSpec spec() {
     Map<Setting, Long> values = DEFAULT_POLICY.all();
-    Map<Setting, Long> said = CheckpointingCommands.settings("policy", policy);
+    Map<Setting, Long> given = CheckpointingCommands.settings("policy", policy);
     values.put(
         Setting.JITTER_MILLIS,
-        said.getOrDefault(Setting.INTERVAL_MILLIS, values.get(Setting.INTERVAL_MILLIS)));
-    values.putAll(said);
+        given.getOrDefault(Setting.INTERVAL_MILLIS, values.get(Setting.INTERVAL_MILLIS)));
+    values.putAll(given);
     return new JobSpec(
         name, graph.checked(), jarSha256, entryClass, arguments, CheckpointPolicy.of(values));
   }

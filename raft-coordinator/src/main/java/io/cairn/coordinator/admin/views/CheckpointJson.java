@@ -142,11 +142,11 @@ public record CheckpointJson(
         if (rows.size() == limit) {
           break;
         }
-        Parts parts = Parts.of(job, checkpoint, false);
+        Inputs inputs = Inputs.of(job, checkpoint, false);
         rows.add(
             isSettled(checkpoint)
-                ? kept.of(SETTLED, "row of " + checkpoint.id() + " of " + job.id(), parts)
-                : CheckpointJson.of(parts, state.elapsedMillis(), live));
+                ? kept.of(SETTLED, "row of " + checkpoint.id() + " of " + job.id(), inputs)
+                : CheckpointJson.of(inputs, state.elapsedMillis(), live));
       }
       return new CheckpointListJson(CountsJson.of(job), CheckpointSummary.of(job), rows);
     }
@@ -163,8 +163,8 @@ public record CheckpointJson(
   private static final LiveProgress NOTHING_LIVE = new LiveProgress();
 
   /** The cacheable view of a checkpoint for which {@link #isSettled} is true. */
-  static final JsonCache.View<Parts> SETTLED =
-      new JsonCache.View<>(parts -> of(parts, 0, NOTHING_LIVE));
+  static final JsonCache.View<Inputs> SETTLED =
+      new JsonCache.View<>(inputs -> of(inputs, 0, NOTHING_LIVE));
 
   /**
    * The objects of the replicated state that the view is made from.
@@ -174,18 +174,18 @@ public record CheckpointJson(
    *     longer known
    * @param detailed whether the tasks are shown
    */
-  record Parts(
+  record Inputs(
       JobId job,
       JobGraph now,
       JobScale scale,
       CheckpointState checkpoint,
       @Nullable List<Placement> placement,
       Boolean detailed)
-      implements JsonCache.Parts {
-    static Parts of(JobState job, CheckpointState checkpoint, boolean detailed) {
+      implements JsonCache.Inputs {
+    static Inputs of(JobState job, CheckpointState checkpoint, boolean detailed) {
       AttemptState attempt = job.attempt();
       boolean same = attempt != null && attempt.number().equals(checkpoint.attempt());
-      return new Parts(
+      return new Inputs(
           job.id(),
           job.spec().graph(),
           job.scale(),
@@ -204,8 +204,8 @@ public record CheckpointJson(
   }
 
   /** Returns the current view of a checkpoint. */
-  static CheckpointJson of(Parts parts, long elapsedMillis, LiveProgress live) {
-    CheckpointState checkpoint = parts.checkpoint();
+  static CheckpointJson of(Inputs inputs, long elapsedMillis, LiveProgress live) {
+    CheckpointState checkpoint = inputs.checkpoint();
     boolean unfinished = checkpoint.status().isUnfinished();
     long durationMillis =
         unfinished
@@ -213,7 +213,7 @@ public record CheckpointJson(
             : checkpoint.durationMillis();
     long uploadedBytes =
         checkpoint.tally().stats().uploadedBytes()
-            + (unfinished ? underWay(parts.job(), checkpoint, live) : 0);
+            + (unfinished ? underWay(inputs.job(), checkpoint, live) : 0);
     SnapshotStats slowest = checkpoint.tally().stats();
     return new CheckpointJson(
         checkpoint.id().value(),
@@ -233,12 +233,12 @@ public record CheckpointJson(
         slowest.uploadMillis(),
         slowest.overtakenBytes(),
         reason(checkpoint),
-        checkpoint.cause() == null ? null : CauseJson.of(parts.graph(), checkpoint.cause()),
+        checkpoint.cause() == null ? null : CauseJson.of(inputs.graph(), checkpoint.cause()),
         checkpoint.savepoint() == null ? null : checkpoint.savepoint().name(),
         checkpoint.salvage().isEmpty() ? null : checkpoint.salvage(),
-        SlowestJson.of(parts),
+        SlowestJson.of(inputs),
         FlinkNames.of(checkpoint, durationMillis, uploadedBytes, reason(checkpoint)),
-        parts.detailed() ? rows(parts, live) : checkpoint.taskCount());
+        inputs.detailed() ? rows(inputs, live) : checkpoint.taskCount());
   }
 
   private static String reason(CheckpointState checkpoint) {
@@ -259,30 +259,30 @@ public record CheckpointJson(
     return bytes;
   }
 
-  private static List<TaskJson> rows(Parts parts, LiveProgress live) {
-    JobGraph graph = parts.graph();
-    CheckpointState checkpoint = parts.checkpoint();
+  private static List<TaskJson> rows(Inputs inputs, LiveProgress live) {
+    JobGraph graph = inputs.graph();
+    CheckpointState checkpoint = inputs.checkpoint();
     List<TaskJson> rows = new ArrayList<>();
     for (int task = 0; task < checkpoint.taskCount(); task++) {
       TaskProgress progress = checkpoint.tasks().get(task);
       if (progress != null || checkpoint.status().isUnfinished()) {
-        rows.add(row(parts, graph, task, progress, live));
+        rows.add(row(inputs, graph, task, progress, live));
       } // otherwise the task never reported, or its row has been dropped from the history
     }
     return rows;
   }
 
   private static TaskJson row(
-      Parts parts, JobGraph graph, int task, @Nullable TaskProgress progress, LiveProgress live) {
-    JobId job = parts.job();
-    CheckpointState checkpoint = parts.checkpoint();
+      Inputs inputs, JobGraph graph, int task, @Nullable TaskProgress progress, LiveProgress live) {
+    JobId job = inputs.job();
+    CheckpointState checkpoint = inputs.checkpoint();
     boolean acked = progress != null && progress.isAcked();
     SnapshotStats stats = progress == null ? SnapshotStats.NONE : progress.stats();
     return new TaskJson(
         task,
         graph.operatorOf(task).id(),
         graph.instanceOf(task),
-        parts.agentOf(task),
+        inputs.agentOf(task),
         progress == null ? "PENDING" : progress.phase().name(),
         since(checkpoint, progress),
         stats.alignMillis(),

@@ -68,7 +68,7 @@ record CheckpointSummary(
   }
 
   private static Statistics statistics(
-      List<CheckpointState> checkpoints, ToLongFunction<CheckpointState> figure) {
-    return Statistics.of(checkpoints.stream().mapToLong(figure).toArray());
+      List<CheckpointState> checkpoints, ToLongFunction<CheckpointState> metric) {
+    return Statistics.of(checkpoints.stream().mapToLong(metric).toArray());
   }
 }

@@ -122,36 +122,37 @@ public record ClusterJson(
   }
 
   /** The cacheable view of all agents, with their used slots. */
-  static final JsonCache.View<AgentParts> AGENTS = new JsonCache.View<>(ClusterJson::agents);
+  static final JsonCache.View<AgentInputs> AGENTS = new JsonCache.View<>(ClusterJson::agents);
 
   /** The objects of the replicated state that {@link #AGENTS} is made from. */
-  record AgentParts(HashedMap<AgentId, AgentState> agents, List<JobParts> jobs, Integer formatLevel)
-      implements JsonCache.Parts {
-    static AgentParts of(ClusterState state) {
-      List<JobParts> jobs = new ArrayList<>();
+  record AgentInputs(
+      HashedMap<AgentId, AgentState> agents, List<JobInputs> jobs, Integer formatLevel)
+      implements JsonCache.Inputs {
+    static AgentInputs of(ClusterState state) {
+      List<JobInputs> jobs = new ArrayList<>();
       for (JobState job : state.jobs().values()) {
         AttemptState attempt = job.attempt();
         if (attempt != null && (attempt.status().isLive() || attempt.isPartlyDown())) {
-          jobs.add(new JobParts(job.spec().graph(), attempt));
+          jobs.add(new JobInputs(job.spec().graph(), attempt));
         }
       }
-      return new AgentParts(state.agents(), jobs, state.members().format());
+      return new AgentInputs(state.agents(), jobs, state.members().format());
     }
   }
 
-  private record JobParts(JobGraph graph, AttemptState attempt) implements JsonCache.Parts {}
+  private record JobInputs(JobGraph graph, AttemptState attempt) implements JsonCache.Inputs {}
 
-  private static List<AgentJson> agents(AgentParts parts) {
+  private static List<AgentJson> agents(AgentInputs inputs) {
     Map<Placement, Integer> used = new HashMap<>();
     Map<Placement, Integer> tasks = new HashMap<>();
-    for (JobParts job : parts.jobs()) {
+    for (JobInputs job : inputs.jobs()) {
       List<Placement> places = Slots.of(job.graph(), job.attempt());
       places.forEach(place -> tasks.merge(place, 1, Integer::sum));
-      Slots.taken(OperatorChains.of(job.graph(), parts.formatLevel()), places)
+      Slots.taken(OperatorChains.of(job.graph(), inputs.formatLevel()), places)
           .forEach(slot -> used.merge(slot, 1, Integer::sum));
     }
     List<AgentJson> views = new ArrayList<>();
-    for (AgentState agent : parts.agents().values()) {
+    for (AgentState agent : inputs.agents().values()) {
       Placement place = new Placement(agent.id(), agent.incarnation());
       views.add(
           new AgentJson(

@@ -86,7 +86,7 @@ public final class EventStream implements AutoCloseable {
     }
     Observed now = Observed.of(replica);
     long nanos = System.nanoTime();
-    subscribers.removeIf(subscriber -> !subscriber.tell(now, nanos));
+    subscribers.removeIf(subscriber -> !subscriber.send(now, nanos));
   }
 
   @Override
@@ -111,7 +111,7 @@ public final class EventStream implements AutoCloseable {
     private final BooleanSupplier mayListen;
     private final AtomicBoolean writing = new AtomicBoolean();
     private final AtomicBoolean ended = new AtomicBoolean();
-    private @Nullable Observed told;
+    private @Nullable Observed sent;
     private long wroteAtNanos;
 
     Subscriber(Response response, Callback callback, BooleanSupplier mayListen) {
@@ -125,16 +125,16 @@ public final class EventStream implements AutoCloseable {
      * Sends the changes, if there are any and the previous write has finished. Returns false if the
      * stream has ended.
      */
-    boolean tell(Observed now, long nanos) {
+    boolean send(Observed now, long nanos) {
       if (ended.get()) {
         return false;
       }
       if (writing.get()) {
         return true;
       }
-      Observed.Change change = now.since(told);
+      Observed.Change change = now.since(sent);
       if (change != null) {
-        told = now;
+        sent = now;
         write("id: " + change.index() + "\ndata: " + Json.of(change) + "\n\n", nanos);
       } else if (nanos - wroteAtNanos > KEEP_ALIVE_NANOS) {
         write(":\n\n", nanos);

@@ -149,7 +149,7 @@ public record JobJson(
           pace.everyMillis(),
           pace.measured() ? pace.replayMillis() : null,
           pace.measured() ? Math.round(pace.costPercent() * 100) / 100.0 : null,
-          pace.told());
+          pace.summary());
     }
   }
 
@@ -178,9 +178,9 @@ public record JobJson(
   record PlacementJson(int task, String operator, int instance, String agent, String phase) {}
 
   /** The cacheable view of a job. */
-  static final JsonCache.View<Parts> VIEW = new JsonCache.View<>(JobJson::of);
+  static final JsonCache.View<Inputs> VIEW = new JsonCache.View<>(JobJson::of);
 
-  private static final JsonCache.View<PlacedParts> PLACEMENT =
+  private static final JsonCache.View<PlacementInputs> PLACEMENT =
       new JsonCache.View<>(JobJson::placementOf);
 
   /**
@@ -190,12 +190,12 @@ public record JobJson(
    *     the case if the job waits for slots or its checkpoint interval depends on the time
    * @param placement the placement as JSON; only in the answer about one job
    */
-  record Parts(
+  record Inputs(
       JobState job, Integer formatLevel, @Nullable ClusterState state, @Nullable Json placement)
-      implements JsonCache.Parts {
-    static Parts of(ClusterState state, JobState job, @Nullable Json placement) {
+      implements JsonCache.Inputs {
+    static Inputs of(ClusterState state, JobState job, @Nullable Json placement) {
       boolean alone = !waits(job) && !job.policy().hasGoal();
-      return new Parts(job, state.members().format(), alone ? null : state, placement);
+      return new Inputs(job, state.members().format(), alone ? null : state, placement);
     }
   }
 
@@ -203,36 +203,36 @@ public record JobJson(
    * The inputs of the placement's view. If {@code only} is not null, only that operator's tasks are
    * shown.
    */
-  private record PlacedParts(
+  private record PlacementInputs(
       JobGraph graph,
       @Nullable OperatorNode only,
       @Nullable List<Placement> placement,
       @Nullable HashedMap<Integer, AttemptTask> tasks)
-      implements JsonCache.Parts {}
+      implements JsonCache.Inputs {}
 
   /**
    * Returns the inputs of the answer about one job. The placement is cached separately, because
    * acks change the job but not its placement.
    */
-  static Parts detailed(
+  static Inputs detailed(
       ClusterState state, JobState job, Predicate<OperatorNode> shown, JsonCache kept) {
     AttemptState attempt = job.attempt();
     JobGraph graph = job.spec().graph();
     List<OperatorNode> nodes = graph.operators().stream().filter(shown).toList();
     boolean all = nodes.size() == graph.operators().size();
-    PlacedParts placed =
-        new PlacedParts(
+    PlacementInputs placed =
+        new PlacementInputs(
             graph,
             all || nodes.isEmpty() ? null : nodes.get(0),
             attempt == null || nodes.isEmpty() ? null : attempt.placement(),
             attempt == null ? null : attempt.tasks());
     String what = job.id() + " with " + (all ? "all" : nodes.size());
-    return Parts.of(state, job, kept.of(PLACEMENT, what, placed));
+    return Inputs.of(state, job, kept.of(PLACEMENT, what, placed));
   }
 
-  private static JobJson of(Parts parts) {
-    JobState job = parts.job();
-    ClusterState state = parts.state();
+  private static JobJson of(Inputs inputs) {
+    JobState job = inputs.job();
+    ClusterState state = inputs.state();
     Set<String> fixed = job.spec().graph().fixedOperators();
     long since = job.counters().statusSinceWallMillis();
     return new JobJson(
@@ -242,7 +242,7 @@ public record JobJson(
         since == 0 ? null : since,
         job.attemptNumber().value(),
         job.spec().graph().taskCount(),
-        OperatorChains.of(job.spec().graph(), parts.formatLevel()).count(),
+        OperatorChains.of(job.spec().graph(), inputs.formatLevel()).count(),
         Slots.running(job),
         job.counters().restarts(),
         job.reason(),
@@ -259,8 +259,8 @@ public record JobJson(
         job.spec().graph().operators().stream()
             .map(node -> node.withFixed(fixed.contains(node.id())))
             .toList(),
-        parts.placement() == null ? null : job.spec().graph().edges(),
-        parts.placement());
+        inputs.placement() == null ? null : job.spec().graph().edges(),
+        inputs.placement());
   }
 
   private static @Nullable Long completedAt(JobState job) {
@@ -270,7 +270,7 @@ public record JobJson(
 
   private static @Nullable String waitsFor(@Nullable ClusterState state, JobState job) {
     if (job.status() == JobStatus.HELD) {
-      return HoldRules.wayOut(job);
+      return HoldRules.remedy(job);
     }
     return state != null && waits(job) ? Slots.lack(state, job, job.spec().graph()) : null;
   }
@@ -279,7 +279,7 @@ public record JobJson(
     return job.status() == JobStatus.SUBMITTED || job.status() == JobStatus.RESTARTING;
   }
 
-  private static List<PlacementJson> placementOf(PlacedParts placed) {
+  private static List<PlacementJson> placementOf(PlacementInputs placed) {
     List<PlacementJson> views = new ArrayList<>();
     JobGraph graph = placed.graph();
     List<Placement> placement = placed.placement();

@@ -52,7 +52,7 @@ public final class JobPaces {
   private static final Duration LEADER_ANSWERS = Duration.ofSeconds(2);
 
   private final ReplicatedState replica;
-  private final ProgressQueries movements;
+  private final ProgressQueries progressQueries;
   private final LeaderRoute route;
   private final Leading leader;
   private final LongSupplier nanoClock;
@@ -115,7 +115,7 @@ public final class JobPaces {
 
   public JobPaces(
       ReplicatedState replica,
-      ProgressQueries movements,
+      ProgressQueries progressQueries,
       RecentPaces recent,
       LeaderRoute route,
       Leading leader,
@@ -123,7 +123,7 @@ public final class JobPaces {
     this.replica = replica;
     this.recent = recent;
     this.leader = leader;
-    this.movements = movements;
+    this.progressQueries = progressQueries;
     this.route = route;
     this.nanoClock = nanoClock;
   }
@@ -182,15 +182,15 @@ public final class JobPaces {
   }
 
   private RecentPaces.Point point(JobState job) {
-    JobProgress movement = movements.of(job);
-    TaskCounters.Input input = movement.input();
+    JobProgress progress = progressQueries.of(job);
+    TaskCounters.Input input = progress.input();
     // A running job may not have reported yet, so its rate is unknown. Any other job has the rate
     // 0.
     double otherwise = job.status() == JobStatus.RUNNING ? -1 : 0;
     return new RecentPaces.Point(
-        movement.recordsPerSecond().orElse(otherwise),
+        progress.recordsPerSecond().orElse(otherwise),
         input == null ? -1 : input.left(),
-        busyPercent(movement.tasks().get(movement.busiest())));
+        busyPercent(progress.tasks().get(progress.busiest())));
   }
 
   private List<JobState> live() {
@@ -208,7 +208,7 @@ public final class JobPaces {
     long agoMillis = recent.millisAgo();
     for (JobState job : live()) {
       RecentJson past = curves ? RecentJson.of(recent.of(job.id()), TOGETHER, agoMillis) : null;
-      jobs.add(view(job.id(), movements.of(job), movements.troubles(job), past));
+      jobs.add(view(job.id(), progressQueries.of(job), progressQueries.troubles(job), past));
     }
     return jobs;
   }

@@ -41,10 +41,10 @@ final class JsonCache {
    * Marks a record that holds the inputs of a view. Its components are compared one by one, and so
    * are the elements of a list of such records.
    */
-  interface Parts {}
+  interface Inputs {}
 
   /** The function that builds a view from its inputs. It must be a constant. */
-  record View<P extends Parts>(Function<P, Object> made) {}
+  record View<P extends Inputs>(Function<P, Object> made) {}
 
   private record Key(View<?> view, String of) {}
 
@@ -59,10 +59,10 @@ final class JsonCache {
       };
 
   private record Rendering(List<WeakReference<Object>> of, Json json) {
-    boolean isOf(List<?> parts) {
-      boolean same = of.size() == parts.size();
+    boolean isOf(List<?> inputs) {
+      boolean same = of.size() == inputs.size();
       for (int i = 0; same && i < of.size(); i++) {
-        same = of.get(i).refersTo(parts.get(i));
+        same = of.get(i).refersTo(inputs.get(i));
       }
       return same;
     }
@@ -86,11 +86,11 @@ final class JsonCache {
    * Returns a view as JSON, from the cache if possible.
    *
    * @param what a key that distinguishes this entry from the same view of other objects
-   * @param parts a record, whose components are compared by identity
+   * @param inputs a record, whose components are compared by identity
    */
-  <P extends Parts> Json of(View<P> view, String what, P parts) {
+  <P extends Inputs> Json of(View<P> view, String what, P inputs) {
     List<Object> given = new ArrayList<>();
-    add(parts, given);
+    add(inputs, given);
     Key key = new Key(view, what);
     synchronized (this) {
       Rendering known = kept.get(key);
@@ -98,24 +98,24 @@ final class JsonCache {
         return known.json();
       }
     }
-    Json json = Json.of(view.made().apply(parts));
+    Json json = Json.of(view.made().apply(inputs));
     keep(key, new Rendering(given.stream().map(WeakReference<Object>::new).toList(), json));
     return json;
   }
 
-  private static void add(@Nullable Object part, List<Object> all) {
-    if (part instanceof Parts) {
-      for (Method component : COMPONENTS.get(part.getClass())) {
+  private static void add(@Nullable Object input, List<Object> all) {
+    if (input instanceof Inputs) {
+      for (Method component : COMPONENTS.get(input.getClass())) {
         try {
-          add(component.invoke(part), all);
+          add(component.invoke(input), all);
         } catch (ReflectiveOperationException e) {
-          throw new IllegalStateException(part.getClass() + " is no record of this package", e);
+          throw new IllegalStateException(input.getClass() + " is no record of this package", e);
         }
       }
-    } else if (part instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Parts) {
+    } else if (input instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof Inputs) {
       list.forEach(each -> add(each, all));
     } else {
-      all.add(part == null ? NONE : part);
+      all.add(input == null ? NONE : input);
     }
   }
 

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
  * Answers queries about the progress of jobs. Only the leader receives the agents' reports, so a
  * follower forwards these queries. This class is thread-safe.
  */
-public final class ProgressQueries implements HealthMeters.Heard {
+public final class ProgressQueries implements HealthMeters.Reports {
   /**
    * The most stalled jobs that are reported. More than that have a common cause, and become one
    * alarm anyway.
@@ -59,7 +59,7 @@ public final class ProgressQueries implements HealthMeters.Heard {
   }
 
   /** Answers {@code GET /jobs/{job}/movement}. {@code recent} supplies the job's recent history. */
-  public CompletableFuture<Reply> movement(Call call, Function<JobId, RecentJson> recent) {
+  public CompletableFuture<Reply> progress(Call call, Function<JobId, RecentJson> recent) {
     return route.onLeader(
         call,
         term -> {
@@ -78,7 +78,7 @@ public final class ProgressQueries implements HealthMeters.Heard {
   }
 
   @Override
-  public ClusterState led() {
+  public ClusterState leaderState() {
     return replica.leadership().isReady() ? replica.state() : ClusterState.empty();
   }
 

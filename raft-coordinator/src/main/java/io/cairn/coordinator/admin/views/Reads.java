@@ -58,7 +58,7 @@ public final class Reads {
   }
 
   private Json agents(ClusterState state) {
-    return kept.of(ClusterJson.AGENTS, "", ClusterJson.AgentParts.of(state));
+    return kept.of(ClusterJson.AGENTS, "", ClusterJson.AgentInputs.of(state));
   }
 
   public CompletableFuture<Reply> leaders(Call call) {
@@ -73,7 +73,7 @@ public final class Reads {
   private List<Json> jobs(ClusterState state) {
     List<Json> rows = new ArrayList<>();
     for (JobState job : state.jobs().values()) {
-      rows.add(kept.of(JobJson.VIEW, "row of " + job.id(), JobJson.Parts.of(state, job, null)));
+      rows.add(kept.of(JobJson.VIEW, "row of " + job.id(), JobJson.Inputs.of(state, job, null)));
     }
     return rows;
   }
@@ -84,9 +84,9 @@ public final class Reads {
         state -> {
           JobState job = JobLookup.asked(state, call);
           Predicate<OperatorNode> shown = JobLookup.operators(call, job.spec().graph());
-          JobJson.Parts parts = JobJson.detailed(state, job, shown, kept);
+          JobJson.Inputs inputs = JobJson.detailed(state, job, shown, kept);
           String what = job.id() + " with " + call.query().getOrDefault("operator", "");
-          return Reply.ok(kept.of(JobJson.VIEW, what, parts));
+          return Reply.ok(kept.of(JobJson.VIEW, what, inputs));
         });
   }
 
@@ -149,11 +149,11 @@ public final class Reads {
   }
 
   private Reply checkpoint(ClusterState state, JobState job, CheckpointState checkpoint) {
-    CheckpointJson.Parts parts = CheckpointJson.Parts.of(job, checkpoint, true);
+    CheckpointJson.Inputs inputs = CheckpointJson.Inputs.of(job, checkpoint, true);
     return Reply.ok(
         CheckpointJson.isSettled(checkpoint)
-            ? kept.of(CheckpointJson.SETTLED, checkpoint.id() + " of " + job.id(), parts)
-            : CheckpointJson.of(parts, state.elapsedMillis(), live));
+            ? kept.of(CheckpointJson.SETTLED, checkpoint.id() + " of " + job.id(), inputs)
+            : CheckpointJson.of(inputs, state.elapsedMillis(), live));
   }
 
   /**

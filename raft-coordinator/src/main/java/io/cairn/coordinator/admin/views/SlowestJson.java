@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @param part the stage that the task is in, or the stage that took longest
  * @param millis how long that stage took, or 0 while it is still running
  */
-record SlowestJson(int task, String operator, int instance, String agent, Part part, long millis) {
+record SlowestJson(int task, String operator, int instance, String agent, Stage part, long millis) {
   /** The stages of a task's snapshot, in order. */
-  enum Part {
+  enum Stage {
     /** The task is still waiting for a barrier. */
     BARRIER,
     /** The task aligns its inputs, from the first barrier to the last. */
@@ -31,8 +31,8 @@ record SlowestJson(int task, String operator, int instance, String agent, Part p
   /**
    * Returns the slowest task, or null if nothing is known about the checkpoint's tasks any more.
    */
-  static @Nullable SlowestJson of(CheckpointJson.Parts parts) {
-    CheckpointState checkpoint = parts.checkpoint();
+  static @Nullable SlowestJson of(CheckpointJson.Inputs inputs) {
+    CheckpointState checkpoint = inputs.checkpoint();
     boolean unfinished = checkpoint.status().isUnfinished();
     int slowest = -1;
     long most = -1;
@@ -44,17 +44,17 @@ record SlowestJson(int task, String operator, int instance, String agent, Part p
         most = weight;
       }
     }
-    JobGraph graph = parts.graph();
+    JobGraph graph = inputs.graph();
     if (most <= 0 || !graph.hasTask(slowest)) {
       return null;
     }
     TaskProgress progress = checkpoint.tasks().get(slowest);
-    Part part = unfinished ? doing(progress) : longest(progress);
+    Stage part = unfinished ? doing(progress) : longest(progress);
     return new SlowestJson(
         slowest,
         graph.operatorOf(slowest).id(),
         graph.instanceOf(slowest),
-        parts.agentOf(slowest),
+        inputs.agentOf(slowest),
         part,
         unfinished || progress == null ? 0 : millis(progress.stats(), part));
   }
@@ -62,17 +62,17 @@ record SlowestJson(int task, String operator, int instance, String agent, Part p
   /** Returns how many stages the task has yet to finish. */
   private static long missing(@Nullable TaskProgress progress) {
     return progress == null
-        ? Part.values().length
-        : progress.isAcked() ? 0 : EnumSet.range(doing(progress), Part.UPLOAD).size();
+        ? Stage.values().length
+        : progress.isAcked() ? 0 : EnumSet.range(doing(progress), Stage.UPLOAD).size();
   }
 
-  private static Part doing(@Nullable TaskProgress progress) {
+  private static Stage doing(@Nullable TaskProgress progress) {
     if (progress == null) {
-      return Part.BARRIER;
+      return Stage.BARRIER;
     }
     return switch (progress.phase()) {
-      case STARTED -> Part.LOCAL;
-      default -> Part.UPLOAD;
+      case STARTED -> Stage.LOCAL;
+      default -> Stage.UPLOAD;
     };
   }
 
@@ -81,16 +81,16 @@ record SlowestJson(int task, String operator, int instance, String agent, Part p
     return stats.alignMillis() + stats.localMillis() + stats.uploadMillis();
   }
 
-  private static Part longest(@Nullable TaskProgress progress) {
-    Part longest = Part.UPLOAD;
+  private static Stage longest(@Nullable TaskProgress progress) {
+    Stage longest = Stage.UPLOAD;
     SnapshotStats stats = progress == null ? SnapshotStats.NONE : progress.stats();
-    for (Part part : Part.values()) {
+    for (Stage part : Stage.values()) {
       longest = millis(stats, part) > millis(stats, longest) ? part : longest;
     }
     return longest;
   }
 
-  private static long millis(SnapshotStats stats, Part part) {
+  private static long millis(SnapshotStats stats, Stage part) {
     return switch (part) {
       case BARRIER -> 0;
       case ALIGNMENT -> stats.alignMillis();

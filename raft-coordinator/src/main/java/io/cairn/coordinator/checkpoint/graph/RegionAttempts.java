@@ -12,14 +12,14 @@ import org.pcollections.TreePMap;
  * @param whole the attempt of all regions that are not listed in {@code apart}
  * @param apart the regions that have restarted since that attempt or are down, by region number
  */
-public record RegionAttempts(Attempt whole, TreePMap<Integer, Part> apart) {
+public record RegionAttempts(Attempt whole, TreePMap<Integer, Region> apart) {
   /**
    * The state of one region.
    *
    * @param attempt the attempt with which it last started
    * @param down whether its tasks are stopped while other regions run
    */
-  public record Part(Attempt attempt, boolean down) {}
+  public record Region(Attempt attempt, boolean down) {}
 
   /** Returns the state in which all regions started with this attempt. */
   public static RegionAttempts of(Attempt number) {
@@ -32,37 +32,37 @@ public record RegionAttempts(Attempt whole, TreePMap<Integer, Part> apart) {
   }
 
   /** Returns the attempt with which a region started. */
-  public Attempt attempt(int part) {
-    Part one = apart.get(part);
+  public Attempt attempt(int region) {
+    Region one = apart.get(region);
     return one == null ? whole : one.attempt();
   }
 
   /** Returns whether a region is stopped while others run. */
-  public boolean isDown(int part) {
-    Part one = apart.get(part);
+  public boolean isDown(int region) {
+    Region one = apart.get(region);
     return one != null && one.down();
   }
 
   /** Returns whether any region is stopped while others run. */
   public boolean isAnyDown() {
-    return apart.values().stream().anyMatch(Part::down);
+    return apart.values().stream().anyMatch(Region::down);
   }
 
   /** Returns a copy in which these regions are down too. */
-  public RegionAttempts down(Iterable<Integer> parts) {
-    TreePMap<Integer, Part> next = apart;
-    for (int part : parts) {
-      next = next.plus(part, new Part(attempt(part), true));
+  public RegionAttempts down(Iterable<Integer> regions) {
+    TreePMap<Integer, Region> next = apart;
+    for (int region : regions) {
+      next = next.plus(region, new Region(attempt(region), true));
     }
     return new RegionAttempts(whole, next);
   }
 
   /** Returns a copy in which the regions that were down have started with this attempt. */
   public RegionAttempts begun(Attempt number) {
-    TreePMap<Integer, Part> next = apart;
+    TreePMap<Integer, Region> next = apart;
     for (var entry : apart.entrySet()) {
       if (entry.getValue().down()) {
-        next = next.plus(entry.getKey(), new Part(number, false));
+        next = next.plus(entry.getKey(), new Region(number, false));
       }
     }
     return new RegionAttempts(whole, next);
@@ -72,9 +72,9 @@ public record RegionAttempts(Attempt whole, TreePMap<Integer, Part> apart) {
    * Returns a copy for an attempt that has ended as a whole, in which no region is marked as down.
    */
   public RegionAttempts over() {
-    TreePMap<Integer, Part> next = apart;
+    TreePMap<Integer, Region> next = apart;
     for (var entry : apart.entrySet()) {
-      next = next.plus(entry.getKey(), new Part(entry.getValue().attempt(), false));
+      next = next.plus(entry.getKey(), new Region(entry.getValue().attempt(), false));
     }
     return new RegionAttempts(whole, next);
   }
@@ -83,7 +83,7 @@ public record RegionAttempts(Attempt whole, TreePMap<Integer, Part> apart) {
   public void addTo(Hash64 hash) {
     if (!isWhole()) {
       hash.add("parts").add(whole.value());
-      apart.forEach((part, one) -> hash.add(part).add(one.attempt().value()).add(one.down()));
+      apart.forEach((region, one) -> hash.add(region).add(one.attempt().value()).add(one.down()));
     }
   }
 }

@@ -184,13 +184,13 @@ public final class CheckpointRules {
     AttemptState attempt = job.attempt();
     JobGraph graph = job.spec().graph();
     if (attempt == null
-        || attempt.parts().isWhole()
+        || attempt.regions().isWhole()
         || !attempt.number().equals(checkpoint.attempt())
         || !graph.hasTask(task)) {
       return began;
     }
-    int part = new FailoverRegions(graph).of(task);
-    return attempt.parts().attempt(part).equals(began) ? checkpoint.attempt() : Attempt.NONE;
+    int region = new FailoverRegions(graph).of(task);
+    return attempt.regions().attempt(region).equals(began) ? checkpoint.attempt() : Attempt.NONE;
   }
 
   /** Returns why a task's report about a checkpoint is ignored, or null if it counts. */

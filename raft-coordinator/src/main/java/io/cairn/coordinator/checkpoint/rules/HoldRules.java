@@ -68,7 +68,7 @@ public final class HoldRules {
   }
 
   /** Returns the advice for a user whose job is HELD. */
-  public static String wayOut(JobState job) {
+  public static String remedy(JobState job) {
     List<CheckpointId> older = older(job);
     String repair = "repair what is damaged, then 'cairn job restart " + job.spec().name() + "'";
     if (hasStopped(job)) {

@@ -79,13 +79,13 @@ final class MemberRules {
       return Verdict.ignored(state, "no member " + event.id() + " at " + event.raft());
     }
     MemberDirectory left = members.minus(event.id());
-    MemberDirectory told =
+    MemberDirectory remembered =
         event.neverVoted()
             ? left
             : left.plus(new RemovedMember(members.nextNumber(), event.id(), event.raft()));
     MemberChange.Kind what =
         event.neverVoted() ? MemberChange.Kind.NOT_ADDED : MemberChange.Kind.REMOVED;
-    return Verdict.accepted(state.withMembers(noted(state, told, what, known, event.who())));
+    return Verdict.accepted(state.withMembers(noted(state, remembered, what, known, event.who())));
   }
 
   /**

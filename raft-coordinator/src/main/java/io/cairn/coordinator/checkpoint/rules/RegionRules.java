@@ -57,14 +57,14 @@ public final class RegionRules {
       return Set.of();
     }
     JobGraph graph = job.spec().graph();
-    FailoverRegions parts = new FailoverRegions(graph);
+    FailoverRegions regions = new FailoverRegions(graph);
     Set<Integer> down = new TreeSet<>();
     Set<Integer> all = new TreeSet<>();
     for (int task = 0; task < graph.taskCount(); task++) {
-      int part = parts.of(task);
-      all.add(part);
+      int region = regions.of(task);
+      all.add(region);
       if (failed.test(task) || attempt.tasks().get(task) == null) {
-        down.add(part);
+        down.add(region);
       }
     }
     return down.size() == all.size() ? Set.of() : down;

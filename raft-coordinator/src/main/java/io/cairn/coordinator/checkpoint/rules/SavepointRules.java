@@ -129,10 +129,12 @@ public final class SavepointRules {
     if (refusal != null) {
       return refusal;
     }
-    JobState told = job.withSavepoints(job.savepoints().withStop(wanted));
+    JobState stopping = job.withSavepoints(job.savepoints().withStop(wanted));
     return Verdict.accepted(
         state.with(
-            told.status() == JobStatus.RUNNING ? told.withStatus(JobStatus.STOPPING) : told));
+            stopping.status() == JobStatus.RUNNING
+                ? stopping.withStatus(JobStatus.STOPPING)
+                : stopping));
   }
 
   private static @Nullable String obstacle(JobState job, JobSavepoints.@Nullable Stop known) {

@@ -118,10 +118,10 @@ public final class Slots {
     if (!attempt.isPartlyDown()) {
       return List.of();
     }
-    FailoverRegions parts = new FailoverRegions(graph);
+    FailoverRegions regions = new FailoverRegions(graph);
     List<Placement> places = new ArrayList<>();
     for (Placement place : attempt.placement()) {
-      boolean down = attempt.parts().isDown(parts.of(places.size()));
+      boolean down = attempt.regions().isDown(regions.of(places.size()));
       places.add(down ? Placement.NOWHERE : place);
     }
     return places;

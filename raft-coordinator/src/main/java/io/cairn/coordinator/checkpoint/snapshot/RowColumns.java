@@ -51,7 +51,7 @@ final class RowColumns {
     int at = size * NUMBERS;
     numbers[at] = 2L * row.phase().code() + (row.localLogged() ? 1 : 0);
     numbers[at + 1] = row.sinceWallMillis();
-    System.arraycopy(row.stats().figures(), 0, numbers, at + STATS, SnapshotStats.COUNT);
+    System.arraycopy(row.stats().values(), 0, numbers, at + STATS, SnapshotStats.COUNT);
     SnapshotHandle handle = row.handle();
     if (handle != null) {
       numbers[at + 2] = handle.indexOffset();

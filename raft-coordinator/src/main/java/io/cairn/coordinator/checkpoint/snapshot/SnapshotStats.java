@@ -47,13 +47,13 @@ public record SnapshotStats(
   }
 
   /** Creates an instance from values in the order of the components. Missing values are 0. */
-  public static SnapshotStats of(long... figures) {
-    return StatsArrays.stats(Arrays.copyOf(figures, COUNT));
+  public static SnapshotStats of(long... values) {
+    return StatsArrays.stats(Arrays.copyOf(values, COUNT));
   }
 
   /** Returns the values in the order of the components. */
-  public long[] figures() {
-    return StatsArrays.figures(this);
+  public long[] values() {
+    return StatsArrays.values(this);
   }
 
   /**
@@ -61,8 +61,8 @@ public record SnapshotStats(
    * sums the other values.
    */
   public SnapshotStats and(SnapshotStats others) {
-    long[] all = figures();
-    long[] more = others.figures();
+    long[] all = values();
+    long[] more = others.values();
     for (int i = 0; i < COUNT; i++) {
       all[i] = i < TIMES ? Math.max(all[i], more[i]) : all[i] + more[i];
     }

@@ -13,7 +13,7 @@ import java.util.Collections;
  */
 final class StatsArrays {
   private static final MethodHandle TO_STATS;
-  private static final MethodHandle TO_FIGURES;
+  private static final MethodHandle TO_VALUES;
 
   static {
     RecordComponent[] components = SnapshotStats.class.getRecordComponents();
@@ -32,7 +32,7 @@ final class StatsArrays {
       throw new IllegalStateException("every component of SnapshotStats should be a long", e);
     }
     MethodHandle array = MethodHandles.identity(long[].class).asCollector(long[].class, count);
-    TO_FIGURES =
+    TO_VALUES =
         MethodHandles.permuteArguments(
             MethodHandles.filterArguments(array, 0, getters),
             MethodType.methodType(long[].class, SnapshotStats.class),
@@ -41,17 +41,17 @@ final class StatsArrays {
 
   private StatsArrays() {}
 
-  static SnapshotStats stats(long[] figures) {
+  static SnapshotStats stats(long[] values) {
     try {
-      return (SnapshotStats) TO_STATS.invokeExact(figures);
+      return (SnapshotStats) TO_STATS.invokeExact(values);
     } catch (Throwable e) {
       throw new IllegalStateException(e);
     }
   }
 
-  static long[] figures(SnapshotStats stats) {
+  static long[] values(SnapshotStats stats) {
     try {
-      return (long[]) TO_FIGURES.invokeExact(stats);
+      return (long[]) TO_VALUES.invokeExact(stats);
     } catch (Throwable e) {
       throw new IllegalStateException(e);
     }

@@ -34,7 +34,7 @@ import java.util.Set;
  * @param sinksDone the number of sink tasks that have committed that checkpoint
  * @param checkpointFailures the number of checkpoints that failed in a row; it is counted only
  *     while the policy has a limit
- * @param parts the attempt with which each failover region started
+ * @param regions the attempt with which each failover region started
  * @param relocating whether its sources have been told to stop for a RELOCATION checkpoint
  */
 @Editable
@@ -52,7 +52,7 @@ public record AttemptState(
     @Field(8) int sinksDone,
     @Field(9) int checkpointFailures,
     @Field(10) boolean relocating,
-    @Field(level = 5) RegionAttempts parts)
+    @Field(level = 5) RegionAttempts regions)
     implements Hashed, AttemptStateEdit.With {
 
   /** Creates a new attempt with the status DEPLOYING. */
@@ -88,7 +88,7 @@ public record AttemptState(
         .tasks(tasks)
         .running(running)
         .sourcesAtEnd(countAtEnd(tasks, graph))
-        .parts(parts.begun(next))
+        .regions(regions.begun(next))
         .done();
   }
 
@@ -106,7 +106,7 @@ public record AttemptState(
         .tasks(left)
         .running(left.size())
         .sourcesAtEnd(countAtEnd(left, graph))
-        .parts(parts.down(down))
+        .regions(regions.down(down))
         .done();
   }
 
@@ -121,7 +121,7 @@ public record AttemptState(
 
   /** Returns whether some failover regions keep running although the attempt has failed. */
   public boolean isPartlyDown() {
-    return status == AttemptStatus.FAILED && parts.isAnyDown();
+    return status == AttemptStatus.FAILED && regions.isAnyDown();
   }
 
   /**
@@ -129,12 +129,12 @@ public record AttemptState(
    * The task must exist in {@code graph}.
    */
   public boolean has(Attempt began, int task, JobGraph graph) {
-    if (parts.isWhole()) {
+    if (regions.isWhole()) {
       return status.isLive() && number.equals(began);
     }
-    int part = new FailoverRegions(graph).of(task);
-    return parts.attempt(part).equals(began)
-        && (status.isLive() || (isPartlyDown() && !parts.isDown(part)));
+    int region = new FailoverRegions(graph).of(task);
+    return regions.attempt(region).equals(began)
+        && (status.isLive() || (isPartlyDown() && !regions.isDown(region)));
   }
 
   /** Returns the hash of a placement, for {@link #placementHash}. */
@@ -157,7 +157,7 @@ public record AttemptState(
    */
   @Override
   public AttemptState withStatus(AttemptStatus to) {
-    return with().status(to).parts(to.isLive() ? parts : parts.over()).done();
+    return with().status(to).regions(to.isLive() ? regions : regions.over()).done();
   }
 
   public AttemptState withTask(AttemptTask task, int nowRunning, int nowAtEnd) {
@@ -187,7 +187,7 @@ public record AttemptState(
     if (relocating) {
       hash.add("relocating");
     }
-    parts.addTo(hash);
+    regions.addTo(hash);
     return hash.end();
   }
 }

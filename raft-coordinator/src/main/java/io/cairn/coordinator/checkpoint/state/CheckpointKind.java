@@ -50,7 +50,7 @@ public enum CheckpointKind implements Coded {
    * state. The end of a job, a rescale and a savepoint all need a checkpoint without in-flight
    * records.
    */
-  public boolean mayOvertake() {
+  public boolean mayBeUnaligned() {
     return this == PERIODIC || this == MANUAL || this == RELOCATION;
   }
 

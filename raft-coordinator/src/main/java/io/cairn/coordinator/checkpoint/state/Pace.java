@@ -17,12 +17,12 @@ import java.util.Locale;
  *     assumption
  * @param costPercent the share of the job's time that checkpoints cost
  * @param measured whether a completed checkpoint was available to measure
- * @param told a summary in one line, with the reason for the interval
+ * @param summary a summary in one line, with the reason for the interval
  */
 public record Pace(
-    long everyMillis, long replayMillis, double costPercent, boolean measured, String told) {
+    long everyMillis, long replayMillis, double costPercent, boolean measured, String summary) {
   /** The number of recent checkpoints from which the next one's duration is estimated. */
-  private static final int LATELY = 5;
+  private static final int RECENT = 5;
 
   private static final long FIRST_MILLIS = 10_000;
   private static final long LONGEST_MILLIS = 3_600_000;
@@ -48,8 +48,8 @@ public record Pace(
   private static final long RESERVE_MILLIS = 250;
 
   /** The longest duration and the mean cost of the recently completed checkpoints. */
-  private record Lately(int count, long millis, long costMicros) {
-    static Lately of(JobState job) {
+  private record Recent(int count, long millis, long costMicros) {
+    static Recent of(JobState job) {
       int count = 0;
       long millis = 0;
       long cost = 0;
@@ -57,31 +57,31 @@ public record Pace(
         if (checkpoint.wasCompleted() && checkpoint.kind().isProgress()) {
           millis = Math.max(millis, checkpoint.durationMillis());
           cost += checkpoint.tally().stats().costMicros();
-          if (++count == LATELY) {
+          if (++count == RECENT) {
             break;
           }
         }
       }
-      return new Lately(count, millis, count == 0 ? 0 : cost / count);
+      return new Recent(count, millis, count == 0 ? 0 : cost / count);
     }
   }
 
   /** Returns the job's interval and its consequences at this elapsed time of the cluster. */
   public static Pace of(JobState job, long elapsedMillis) {
-    Lately lately = Lately.of(job);
+    Recent recent = Recent.of(job);
     CheckpointPolicy policy = job.policy();
-    long every = intervalMillis(job, lately, elapsedMillis);
+    long every = intervalMillis(job, recent, elapsedMillis);
     if (policy.concurrency() == 1) {
-      every = Math.max(every, lately.millis + policy.get(Setting.MIN_PAUSE_MILLIS));
+      every = Math.max(every, recent.millis + policy.get(Setting.MIN_PAUSE_MILLIS));
     }
-    long replay = every + lately.millis;
-    double cost = every == 0 ? 0 : lately.costMicros / 10.0 / every;
-    String told = "every " + duration(every);
-    if (lately.count == 0) {
-      return new Pace(every, replay, 0, false, told + ", until the first one was measured");
+    long replay = every + recent.millis;
+    double cost = every == 0 ? 0 : recent.costMicros / 10.0 / every;
+    String summary = "every " + duration(every);
+    if (recent.count == 0) {
+      return new Pace(every, replay, 0, false, summary + ", until the first one was measured");
     }
     return new Pace(
-        every, replay, cost, true, told + replay(policy, lately, replay) + cost(policy, cost));
+        every, replay, cost, true, summary + replay(policy, recent, replay) + cost(policy, cost));
   }
 
   /**
@@ -89,34 +89,34 @@ public record Pace(
    * has ended by then.
    */
   public static long intervalMillis(JobState job, long elapsedMillis) {
-    return intervalMillis(job, Lately.of(job), elapsedMillis);
+    return intervalMillis(job, Recent.of(job), elapsedMillis);
   }
 
-  private static long intervalMillis(JobState job, Lately lately, long elapsedMillis) {
+  private static long intervalMillis(JobState job, Recent recent, long elapsedMillis) {
     return job.policy().hasGoal()
-        ? chosen(job, lately, elapsedMillis)
+        ? chosen(job, recent, elapsedMillis)
         : job.policy().get(Setting.INTERVAL_MILLIS);
   }
 
-  private static long chosen(JobState job, Lately lately, long elapsedMillis) {
+  private static long chosen(JobState job, Recent recent, long elapsedMillis) {
     CheckpointPolicy policy = job.policy();
     long goal = policy.get(Setting.RECOVERY_GOAL_MILLIS);
-    if (lately.count == 0) {
+    if (recent.count == 0) {
       long first =
           policy.get(Setting.INTERVAL_MILLIS) == 0
               ? FIRST_MILLIS
               : policy.get(Setting.INTERVAL_MILLIS);
       return goal == 0 ? first : Math.min(first, goal / 2);
     }
-    long next = lately.millis + lately.millis / 2 + RESERVE_MILLIS;
+    long next = recent.millis + recent.millis / 2 + RESERVE_MILLIS;
     long most = goal == 0 ? LONGEST_MILLIS : goal - next;
     long percent = policy.get(Setting.OVERHEAD_PERCENT);
-    long least = percent == 0 ? 0 : lately.costMicros / 10 / percent;
+    long least = percent == 0 ? 0 : recent.costMicros / 10 / percent;
     long best =
         best(
-            Math.max(LEAST_COST_MILLIS, lately.costMicros / 1_000.0),
+            Math.max(LEAST_COST_MILLIS, recent.costMicros / 1_000.0),
             (double) job.counters().failures().expectedMillis(elapsedMillis));
-    long rested = Math.max(1_000, REST * lately.millis);
+    long rested = Math.max(1_000, REST * recent.millis);
     return Math.max(SHORTEST_MILLIS, Math.min(most, Math.max(rested, Math.max(best, least))));
   }
 
@@ -132,11 +132,11 @@ public record Pace(
             (Math.sqrt(2 * costMillis * betweenFailures) * (1 + Math.sqrt(ratio) / 3 + ratio / 9));
   }
 
-  private static String replay(CheckpointPolicy policy, Lately lately, long replay) {
+  private static String replay(CheckpointPolicy policy, Recent recent, long replay) {
     long goal = policy.get(Setting.RECOVERY_GOAL_MILLIS);
     if (goal > 0 && replay > goal) {
       return ": replay up to %s, not %s, as a checkpoint takes %s"
-          .formatted(duration(replay), duration(goal), duration(lately.millis));
+          .formatted(duration(replay), duration(goal), duration(recent.millis));
     }
     return ": replay ≤ " + duration(goal > 0 ? goal : replay);
   }

@@ -49,7 +49,7 @@ class ForeignReaderTest {
   }
 
   private long find(String directory, boolean older) throws IOException {
-    ForeignPlace place = ForeignPlace.parse(directory);
+    ForeignLocation place = ForeignLocation.parse(directory);
     return new ForeignReader(store, place).find(older).metadata().checkpoint().value();
   }
 
@@ -103,18 +103,19 @@ class ForeignReaderTest {
   @Test
   void placesAreUnderstoodWithAndWithoutACheckpoint() {
     assertEquals(
-        new ForeignPlace(URI.create(ROOT), "jobs/1", "jobs/1/savepoints/last-4"),
-        ForeignPlace.parse(ROOT + "/jobs/1/savepoints/last-4/"));
+        new ForeignLocation(URI.create(ROOT), "jobs/1", "jobs/1/savepoints/last-4"),
+        ForeignLocation.parse(ROOT + "/jobs/1/savepoints/last-4/"));
     assertEquals(
-        new ForeignPlace(URI.create(ROOT), "jobs/1", ""), ForeignPlace.parse(ROOT + "/jobs/1"));
+        new ForeignLocation(URI.create(ROOT), "jobs/1", ""),
+        ForeignLocation.parse(ROOT + "/jobs/1"));
     assertEquals(
-        new ForeignPlace(URI.create("file:///backup"), "", "last-4"),
-        ForeignPlace.parse("file:///backup/last-4"));
+        new ForeignLocation(URI.create("file:///backup"), "", "last-4"),
+        ForeignLocation.parse("file:///backup/last-4"));
     assertEquals(
-        new ForeignPlace(URI.create("file:///a%20b"), "jobs/1", ""),
-        ForeignPlace.parse("file:///a%20b/jobs/1"));
+        new ForeignLocation(URI.create("file:///a%20b"), "jobs/1", ""),
+        ForeignLocation.parse("file:///a%20b/jobs/1"));
     assertEquals(
-        new ForeignPlace(URI.create("file:///"), "jobs/1", "jobs/1/checkpoints/2"),
-        ForeignPlace.parse("file:///jobs/1/checkpoints/2"));
+        new ForeignLocation(URI.create("file:///"), "jobs/1", "jobs/1/checkpoints/2"),
+        ForeignLocation.parse("file:///jobs/1/checkpoints/2"));
   }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What people read who rescale operators that feed each other instance by instance. */
+/** What people read who rescale operators that forward edges connect. */
 class RescaleAdviceTest {
   private static final String GRAPH =
       """
@@ -54,7 +54,7 @@ class RescaleAdviceTest {
   void theRefusalSaysWhatToRescaleTogether() throws Exception {
     submit();
     String advice =
-        "silence, tidy and alerts-out feed each other instance by instance: rescale them together"
+        "silence, tidy and alerts-out are connected by forward edges: rescale them together"
             + " (silence=%1$d, tidy=%1$d, alerts-out=%1$d), or write rebalance() between them in"
             + " the job";
     assertEquals(advice.formatted(4), refusal("\"operators\":{\"silence\":4}}"));

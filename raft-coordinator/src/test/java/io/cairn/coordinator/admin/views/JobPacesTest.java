@@ -67,7 +67,7 @@ class JobPacesTest {
     says(0, 10, 1_000);
     says(1, 10, 1_000);
     JsonNode before = ask("jobs/1/movement");
-    assertFalse(before.has("recordsPerSecond"), "of one word nothing follows: " + before);
+    assertFalse(before.has("recordsPerSecond"), "of one heartbeat nothing follows: " + before);
     says(0, 20, 2_000);
     says(1, 20, 5_000);
     JsonNode job = ask("movement").path("jobs").path(0);

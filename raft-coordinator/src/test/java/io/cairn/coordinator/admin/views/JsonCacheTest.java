@@ -15,19 +15,19 @@ final class JsonCacheTest {
   private final JsonCache kept = new JsonCache(1_000);
   private final Object part = new Object();
 
-  private record Two(Object one, @Nullable Object other) implements JsonCache.Parts {}
+  private record Two(Object one, @Nullable Object other) implements JsonCache.Inputs {}
 
-  private record Many(List<Two> all) implements JsonCache.Parts {}
+  private record Many(List<Two> all) implements JsonCache.Inputs {}
 
   /** What the view says when it is made now. */
   private Object says = 1;
 
-  private final JsonCache.View<Two> view = new JsonCache.View<>(parts -> says);
-  private final JsonCache.View<Many> ofMany = new JsonCache.View<>(parts -> says);
+  private final JsonCache.View<Two> view = new JsonCache.View<>(inputs -> says);
+  private final JsonCache.View<Many> ofMany = new JsonCache.View<>(inputs -> says);
 
-  private Json ask(String what, Two parts, Object now) {
+  private Json ask(String what, Two inputs, Object now) {
     says = now;
-    return kept.of(view, what, parts);
+    return kept.of(view, what, inputs);
   }
 
   private Json ask(String what, Object now) {
@@ -35,14 +35,14 @@ final class JsonCacheTest {
   }
 
   @Test
-  void aViewIsMadeOnceForTheSameParts() {
+  void aViewIsMadeOnceForTheSameInputs() {
     Json made = ask("view", Map.of("a", 1));
     assertEquals("{\"a\":1}", made.toString());
     assertSame(made, ask("view", "never"));
   }
 
   @Test
-  void anEqualPartThatIsAnotherObjectIsAnotherPart() {
+  void anEqualInputThatIsAnotherObjectCountsAsChanged() {
     String one = new String("part"); // its identity is what this is about
     String two = new String("part");
     assertEquals("1", ask("view", new Two(one, null), 1).toString());
@@ -52,7 +52,7 @@ final class JsonCacheTest {
   }
 
   @Test
-  void partsInListsAreComparedEachForItself() {
+  void inputsInListsAreComparedOneByOne() {
     assertEquals("1", kept.of(ofMany, "", new Many(List.of(new Two(part, null)))).toString());
     says = 2;
     assertEquals("1", kept.of(ofMany, "", new Many(List.of(new Two(part, null)))).toString());
@@ -60,12 +60,12 @@ final class JsonCacheTest {
   }
 
   @Test
-  void differentViewsOfTheSamePartsDoNotMix() {
+  void differentViewsOfTheSameInputsDoNotMix() {
     assertEquals("1", ask("one", 1).toString());
     assertEquals("2", ask("two", 2).toString());
     assertEquals("1", ask("one", 3).toString());
     says = 4;
-    JsonCache.View<Two> other = new JsonCache.View<>(parts -> says);
+    JsonCache.View<Two> other = new JsonCache.View<>(inputs -> says);
     assertEquals("4", kept.of(other, "one", new Two(part, null)).toString());
   }
 

@@ -9,12 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-class LinesToTellTest {
+class UnsentLogLinesTest {
 
   @Test
   void eachLeaderIsToldEachLineOnce() {
     try (JobLines kept = JobLines.begin()) {
-      LinesToTell lines = new LinesToTell(kept);
+      UnsentLogLines lines = new UnsentLogLines(kept);
       log(1, 2);
       assertEquals(List.of("line 1", "line 2"), texts(lines.next(5)));
       log(3, 3);

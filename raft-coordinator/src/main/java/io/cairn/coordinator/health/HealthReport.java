@@ -20,7 +20,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The result of one round of {@link HealthCheck}. It builds each of its HTTP replies only once. */
-final class HealthAnswers {
+final class HealthReport {
   private final Cluster cluster;
   private final ReplicaStatus self;
   private final ClusterState state;
@@ -34,7 +34,7 @@ final class HealthAnswers {
    * Evaluates the answers of the coordinators. {@code confirmed} says whether a majority took part
    * in the round.
    */
-  HealthAnswers(
+  HealthReport(
       Cluster cluster,
       ReplicaStatus self,
       List<ReplicaComparison.Answer> answers,
@@ -94,7 +94,7 @@ final class HealthAnswers {
     Map<String, Object> view = new LinkedHashMap<>();
     view.put("status", statusOf(members));
     view.put("verdict", verdict.word());
-    view.put("alarms", verdict.alarms().stream().map(HealthAnswers::alarmView).toList());
+    view.put("alarms", verdict.alarms().stream().map(HealthReport::alarmView).toList());
     view.put("moreAlarms", verdict.hidden());
     view.put("id", cluster.members().selfId());
     view.put("leader", leadership.leaderId().orElse(""));

@@ -32,8 +32,11 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A failure ends the part of the job that it is in: here read/0 and write/0, or the other two. */
-class PartsTest {
+/**
+ * A failure ends the failover region of the job that it is in: here read/0 and write/0, or the
+ * other two.
+ */
+class RegionRestartTest {
   private static final JobSpec JOB = Samples.apart("job", 2);
   private static final Placement OTHER = new Placement(new AgentId("a2"), new Incarnation(2));
 
@@ -51,15 +54,15 @@ class PartsTest {
         new JobId(1), new Attempt(1), new CheckpointId(1), List.of(places));
   }
 
-  private static List<Integer> parts(JobGraph graph) {
-    FailoverRegions parts = new FailoverRegions(graph);
-    return IntStream.range(0, graph.taskCount()).map(parts::of).boxed().toList();
+  private static List<Integer> regions(JobGraph graph) {
+    FailoverRegions regions = new FailoverRegions(graph);
+    return IntStream.range(0, graph.taskCount()).map(regions::of).boxed().toList();
   }
 
   @Test
-  void tasksThatExchangeRecordsAreOnePart() {
-    assertEquals(List.of(0, 1, 0, 1), parts(JOB.graph()));
-    assertEquals(List.of(0, 0, 0, 0, 0, 0), parts(Samples.pipeline("job", 2).graph()));
+  void tasksThatExchangeRecordsAreOneRegion() {
+    assertEquals(List.of(0, 1, 0, 1), regions(JOB.graph()));
+    assertEquals(List.of(0, 0, 0, 0, 0, 0), regions(Samples.pipeline("job", 2).graph()));
     JobGraph two =
         new JobGraph(
             List.of(
@@ -71,7 +74,7 @@ class PartsTest {
                 new Edge("a", "x", Edge.Partitioning.FORWARD),
                 new Edge("b", "y", Edge.Partitioning.REBALANCE)),
             8);
-    assertEquals(List.of(0, 1, 2, 2, 0, 1, 2), parts(two));
+    assertEquals(List.of(0, 1, 2, 2, 0, 1, 2), regions(two));
   }
 
   @Test
@@ -105,7 +108,7 @@ class PartsTest {
   }
 
   @Test
-  void theOtherPartGoesOnWithItsOwnAttempt() {
+  void theOtherRegionGoesOnWithItsOwnAttempt() {
     Scenario s = running(5).then(status(1, 1, 0, TaskPhase.FAILED, 0));
     assertEquals(JobStatus.RESTARTING, s.job().status());
     assertEquals(2, s.job().attempt().running());
@@ -124,7 +127,7 @@ class PartsTest {
     for (int task = 0; task < 4; task++) {
       long own = task % 2 == 0 ? 2 : 1;
       s.then(Samples.inlineAck(1, 3 - own, task, 2));
-      assertInstanceOf(Outcome.Ignored.class, s.last(), "the attempt of the other part");
+      assertInstanceOf(Outcome.Ignored.class, s.last(), "the attempt of the other region");
       s.then(Samples.ack(1, own, task, 2, List.of(Samples.segment(2, own, "a-" + task))));
       assertTrue(s.last().isAccepted());
     }
@@ -134,7 +137,7 @@ class PartsTest {
   }
 
   @Test
-  void anAgentTakesWithItOnlyThePartsThatItHosts() {
+  void aLostAgentStopsOnlyTheRegionsThatItHosts() {
     Scenario s =
         running(5)
             .then(status(1, 1, 0, TaskPhase.FAILED, 0))
@@ -143,17 +146,17 @@ class PartsTest {
             .then(status(1, 2, 0, TaskPhase.RUNNING, 0))
             .then(status(1, 2, 2, TaskPhase.RUNNING, 0));
     s.then(new Event.AgentLost(OTHER.agent(), OTHER.incarnation(), SalvageWait.NONE, false));
-    assertTrue(s.job().attempt().parts().isDown(0));
-    assertFalse(s.job().attempt().parts().isDown(1));
+    assertTrue(s.job().attempt().regions().isDown(0));
+    assertFalse(s.job().attempt().regions().isDown(1));
 
     Placement a1 = Scenario.PLACE;
     s.then(new Event.AgentLost(a1.agent(), a1.incarnation(), SalvageWait.NONE, false));
-    assertFalse(s.job().attempt().isPartlyDown(), "no part is left");
+    assertFalse(s.job().attempt().isPartlyDown(), "no region is left");
     assertEquals(2, s.job().counters().restarts(), "one failure after the other");
   }
 
   @Test
-  void whatConcernsTheWholeJobEndsAllParts() {
+  void whatConcernsTheWholeJobEndsAllRegions() {
     Scenario failed = running(5).then(status(1, 1, 0, TaskPhase.FAILED, 0));
     assertTrue(failed.job().attempt().isPartlyDown());
     failed.then(new Event.RestartJob("again", new JobId(1), "ada"));
@@ -167,7 +170,7 @@ class PartsTest {
   }
 
   @Test
-  void untilAllMembersKnowPartsAFailureEndsTheAttempt() {
+  void untilAllMembersKnowRegionsAFailureEndsTheAttempt() {
     Scenario s = running(4).then(status(1, 1, 0, TaskPhase.FAILED, 0));
     assertFalse(s.job().attempt().isPartlyDown());
     assertEquals(0, Slots.used(s.state()).size());

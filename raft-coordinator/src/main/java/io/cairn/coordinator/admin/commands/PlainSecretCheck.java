@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * <p>The job's jar says which arguments are secrets. If the jar cannot be read quickly, the job is
  * accepted, and its agents will refuse it.
  */
-public final class GivenSecrets {
+public final class PlainSecretCheck {
   /**
    * The longest wait for the jar, while a user waits for the answer. A jar of 10 MB takes a tenth
    * of this time.
@@ -38,7 +38,7 @@ public final class GivenSecrets {
   private final Executor threads;
 
   /** Creates the check. It runs on {@code threads}, which may block on the blob store. */
-  public GivenSecrets(BlobStore blobs, Executor threads) {
+  public PlainSecretCheck(BlobStore blobs, Executor threads) {
     this.blobs = blobs;
     this.threads = threads;
   }

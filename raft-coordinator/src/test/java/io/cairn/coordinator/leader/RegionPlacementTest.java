@@ -13,8 +13,8 @@ import io.cairn.coordinator.checkpoint.value.TaskPhase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Where the tasks go that begin anew while others of their job go on. */
-final class PartPlacementTest {
+/** Where the tasks go that restart while others of their job go on. */
+final class RegionPlacementTest {
   /** read/0 and write/0 are on one agent, the other two on the other. */
   private static Scenario running() {
     Scenario s = Scenario.withAgents(2);

@@ -26,7 +26,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class GivenSecretsTest {
+class PlainSecretCheckTest {
   private static final Reply DONE = Reply.ok("done");
   private static final JobSpec JOB = Samples.pipeline("orders", 1);
 
@@ -60,7 +60,7 @@ class GivenSecretsTest {
             JOB.entryClass(),
             new TreeMap<>(arguments),
             JOB.policy());
-    return new GivenSecrets(blobs, threads)
+    return new PlainSecretCheck(blobs, threads)
         .unlessIn(spec, () -> CompletableFuture.completedFuture(DONE));
   }
 

@@ -8,13 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class LastWordTest {
+class DiskFailureNoticeTest {
   private final CompletableFuture<String> halted = new CompletableFuture<>();
   private final CompletableFuture<Void> heard = new CompletableFuture<>();
 
   @Test
   void haltsWhenTheOthersHaveHeardOfTheDisk() throws Exception {
-    LastWord word = waitingFor(Duration.ofHours(1));
+    DiskFailureNotice word = waitingFor(Duration.ofHours(1));
     word.diskFailed("full", null);
     assertFalse(halted.isDone());
     heard.complete(null);
@@ -33,9 +33,9 @@ class LastWordTest {
     assertEquals("broken", halted.getNow(""));
   }
 
-  private LastWord waitingFor(Duration longest) {
-    LastWord word = new LastWord((what, cause) -> halted.complete(what), longest);
-    word.saidBy(() -> heard);
+  private DiskFailureNotice waitingFor(Duration longest) {
+    DiskFailureNotice word = new DiskFailureNotice((what, cause) -> halted.complete(what), longest);
+    word.notifyWith(() -> heard);
     return word;
   }
 }

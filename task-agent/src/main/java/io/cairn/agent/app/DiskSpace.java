@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * their space, so the disk would look usable again at once. A full disk is therefore remembered for
  * a while, and the leader places tasks on other agents if it can. This class is thread-safe.
  */
-final class DiskRoom {
-  private static final Logger log = LoggerFactory.getLogger(DiskRoom.class);
+final class DiskSpace {
+  private static final Logger log = LoggerFactory.getLogger(DiskSpace.class);
 
   /**
    * A disk counts as full if its free space is less than this and also less than a twentieth of its
@@ -24,7 +24,7 @@ final class DiskRoom {
    */
   static final long LEAST_BYTES = 1L << 30;
 
-  private static final int LEAST_PART = 20;
+  private static final int LEAST_FRACTION = 20;
 
   /**
    * How long a full disk is remembered. It is longer than a job needs to restart and fill the disk
@@ -45,15 +45,15 @@ final class DiskRoom {
   private volatile boolean known;
   private volatile long fullNanos;
 
-  DiskRoom(Disk disk, LongSupplier nanoClock) {
+  DiskSpace(Disk disk, LongSupplier nanoClock) {
     this.disk = disk;
     this.nanoClock = nanoClock;
   }
 
   /** Creates a tracker for the disk that holds this directory. */
-  static DiskRoom of(Path directory) throws IOException {
+  static DiskSpace of(Path directory) throws IOException {
     FileStore store = Files.getFileStore(directory);
-    return new DiskRoom(
+    return new DiskSpace(
         new Disk() {
           @Override
           public long free() throws IOException {
@@ -77,7 +77,7 @@ final class DiskRoom {
       return;
     }
     try {
-      if (disk.free() < Math.min(LEAST_BYTES, disk.total() / LEAST_PART)) {
+      if (disk.free() < Math.min(LEAST_BYTES, disk.total() / LEAST_FRACTION)) {
         if (!isFull()) {
           log.warn(
               "the disk is nearly full; new tasks are placed elsewhere where agents have slots");

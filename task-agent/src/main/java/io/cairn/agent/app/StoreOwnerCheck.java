@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * owner to refuse an agent that has a different store than they do. The check runs on its own
  * thread, because a store may hang.
  */
-final class StoreLook implements AutoCloseable {
+final class StoreOwnerCheck implements AutoCloseable {
   private static final long PAUSE_MILLIS = 2_000;
 
   private static final long PATIENCE_MILLIS = 1_000;
@@ -26,7 +26,7 @@ final class StoreLook implements AutoCloseable {
   private final CountDownLatch looked = new CountDownLatch(1);
 
   /** Creates a check that is not started yet. */
-  StoreLook(BlobStore store) {
+  StoreOwnerCheck(BlobStore store) {
     this.store = store;
   }
 

@@ -15,16 +15,16 @@ import java.util.List;
  * @param index the log index of the last batch that has a line, or 0 if there is none
  * @param lines how many lines of that batch were written completely
  */
-record WrittenBefore(long index, int lines) {
+record HistoryPosition(long index, int lines) {
   /**
    * How much of the file's end is read. It is more than the lines of one batch, so that all lines
    * of the last batch are counted.
    */
   private static final int TAIL_BYTES = 1 << 20;
 
-  static WrittenBefore of(Path file) throws IOException {
+  static HistoryPosition of(Path file) throws IOException {
     if (!Files.exists(file)) {
-      return new WrittenBefore(0, 0);
+      return new HistoryPosition(0, 0);
     }
     List<Long> indexes =
         tail(file)
@@ -34,7 +34,7 @@ record WrittenBefore(long index, int lines) {
             .filter(index -> index > 0)
             .toList();
     long last = indexes.stream().mapToLong(Long::longValue).max().orElse(0);
-    return new WrittenBefore(last, (int) indexes.stream().filter(i -> i == last).count());
+    return new HistoryPosition(last, (int) indexes.stream().filter(i -> i == last).count());
   }
 
   private static String tail(Path file) throws IOException {

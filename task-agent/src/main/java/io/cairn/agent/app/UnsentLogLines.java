@@ -9,12 +9,12 @@ import java.util.List;
  * Tracks which log lines of jobs have not been sent to the leader yet. Only the agent's thread may
  * use this class.
  */
-final class LinesToTell {
+final class UnsentLogLines {
   private final JobLines lines;
   private long term;
-  private long told;
+  private long sent;
 
-  LinesToTell(JobLines lines) {
+  UnsentLogLines(JobLines lines) {
     this.lines = lines;
   }
 
@@ -25,10 +25,10 @@ final class LinesToTell {
   List<JobLine> next(long ofTerm) {
     if (ofTerm != term) {
       term = ofTerm;
-      told = 0;
+      sent = 0;
     }
     List<JobLine> next = new ArrayList<>();
-    for (JobLines.Line line : lines.after(told)) {
+    for (JobLines.Line line : lines.after(sent)) {
       next.add(
           JobLine.newBuilder()
               .setJobId(line.jobId())
@@ -36,9 +36,9 @@ final class LinesToTell {
               .setTask(line.task())
               .setLevel(line.level().toString())
               .setText(line.text())
-              .setLeftOut(told == 0 ? 0 : line.number() - told - 1)
+              .setLeftOut(sent == 0 ? 0 : line.number() - sent - 1)
               .build());
-      told = line.number();
+      sent = line.number();
     }
     return next;
   }

@@ -7,7 +7,7 @@ import io.cairn.coordinator.checkpoint.state.RestoreWish;
 import io.cairn.coordinator.checkpoint.state.SavepointInfo;
 import io.cairn.coordinator.checkpoint.value.CheckpointId;
 import io.cairn.coordinator.http.Body;
-import io.cairn.coordinator.http.Body.MayLack;
+import io.cairn.coordinator.http.Body.OptionalField;
 import io.cairn.coordinator.http.JobLookup;
 import io.cairn.coordinator.http.ProblemException;
 import java.util.List;
@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param dropState the operators, and single states as {@code OPERATOR/STATE}, whose state is
  *     discarded
  */
-record RestoreReader(boolean fresh, @MayLack String savepoint, @MayLack List<String> dropState) {
+record RestoreRequest(
+    boolean fresh, @OptionalField String savepoint, @OptionalField List<String> dropState) {
   private static final Pattern NAMED = Pattern.compile("([^/]+)/([a-z0-9][a-z0-9-]{0,63})");
   private static final Pattern PATH =
       Pattern.compile("/?jobs/([0-9]{1,18})/savepoints/([a-z0-9-]{1,64})-([0-9]{1,18})/?");

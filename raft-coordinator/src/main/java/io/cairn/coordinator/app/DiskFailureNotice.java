@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Lets a coordinator whose disk has failed tell the other coordinators before it halts. Otherwise
  * their alarm would say only that it does not answer. This class is thread-safe.
  */
-final class LastWord implements FaultHandler {
+final class DiskFailureNotice implements FaultHandler {
   /**
    * The longest delay of the halt, which is one round of the others' health check. The replica has
    * already stepped down during that time.
@@ -20,9 +20,9 @@ final class LastWord implements FaultHandler {
 
   private final FaultHandler ending;
   private final Duration longest;
-  private volatile @Nullable Supplier<CompletableFuture<Void>> telling;
+  private volatile @Nullable Supplier<CompletableFuture<Void>> notifier;
 
-  LastWord(FaultHandler ending, Duration longest) {
+  DiskFailureNotice(FaultHandler ending, Duration longest) {
     this.ending = ending;
     this.longest = longest;
   }
@@ -31,8 +31,8 @@ final class LastWord implements FaultHandler {
    * Sets the function that notifies the other coordinators. Until it is set, a failed disk halts
    * the process at once.
    */
-  void saidBy(Supplier<CompletableFuture<Void>> way) {
-    telling = way;
+  void notifyWith(Supplier<CompletableFuture<Void>> notification) {
+    notifier = notification;
   }
 
   @Override
@@ -46,15 +46,16 @@ final class LastWord implements FaultHandler {
    */
   @Override
   public void diskFailed(String what, @Nullable Throwable cause) {
-    Supplier<CompletableFuture<Void>> way = telling;
-    if (way == null) {
+    Supplier<CompletableFuture<Void>> notification = notifier;
+    if (notification == null) {
       ending.diskFailed(what, cause);
       return;
     }
     var unused =
-        CompletableFuture.completedFuture(way)
-            .thenComposeAsync(Supplier::get, task -> new Thread(task, "last-word").start())
+        CompletableFuture.completedFuture(notification)
+            .thenComposeAsync(
+                Supplier::get, task -> new Thread(task, "disk-failure-notice").start())
             .orTimeout(longest.toMillis(), TimeUnit.MILLISECONDS)
-            .whenComplete((told, failure) -> ending.diskFailed(what, cause));
+            .whenComplete((done, failure) -> ending.diskFailed(what, cause));
   }
 }

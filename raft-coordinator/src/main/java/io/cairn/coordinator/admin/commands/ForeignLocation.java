@@ -15,14 +15,14 @@ import java.util.regex.Pattern;
  * @param job the job's directory below the root; empty for a savepoint that was copied elsewhere
  * @param checkpoint the checkpoint's directory below the root; empty if only the job was given
  */
-record ForeignPlace(URI root, String job, String checkpoint) {
+record ForeignLocation(URI root, String job, String checkpoint) {
   private static final Pattern IN_STORE =
       Pattern.compile(
           "(?<root>.*?)/(?<job>jobs/[0-9]{1,18})(?:/(?<rest>(?:checkpoints|savepoints)/[^/]+))?");
   private static final Pattern COPIED = Pattern.compile("(?<root>.*)/(?<rest>[^/]+)");
   private static final String FILE = "/_metadata";
 
-  static ForeignPlace parse(String typed) {
+  static ForeignLocation parse(String typed) {
     URI uri = uri(typed);
     String path = uri.getPath();
     if (path.endsWith(FILE)) {
@@ -35,14 +35,14 @@ record ForeignPlace(URI root, String job, String checkpoint) {
     if (inStore.matches()) {
       String job = inStore.group("job");
       String rest = inStore.group("rest");
-      return new ForeignPlace(
+      return new ForeignLocation(
           root(uri, inStore.group("root")), job, rest == null ? "" : job + "/" + rest);
     }
     Matcher copied = COPIED.matcher(path);
     if (!copied.matches()) {
       throw wrong(typed);
     }
-    return new ForeignPlace(root(uri, copied.group("root")), "", copied.group("rest"));
+    return new ForeignLocation(root(uri, copied.group("root")), "", copied.group("rest"));
   }
 
   private static URI root(URI uri, String path) {

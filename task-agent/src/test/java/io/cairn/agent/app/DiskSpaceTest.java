@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class DiskRoomTest {
+class DiskSpaceTest {
   private static final long GIB = 1L << 30;
 
   private long free;
   private long total = 100 * GIB;
   private long nanos = -7;
 
-  private final DiskRoom room =
-      new DiskRoom(
-          new DiskRoom.Disk() {
+  private final DiskSpace room =
+      new DiskSpace(
+          new DiskSpace.Disk() {
             @Override
             public long free() throws IOException {
               if (free < 0) {
@@ -44,7 +44,7 @@ class DiskRoomTest {
     assertFalse(room.isFull());
     assertFalse(isFullWith(2 * GIB));
     assertTrue(isFullWith(GIB / 2));
-    nanos += DiskRoom.REMEMBERED_NANOS - 1;
+    nanos += DiskSpace.REMEMBERED_NANOS - 1;
     assertTrue(isFullWith(50 * GIB), "a failed task has left its room");
     nanos += 1;
     assertFalse(isFullWith(50 * GIB));
@@ -60,7 +60,7 @@ class DiskRoomTest {
   @Test
   void whatCannotBeMeasuredIsNotFull(@TempDir Path directory) throws Exception {
     assertFalse(isFullWith(-1));
-    DiskRoom real = DiskRoom.of(directory);
+    DiskSpace real = DiskSpace.of(directory);
     real.look();
   }
 }

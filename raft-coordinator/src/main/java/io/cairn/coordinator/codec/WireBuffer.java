@@ -8,13 +8,13 @@ import java.util.zip.CRC32C;
  * A growing byte array with methods for writing protobuf's wire format. Only one thread may use an
  * instance.
  */
-final class Octets {
+final class WireBuffer {
   private static final int LONGEST_VARINT = 10;
 
   private byte[] bytes;
   private int size;
 
-  Octets(int expected) {
+  WireBuffer(int expected) {
     this.bytes = new byte[expected];
   }
 
@@ -50,9 +50,9 @@ final class Octets {
   }
 
   /** Writes the lowest bytes of the value in little-endian order. */
-  void fixed(long value, int octets) {
-    room(octets);
-    for (int i = 0; i < octets; i++) {
+  void fixed(long value, int width) {
+    room(width);
+    for (int i = 0; i < width; i++) {
       bytes[size++] = (byte) (value >> (Byte.SIZE * i));
     }
   }

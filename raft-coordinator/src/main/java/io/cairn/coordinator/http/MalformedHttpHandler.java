@@ -13,12 +13,12 @@ import org.slf4j.LoggerFactory;
  * answers with a {@link Problem}, as for any other refusal. Jetty then closes the connection. This
  * class is thread-safe.
  */
-final class BadHttp extends ErrorHandler {
-  private static final Logger LOG = LoggerFactory.getLogger(BadHttp.class);
+final class MalformedHttpHandler extends ErrorHandler {
+  private static final Logger LOG = LoggerFactory.getLogger(MalformedHttpHandler.class);
 
   private final Complaints complaints = new Complaints(System::nanoTime);
 
-  BadHttp() {
+  MalformedHttpHandler() {
     setShowStacks(false);
   }
 
