@@ -30,7 +30,7 @@ class UnsentLogLinesTest {
 
   private static void log(int from, int to) {
     for (int i = from; i <= to; i++) {
-      LoggerFactory.getLogger("io.cairn.LinesToTellTest")
+      LoggerFactory.getLogger("io.cairn.UnsentLogLinesTest")
           .atWarn()
           .addKeyValue(LogFields.JOB, 7L)
           .log("line {}", i);
