@@ -4,8 +4,8 @@
 #
 # The Java heap is a quarter of the memory. To change it, set for example CAIRN_JAVA_OPTS=-Xmx4g.
 #
-# A line with no space after the # shows an optional key with its default or an example. The whole
-# file is validated before the process starts. docs/configuration.md describes all keys.
+# Optional keys are commented out, and show their default or an example. The whole file is validated
+# before the process starts. docs/configuration.md describes all keys.
 
 # The agent's permanent name, which must be unique in the cluster.
 id: a1

@@ -5,8 +5,8 @@
 # The Java heap is a quarter of the memory, at most 1 GiB. To change it, set for example
 # CAIRN_JAVA_OPTS=-Xmx512m.
 #
-# A line with no space after the # shows an optional key with its default or an example. The whole
-# file is validated before the process starts. docs/configuration.md describes all keys.
+# Optional keys are commented out, and show their default or an example. The whole file is validated
+# before the process starts. docs/configuration.md describes all keys.
 
 # Which of the members this process is.
 id: c1

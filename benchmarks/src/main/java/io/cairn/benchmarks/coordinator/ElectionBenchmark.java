@@ -26,10 +26,10 @@ final class ElectionBenchmark {
         Fleet fleet = Fleet.connect(cluster)) {
       long job = fleet.job("steady", 1_000);
       fleet.checkpoint(job);
-      ElectionBenchmark figure = new ElectionBenchmark();
+      ElectionBenchmark benchmark = new ElectionBenchmark();
       List<Thread> loops = new ArrayList<>();
       for (int i = 0; i < BUSY_LOOPS; i++) {
-        Thread loop = new Thread(figure::spin, "busy-" + i);
+        Thread loop = new Thread(benchmark::spin, "busy-" + i);
         loop.setDaemon(true);
         loop.start();
         loops.add(loop);
@@ -45,7 +45,7 @@ final class ElectionBenchmark {
         due = Math.max(due + COLLECT_MILLIS * 1_000_000, System.nanoTime());
       }
       long terms = cluster.leader().term() - first.term();
-      figure.done = true;
+      benchmark.done = true;
       report.figure("falseElections", (double) terms, Target.atMost(0));
       report.setting("elections: seconds", plan.elections().toSeconds());
       report.setting("elections: full collections", collections);
@@ -53,7 +53,7 @@ final class ElectionBenchmark {
       for (Thread loop : loops) {
         loop.join();
       }
-      report.detail("whatTheBusyLoopsFound", figure.found);
+      report.detail("whatTheBusyLoopsFound", benchmark.found);
     }
   }
 

@@ -81,7 +81,7 @@ final class EtcdCluster implements AutoCloseable {
       try {
         Matcher found = CHANGES.matcher(client.send(request, BodyHandlers.ofString()).body());
         most = found.find() ? Math.max(most, Double.parseDouble(found.group(1))) : most;
-      } catch (IOException silent) {
+      } catch (IOException unreachable) {
         report.detail("etcd member " + i, "does not answer");
       }
     }

@@ -89,7 +89,7 @@ final class IncrementalCheckpoints {
     report.detail("slowWritesBesideNoStageMs", slowBefore);
   }
 
-  private static <T> double[] each(List<T> all, ToDoubleFunction<T> figure) {
-    return all.stream().mapToDouble(figure).toArray();
+  private static <T> double[] each(List<T> all, ToDoubleFunction<T> metric) {
+    return all.stream().mapToDouble(metric).toArray();
   }
 }
