@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** What an instance of user code is told about itself when it opens. */
 public interface TaskContext {
@@ -63,6 +64,24 @@ public interface TaskContext {
    */
   default boolean hasDeadLetterSink() {
     return false;
+  }
+
+  /**
+   * The job's dead-letter sink.
+   *
+   * @param id its operator id
+   * @param code creates an instance of it
+   */
+  @Internal
+  record DeadLetterSink(String id, Supplier<? extends Sink<DeadLetter>> code) {}
+
+  /**
+   * Returns the job's dead-letter sink, so that another sink can write to it directly. It returns
+   * nothing if the job has none, or if this task is that sink itself.
+   */
+  @Internal
+  default Optional<DeadLetterSink> deadLetterSink() {
+    return Optional.empty();
   }
 
   /** What was given when the job was submitted. */

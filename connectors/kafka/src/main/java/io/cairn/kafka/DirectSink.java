@@ -4,6 +4,7 @@ import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.BadRecords;
 import io.cairn.api.Sink;
 import io.cairn.api.TaskContext;
+import io.cairn.api.outbox.DeadLetterWriter;
 import io.cairn.api.outbox.RefusedRecord;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -12,6 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
@@ -19,18 +21,19 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes at once; a checkpoint waits until all before it is written. It keeps each message until
- * Kafka has taken it, because the good messages of a batch fail with a bad one and must be sent
- * again. Of the task's thread.
+ * The at-least-once sink. It sends each message at once, and a checkpoint waits until Kafka has
+ * acknowledged all earlier messages. It keeps each message until then, because the good messages in
+ * a batch fail together with a bad one and must be sent again. Only the task's thread may use this
+ * class.
  */
 final class DirectSink<T> implements Sink<T> {
   /**
-   * Twice the producer's buffer. Only a slow partition lets so much pile up behind its message;
-   * then the task waits for it.
+   * Twice the size of the producer's buffer. This much piles up only behind a message for a slow
+   * partition, and the task then waits for that message.
    */
   private static final long MOST_PENDING_BYTES = 32 << 20;
 
-  /** About what the objects of a pending message take besides its bytes. */
+  /** The approximate memory that the objects of a pending message take in addition to its bytes. */
   private static final int OVERHEAD_BYTES = 200;
 
   private record Opened(TaskContext context, MessageSender sender, BadRecords badRecords) {}
@@ -39,16 +42,25 @@ final class DirectSink<T> implements Sink<T> {
   private final Staging<T> staging;
   private final DeadLetterTopic deadLetters;
 
-  /** The newest messages, from the first that Kafka is not known to have taken. */
+  /** The messages from the oldest unacknowledged one to the newest. */
   private final Deque<Message> pending = new ArrayDeque<>();
 
-  /** The answers to them. The last message has none if it came too late for its round. */
+  /**
+   * Kafka's answers to the pending messages. The last message has none if the round had already
+   * failed.
+   */
   private final Deque<Future<?>> answers = new ArrayDeque<>();
+
+  /** Names this attempt's output in the job's dead-letter sink. */
+  private final String series = "direct." + UUID.randomUUID();
+
+  /** The writer for the job's dead-letter sink, if bad records go there. */
+  private Optional<DeadLetterWriter> jobSink = Optional.empty();
 
   private @Nullable Opened opened;
   private long pendingBytes;
 
-  /** How many records have come, the number of the last bad one, and the length of its run. */
+  /** The number of records so far, the number of the last bad one, and the length of its run. */
   private long records;
 
   private long lastBad;
@@ -64,7 +76,10 @@ final class DirectSink<T> implements Sink<T> {
   @Override
   public void open(TaskContext context) throws Exception {
     staging.open(context);
-    BadRecords badRecords = new BadRecords(context, output.badRecordPolicy(), true);
+    jobSink = DeadLetterWriter.of(context, output.badRecordPolicy(), true);
+    BadRecordPolicy policy =
+        output.badRecordPolicy().orElse(BadRecords.defaultPolicy(jobSink.isPresent()));
+    BadRecords badRecords = new BadRecords(context, policy, true);
     try {
       var producer = Producers.plain(output.kafka());
       var sender =
@@ -93,7 +108,7 @@ final class DirectSink<T> implements Sink<T> {
     try {
       MessageFault fault = sender.faultOf(message);
       if (fault != null) {
-        settle(); // bad records are counted in their order
+        settle(); // Bad records must be counted in their order.
         bad(++records, message, fault);
         return;
       }
@@ -104,7 +119,7 @@ final class DirectSink<T> implements Sink<T> {
       if (answer != null) {
         answers.add(answer);
       }
-      // The sender learns of an error before the answer is done, hence the order of the questions.
+      // The sender learns of an error before the answer is done, so isDone is checked first.
       while (!answers.isEmpty() && answers.element().isDone() && !sender.failed()) {
         answers.remove();
         pendingBytes -= weight(pending.remove());
@@ -121,8 +136,8 @@ final class DirectSink<T> implements Sink<T> {
     return MessageFault.sizeOf(message) + OVERHEAD_BYTES;
   }
 
-  /** Returns when each pending message is written, or handled as a bad record. */
-  private void settle() throws IOException, InterruptedException {
+  /** Waits until each pending message is either written or handled as a bad record. */
+  private void settle() throws Exception {
     MessageSender sender = opened().sender();
     if (!sender.commit()) {
       List<Message> sent = List.copyOf(pending);
@@ -156,14 +171,17 @@ final class DirectSink<T> implements Sink<T> {
     }
   }
 
-  private void bad(long number, Message message, MessageFault fault)
-      throws IOException, InterruptedException {
+  private void bad(long number, Message message, MessageFault fault) throws Exception {
     Opened open = opened();
     String position = Staging.position(open.context(), number);
     run = number == lastBad + 1 ? run + 1 : 1;
     lastBad = number;
     open.badRecords().check(position, fault.reason(), run);
-    if (open.badRecords().action() == BadRecordPolicy.Action.DEAD_LETTER) {
+    if (jobSink.isPresent()) {
+      var refused = new RefusedRecord<>(Staging.deadLetterText(message), position, fault.detail());
+      String problem = "bad record at " + position + ": " + fault.reason();
+      jobSink.get().write(series, number, List.of(refused), problem);
+    } else if (open.badRecords().action() == BadRecordPolicy.Action.DEAD_LETTER) {
       deadLetters.prepare();
       deadLetters.fit(
           open.sender(), List.of(new RefusedRecord<>(message, position, fault.detail())));
@@ -185,9 +203,12 @@ final class DirectSink<T> implements Sink<T> {
   public void commit(byte[] transaction) {}
 
   @Override
-  public void close() {
+  public void close() throws IOException {
     if (opened != null) {
       opened.sender().close();
+    }
+    if (jobSink.isPresent()) {
+      jobSink.get().close();
     }
   }
 }

@@ -57,8 +57,8 @@ final class Marks {
     this.patience = patience;
   }
 
-  static ProducerRecord<byte[], byte[]> mark(String outbox, long part) {
-    byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(part).array();
+  static ProducerRecord<byte[], byte[]> mark(String outbox, long batch) {
+    byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(batch).array();
     return new ProducerRecord<>(TOPIC, 0, outbox.getBytes(UTF_8), value);
   }
 

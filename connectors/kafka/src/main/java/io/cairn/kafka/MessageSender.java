@@ -110,8 +110,8 @@ final class MessageSender {
             });
   }
 
-  void sendMark(String outbox, long part) {
-    var unused = sendRecord(Marks.mark(outbox, part), noteError);
+  void sendMark(String outbox, long batch) {
+    var unused = sendRecord(Marks.mark(outbox, batch), noteError);
   }
 
   private @Nullable Future<RecordMetadata> guarded(Message message, Callback callback) {

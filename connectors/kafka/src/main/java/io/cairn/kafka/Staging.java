@@ -13,34 +13,37 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns records into messages. A record that cannot be turned into one is a bad record. If the
- * policy lets the task go past it, a stand-in takes its place in the output. The stand-in is
- * refused when it is delivered, so it is counted and written as a dead letter like any other.
+ * Turns records into messages. A record that cannot be serialized is a bad record. If the policy
+ * lets the task continue, a stand-in message takes the record's place in the output. The stand-in
+ * is refused at delivery, so it is counted and written as a dead letter like any other bad record.
  *
- * <p>Checkpoints hold stand-ins: the topic is {@link #STAND_IN}, the value is the record as text,
- * and two headers hold the reason and the detail. The task's thread uses this class.
+ * <p>Checkpoints can contain stand-ins. Their topic is {@link #STAND_IN}, their value is the record
+ * as text, and two headers hold the reason and the detail. Only one thread may use this class.
  */
 final class Staging<T> {
   /** No topic can have this name. */
   static final String STAND_IN = "(not serializable)";
 
-  /** Releases that write a lower level would try to send a stand-in. */
+  /** The format level from which stand-ins are staged. Older releases would try to send them. */
   private static final int STAND_INS_SINCE_LEVEL = 7;
 
-  /** {@link MessageBytes} has two bytes for the number of headers and for a name's length. */
+  /**
+   * {@link MessageBytes} uses two bytes each for the number of headers and the length of a name.
+   */
   private static final int MOST_HEADERS = 0xffff;
 
   private static final int MOST_NAME_CHARS = 0xffff / 3;
 
   private final TopicOutput.Writing<T> writing;
-  private final BadRecordPolicy chosen;
+  private final Optional<BadRecordPolicy> chosen;
   private @Nullable TaskContext context;
   private long records;
 
-  Staging(TopicOutput.Writing<T> writing, BadRecordPolicy chosen) {
+  Staging(TopicOutput.Writing<T> writing, Optional<BadRecordPolicy> chosen) {
     this.writing = writing;
     this.chosen = chosen;
   }
@@ -49,7 +52,7 @@ final class Staging<T> {
     this.context = context;
   }
 
-  /** Names a record by its number among those that a task has been given, from 1. */
+  /** Describes a record by its number among those that the task has received, counted from 1. */
   static String position(TaskContext task, long number) {
     return "record %d of job %d, %s instance %d, attempt %d"
         .formatted(number, task.jobId(), task.operatorId(), task.instance(), task.attempt());
@@ -90,14 +93,16 @@ final class Staging<T> {
 
   private Message standIn(T record, Exception error) {
     TaskContext task = Objects.requireNonNull(context, "open was not called");
+    BadRecordPolicy policy =
+        chosen.orElse(BadRecords.defaultPolicy(task.deadLetterSink().isPresent()));
     // The exception's text may quote the record, so only its type and origin are shown.
     StackTraceElement[] stack = error.getStackTrace();
     String reason =
         "it cannot be serialized: "
             + error.getClass().getName()
             + (stack.length == 0 ? "" : " at " + stack[0]);
-    // Failing here keeps the record out of the checkpoint, so corrected code gets to see it again.
-    new BadRecords(task, chosen, true).check(position(task, records), reason, 1);
+    // Failing here keeps the record out of the checkpoint, so corrected code will receive it again.
+    new BadRecords(task, policy, true).check(position(task, records), reason, 1);
     if (task.formatLevel() < STAND_INS_SINCE_LEVEL) {
       throw new IllegalStateException(
           "bad record at %s: %s; it can be left out when the cluster's upgrade is complete"
@@ -115,15 +120,28 @@ final class Staging<T> {
             Map.entry("detail", error.toString().getBytes(UTF_8))));
   }
 
+  /**
+   * Returns a message as the text of a dead letter. That is the value, preceded by the key and a
+   * tab if there is a key, as Kafka's console consumer prints them.
+   */
+  static String deadLetterText(Message message) {
+    byte[] key = message.key();
+    byte[] value = message.value();
+    return (key == null ? "" : MessageReader.textOf(key) + "\t")
+        + (value == null ? "" : MessageReader.textOf(value));
+  }
+
   private static String textOf(Object record) {
     try {
       return String.valueOf(record);
-    } catch (RuntimeException e) { // what breaks the serializer may break toString too
+    } catch (RuntimeException e) { // Whatever breaks the serializer may break toString too.
       return record.getClass().getName();
     }
   }
 
-  /** Why the record of a stand-in could not be serialized; null for any other message. */
+  /**
+   * Returns why the record of a stand-in could not be serialized, or null for any other message.
+   */
   static @Nullable MessageFault faultOf(Message message) {
     if (!message.topic().equals(STAND_IN) || message.headers().size() != 2) {
       return null;

@@ -19,16 +19,24 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Messages that a job writes, and how. Immutable: each method returns one with one thing changed.
+ * Describes a sink that writes to a Kafka topic. Get one from {@link Kafka#sink}, adjust it with
+ * the methods below, and give it to the job. This class is immutable: each method returns a changed
+ * copy.
  *
- * <p>Each is written once: when its checkpoint is complete, in short transactions. Readers with
- * {@code isolation.level=read_committed} see it then, and see it once.
+ * <p>By default each message is written exactly once. It is written in a short transaction after
+ * its checkpoint is complete. Consumers need {@code isolation.level=read_committed} to see each
+ * message only once.
+ *
+ * <p>A bad record is one that cannot be serialized, or that Kafka refuses because of its size, its
+ * timestamp, a missing key or a partition that does not exist. It goes to the job's {@linkplain
+ * io.cairn.api.JobBuilder#deadLetters dead-letter sink}. If the job has none, the task fails.
+ * {@link #onBadRecord} and {@link #deadLettersTo} choose something else.
  *
  * @param place the topic, unless a message names another
- * @param writing makes messages of records, one of these for each instance
- * @param exactlyOnce whether they wait for their checkpoint
- * @param badRecordPolicy what happens to a record that cannot be serialized or that Kafka refuses
- * @param deadLetterTopic where such a record goes if the policy is to write dead letters
+ * @param writing supplies the function that turns a record into a message, one for each instance
+ * @param exactlyOnce whether messages wait until their checkpoint is complete
+ * @param badRecordPolicy the policy that the job has chosen for bad records, if any
+ * @param deadLetterTopic the topic for bad records if that policy is to write dead letters
  * @param <T> the record type
  */
 public record TopicOutput<T>(
@@ -36,24 +44,18 @@ public record TopicOutput<T>(
     String place,
     Supplier<? extends Writing<T>> writing,
     boolean exactlyOnce,
-    BadRecordPolicy badRecordPolicy,
+    Optional<BadRecordPolicy> badRecordPolicy,
     String deadLetterTopic)
     implements Supplier<Sink<T>>, ReadableOutput, KeyedOutput<T> {
 
-  /** An output whose task fails at a bad record. */
+  /** Creates a description with the default handling of bad records. */
   public TopicOutput(
       Kafka kafka, String place, Supplier<? extends Writing<T>> writing, boolean exactlyOnce) {
-    this(
-        kafka,
-        place,
-        writing,
-        exactlyOnce,
-        BadRecordPolicy.fail(),
-        DeadLetterTopic.defaultFor(place));
+    this(kafka, place, writing, exactlyOnce, Optional.empty(), DeadLetterTopic.defaultFor(place));
   }
 
   /**
-   * Makes a message of a record. Of one instance.
+   * Turns a record into a message. Each instance of the sink has its own.
    *
    * @param <T> the record type
    */
@@ -73,12 +75,15 @@ public record TopicOutput<T>(
         true);
   }
 
-  /** Gives messages a key, as text in UTF-8; those of one key stay in their order. */
+  /**
+   * Sets each message's key to the function's result, as UTF-8 text. Messages with the same key
+   * stay in order.
+   */
   public TopicOutput<T> key(Function<? super T, ?> key) {
     return keyBytes(record -> String.valueOf(key.apply(record)).getBytes(UTF_8));
   }
 
-  /** Gives messages a key. */
+  /** Sets each message's key to the given bytes. Messages with the same key stay in order. */
   public TopicOutput<T> keyBytes(Function<? super T, byte[]> key) {
     return changed(
         Optional.of(key),
@@ -94,10 +99,11 @@ public record TopicOutput<T>(
   }
 
   /**
-   * Changes a message before it is written: topic, partition, time, headers. Set the key with
-   * {@link #key}, which also keeps the records of a key in order on their way to the sink.
+   * Changes the topic, partition, timestamp or headers of each message before it is written. Set
+   * the key with {@link #key} instead, which also keeps the records of a key in order on their way
+   * to the sink.
    *
-   * @param change called by several threads
+   * @param change a function that several threads may call at once
    */
   public TopicOutput<T> changing(Change<? super T> change) {
     return changed(keyFunction(), change);
@@ -109,7 +115,9 @@ public record TopicOutput<T>(
     return new TopicOutput<>(kafka, place, changed, exactlyOnce, badRecordPolicy, deadLetterTopic);
   }
 
-  /** Applies a change to the messages of another writing, and remembers their key function. */
+  /**
+   * Applies a change to the messages of another {@link Writing}, and remembers the key function.
+   */
   private record Changed<T>(
       Supplier<? extends Writing<T>> before,
       Change<? super T> change,
@@ -123,12 +131,12 @@ public record TopicOutput<T>(
     }
   }
 
-  @SuppressWarnings("unchecked") // it supplies a Writing<T>
+  @SuppressWarnings("unchecked") // The supplier creates a Writing<T>.
   private Optional<Function<? super T, byte[]>> keyFunction() {
     return writing instanceof Changed<?> changed ? ((Changed<T>) changed).key() : Optional.empty();
   }
 
-  /** A hash of the message's key, if messages have one; equal keys then take the same path. */
+  /** Returns a hash of the message key if there is one, so that equal keys take the same path. */
   @Override
   public Optional<KeyBy<T, ?>> outputKey() {
     return keyFunction()
@@ -138,13 +146,13 @@ public record TopicOutput<T>(
   private static <T> int hashOf(Function<? super T, byte[]> key, T record) {
     try {
       return Arrays.hashCode(key.apply(record));
-    } catch (RuntimeException e) { // the sink meets the same error, and applies its policy
+    } catch (RuntimeException e) { // The sink will meet the same error and apply its policy.
       return 0;
     }
   }
 
   /**
-   * Makes another message of the one that would be written for a record.
+   * Changes the message that would be written for a record.
    *
    * @param <T> the record type
    */
@@ -154,26 +162,27 @@ public record TopicOutput<T>(
   }
 
   /**
-   * Writes at once, and does not wait for a checkpoint. After a failure messages come again that
-   * were written before it.
+   * Writes each message at once instead of waiting for its checkpoint. After a failure, the
+   * messages since the last checkpoint are written again.
    */
   public TopicOutput<T> atLeastOnce() {
     return new TopicOutput<>(kafka, place, writing, false, badRecordPolicy, deadLetterTopic);
   }
 
   /**
-   * Chooses what happens to a record that cannot be serialized, or that Kafka refuses because of
-   * what is in it: its size, its timestamp, a missing key, or a partition that does not exist. By
-   * default the task fails. Dead letters go to the sink's topic with {@code -dead-letters} added to
-   * its name, unless {@link #deadLettersTo} names another.
+   * Chooses what happens to a bad record. With {@link BadRecordPolicy#deadLetter}, the whole
+   * message goes to a topic in the same Kafka cluster instead of the job's dead-letter sink. That
+   * topic has the name of the sink's topic followed by {@code -dead-letters}, unless {@link
+   * #deadLettersTo} names another.
    */
   public TopicOutput<T> onBadRecord(BadRecordPolicy policy) {
-    return new TopicOutput<>(kafka, place, writing, exactlyOnce, policy, deadLetterTopic);
+    return new TopicOutput<>(
+        kafka, place, writing, exactlyOnce, Optional.of(policy), deadLetterTopic);
   }
 
   /**
-   * Names the topic for dead letters, which is created if it is missing. An output that would fail
-   * at a bad record writes a dead letter instead.
+   * Writes bad records to this topic in the same Kafka cluster, unless {@link #onBadRecord} has
+   * chosen to skip them. The topic is created if it is missing.
    */
   public TopicOutput<T> deadLettersTo(String topic) {
     if (!Destinations.isLegal(topic) || topic.equals(place)) {
@@ -181,14 +190,15 @@ public record TopicOutput<T>(
           "dead letters cannot go to '%s'; name a legal topic that holds nothing else"
               .formatted(topic));
     }
+    BadRecordPolicy before = badRecordPolicy.orElse(BadRecordPolicy.fail());
     BadRecordPolicy policy =
-        badRecordPolicy.action() == BadRecordPolicy.Action.FAIL
-            ? BadRecordPolicy.deadLetter().upTo(badRecordPolicy.limit())
-            : badRecordPolicy;
-    return new TopicOutput<>(kafka, place, writing, exactlyOnce, policy, topic);
+        before.action() == BadRecordPolicy.Action.FAIL
+            ? BadRecordPolicy.deadLetter().upTo(before.limit())
+            : before;
+    return new TopicOutput<>(kafka, place, writing, exactlyOnce, Optional.of(policy), topic);
   }
 
-  /** A sink of its own for one instance. */
+  /** Creates the sink for one instance. */
   @Override
   public Sink<T> get() {
     Staging<T> staging = new Staging<>(writing.get(), badRecordPolicy);

@@ -21,14 +21,20 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an outbox to topics. Its name is in the transactional id, so whoever takes it over ends
- * what an older producer has left open. Messages, dead letters and mark are one transaction.
+ * Writes an outbox to Kafka topics. The messages, the dead letters and the mark of a batch are
+ * written in one transaction. The transactional id contains the outbox's name, so a producer that
+ * takes the outbox over aborts any transaction that an older producer has left open.
  */
 final class TopicStore implements OutboxStore<Message> {
-  /** After this time the refused messages that are known are reported, and the rest next time. */
+  /**
+   * Limits a search for refused messages. Those that are not found in time are found next round.
+   */
   private static final Duration SEARCH = Duration.ofSeconds(10);
 
-  /** Eight times the 15 s of a transaction: a block of 256 KiB passes a quota of 3 KB/s. */
+  /**
+   * The largest factor for timeouts. In eight times the usual 15 s of a transaction, a block of 256
+   * KiB passes a quota of 3 KB/s.
+   */
   private static final int MOST_PATIENCE = 8;
 
   private final TopicOutput<?> output;
@@ -42,22 +48,25 @@ final class TopicStore implements OutboxStore<Message> {
   /** The mark of the outbox that was taken over last. */
   private OptionalLong mark = OptionalLong.empty();
 
-  /** The outbox whose last transaction was aborted for refused messages, by a sound producer. */
+  /**
+   * The outbox whose last transaction was aborted because of refused messages. Its producer is
+   * still usable.
+   */
   private @Nullable String aborted;
 
-  /** The part whose transaction has failed last. */
-  private long failedPart = -1;
+  /** The batch whose transaction failed last. */
+  private long failedBatch = -1;
 
   /** The factor for the next producer's timeouts. */
   private int patience = 1;
 
-  /** Whether the last producer has failed while it was splitting batches. */
+  /** Whether the last producer failed while it was splitting its batches. */
   private boolean splitInVain;
 
   /**
-   * Describes the store; nothing is opened yet.
+   * Creates the store without connecting to Kafka.
    *
-   * @param opening is told when the task opens
+   * @param opening is called when the task opens
    */
   TopicStore(TopicOutput<?> output, Consumer<TaskContext> opening) {
     this.output = output;
@@ -80,10 +89,20 @@ final class TopicStore implements OutboxStore<Message> {
 
   @Override
   public BadRecordPolicy badRecordPolicy() {
-    return output.badRecordPolicy();
+    return output.badRecordPolicy().orElse(BadRecordPolicy.fail());
   }
 
-  /** A command can change the policy at any time, so every sink has a topic for them. */
+  @Override
+  public boolean hasChosenPolicy() {
+    return output.badRecordPolicy().isPresent();
+  }
+
+  @Override
+  public String textOf(Message message) {
+    return Staging.deadLetterText(message);
+  }
+
+  /** Returns true, because {@code cairn job bad-records} can ask for dead letters at any time. */
   @Override
   public boolean takesDeadLetters() {
     return true;
@@ -93,17 +112,19 @@ final class TopicStore implements OutboxStore<Message> {
   public OptionalLong takeOver(String outbox) throws Exception {
     boolean stillOurs = outbox.equals(aborted) && sender != null;
     aborted = null;
-    if (stillOurs) { // had another taken over since, it would have fenced this producer
+    if (stillOurs) { // If another writer had taken over since, it would have fenced this producer.
       return mark;
     }
     close();
     deadLetters.forget();
     try (SinkAdmin admin = new SinkAdmin(kafka)) {
-      var unused = admin.describe(Marks.TOPIC); // its errors are clearer than the producer's
+      // The admin client's errors are clearer than the producer's.
+      var unused = admin.describe(Marks.TOPIC);
       Producer<byte[], byte[]> next = Producers.transactional(kafka, outbox, patience);
       sender = new MessageSender(kafka, output.place(), next, true, new BatchGuard(!splitInVain));
       next.initTransactions();
-      // Only now: in a cluster that is starting, transactions wait until enough brokers are there.
+      // The topic is prepared only now, because in a starting cluster initTransactions waits until
+      // enough brokers are up.
       marksTopic.prepare(admin);
       Long found = marks.read(admin, Set.of(outbox)).get(outbox);
       mark = found == null ? OptionalLong.empty() : OptionalLong.of(found);
@@ -114,24 +135,24 @@ final class TopicStore implements OutboxStore<Message> {
   }
 
   @Override
-  public boolean has(Map<String, Long> parts) throws Exception {
+  public boolean has(Map<String, Long> batches) throws Exception {
     try (SinkAdmin admin = new SinkAdmin(kafka)) {
-      Map<String, Long> found = marks.read(admin, parts.keySet());
-      return parts.entrySet().stream()
-          .allMatch(part -> found.getOrDefault(part.getKey(), 0L) >= part.getValue());
+      Map<String, Long> found = marks.read(admin, batches.keySet());
+      return batches.entrySet().stream()
+          .allMatch(batch -> found.getOrDefault(batch.getKey(), 0L) >= batch.getValue());
     } catch (KafkaException e) {
       throw SinkErrors.classify(kafka, "", e);
     }
   }
 
   @Override
-  public void write(String outbox, long part, Iterable<Message> messages) throws Exception {
-    write(outbox, part, messages, List.of());
+  public void write(String outbox, long batch, Iterable<Message> messages) throws Exception {
+    write(outbox, batch, messages, List.of());
   }
 
   @Override
   public void write(
-      String outbox, long part, Iterable<Message> messages, List<RefusedRecord<Message>> letters)
+      String outbox, long batch, Iterable<Message> messages, List<RefusedRecord<Message>> letters)
       throws Exception {
     MessageSender open = sender;
     if (open == null) {
@@ -143,9 +164,9 @@ final class TopicStore implements OutboxStore<Message> {
       if (!letters.isEmpty()) {
         deadLetters.prepare();
       }
-      faults = commit(open, outbox, part, messages, letters);
+      faults = commit(open, outbox, batch, messages, letters);
     } catch (KafkaException e) {
-      throw failed(open, outbox, part, e);
+      throw failed(open, outbox, batch, e);
     }
     if (!faults.isEmpty()) {
       aborted = outbox;
@@ -153,16 +174,16 @@ final class TopicStore implements OutboxStore<Message> {
       faults.forEach((i, fault) -> refusals.add(new Refusal(i, fault.reason(), fault.detail())));
       throw new RefusedRecordsException(refusals);
     }
-    mark = OptionalLong.of(part);
+    mark = OptionalLong.of(batch);
     patience = 1;
     splitInVain = false;
   }
 
-  /** Commits the transaction and returns nothing, or aborts it and returns the refused messages. */
+  /** Commits the transaction and returns an empty map, or aborts it and returns the refusals. */
   private SortedMap<Integer, MessageFault> commit(
       MessageSender open,
       String outbox,
-      long part,
+      long batch,
       Iterable<Message> messages,
       List<RefusedRecord<Message>> letters)
       throws IOException, InterruptedException {
@@ -177,7 +198,7 @@ final class TopicStore implements OutboxStore<Message> {
       for (RefusedRecord<Message> letter : letters) {
         var unused = open.send(deadLetters.messageOf(letter));
       }
-      open.sendMark(outbox, part);
+      open.sendMark(outbox, batch);
       if (open.commit()) {
         return faults;
       }
@@ -187,9 +208,10 @@ final class TopicStore implements OutboxStore<Message> {
     messages.forEach(all::add);
     SortedMap<Integer, MessageFault> faults = new RefusalSearch(open, all).within(SEARCH);
     if (faults.isEmpty() && all.isEmpty()) {
-      throw new KafkaException(refusal); // it was the mark
+      throw new KafkaException(refusal); // Kafka has refused the mark itself.
     }
-    if (faults.isEmpty()) { // a timestamp has come into range, or the topic was changed
+    // A timestamp has come into range since, or the topic's settings have changed.
+    if (faults.isEmpty()) {
       throw new IOException(
           "%s has refused a transaction (%s), but takes each of its messages"
               .formatted(kafka, refusal == null ? "" : refusal.getClass().getSimpleName()));
@@ -198,18 +220,19 @@ final class TopicStore implements OutboxStore<Message> {
   }
 
   /**
-   * Aborts a transaction for which no commit was asked. It may have timed out while missing topics
-   * were looked for; an error would lose what was found, and the next attempt would end alike.
+   * Aborts a transaction for which no commit was requested, and ignores errors. The transaction may
+   * have timed out during the search for missing topics. Throwing would discard the results of that
+   * search, and the next attempt would end in the same way.
    */
   private void abandon(MessageSender open) {
     try {
       open.abort();
     } catch (KafkaException e) {
-      close(); // the next producer aborts it
+      close(); // The next producer aborts the transaction.
     }
   }
 
-  /** Sends messages up to the first that has no destination, and returns all of that kind. */
+  /** Sends messages until one has no valid destination, and returns all messages without one. */
   private static SortedMap<Integer, MessageFault> send(
       MessageSender open, Iterable<Message> messages) throws IOException, InterruptedException {
     SortedMap<Integer, MessageFault> faults = new TreeMap<>();
@@ -219,21 +242,24 @@ final class TopicStore implements OutboxStore<Message> {
       if (fault != null) {
         faults.put(index, fault);
       } else if (faults.isEmpty()) {
-        var unused = open.send(message); // the commit tells of failures
+        var unused = open.send(message); // The commit reports any failure.
       }
       index++;
     }
     return faults;
   }
 
-  /** Prepares the next attempt. The same part fails twice when the outbox cannot halve it. */
-  private Exception failed(MessageSender open, String outbox, long part, KafkaException error) {
+  /**
+   * Prepares the next attempt after a failure, and returns the exception to throw. If a throttled
+   * batch fails twice, the outbox cannot make it smaller, so the timeouts are doubled.
+   */
+  private Exception failed(MessageSender open, String outbox, long batch, KafkaException error) {
     boolean throttled = Producers.metric(open.producer(), "produce-throttle-time-max") > 0;
     splitInVain |= Producers.metric(open.producer(), "batch-split-total") > 0;
-    if (throttled && part == failedPart) {
+    if (throttled && batch == failedBatch) {
       patience = Math.min(MOST_PATIENCE, 2 * patience);
     }
-    failedPart = part;
+    failedBatch = batch;
     Exception told = SinkErrors.classify(kafka, outbox, error);
     return throttled && told.getClass() == IOException.class
         ? new IOException(

@@ -38,7 +38,12 @@ final class DrivenSink implements AutoCloseable {
   }
 
   DrivenSink(Supplier<Sink<String>> code) throws Exception {
-    this(code, new Context(1, Optional.empty(), new HashMap<>(), new HashMap<>()));
+    this(code, Optional.empty());
+  }
+
+  DrivenSink(Supplier<Sink<String>> code, Optional<TaskContext.DeadLetterSink> deadLetters)
+      throws Exception {
+    this(code, new Context(1, Optional.empty(), deadLetters, new HashMap<>(), new HashMap<>()));
   }
 
   private DrivenSink(Supplier<Sink<String>> code, Context context) throws Exception {
@@ -61,7 +66,13 @@ final class DrivenSink implements AutoCloseable {
   DrivenSink next(Optional<BadRecordPolicy> byCommand) throws Exception {
     close();
     return new DrivenSink(
-        code, new Context(context.attempt() + 1, byCommand, context.lists(), context.series()));
+        code,
+        new Context(
+            context.attempt() + 1,
+            byCommand,
+            context.deadLetterSink(),
+            context.lists(),
+            context.series()));
   }
 
   /** Writes records, completes a checkpoint, and delivers all that waits. */
@@ -111,6 +122,7 @@ final class DrivenSink implements AutoCloseable {
   private record Context(
       long attempt,
       Optional<BadRecordPolicy> badRecordPolicy,
+      Optional<DeadLetterSink> deadLetterSink,
       Map<String, List<Object>> lists,
       Map<String, NavigableMap<Long, byte[]>> series)
       implements TaskContext {

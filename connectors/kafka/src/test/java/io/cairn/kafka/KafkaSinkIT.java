@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.DeadLetter;
 import io.cairn.api.Serializers;
+import io.cairn.api.TaskContext;
 import io.cairn.api.generator.GeneratorSource;
 import io.cairn.api.outbox.LostMarkException;
 import io.cairn.formats.Messages;
@@ -34,6 +36,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the sink does when a real broker refuses messages, lacks topics or denies rights. */
 @Tag("slow")
@@ -140,6 +144,40 @@ class KafkaSinkIT {
     assertEquals("9", letters.get(5).get("cairn.partition"));
     assertHolds("cannot write throws", letters.get(8).get("cairn.error"));
     assertEquals("-1", broker.setting("kinds-dead-letters", "retention.ms"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void refusedMessagesGoToTheJobsDeadLetterSinkUnlessTheSinkIsToFail(boolean exactlyOnce)
+      throws Exception {
+    String topic = "to-job-" + exactlyOnce;
+    broker.make(topic, STRICT);
+    broker.make(topic + "-letters", Map.of());
+    var plain = spoiled(broker.kafka(), topic);
+    var output = exactlyOnce ? plain : plain.atLeastOnce();
+    var letters =
+        Optional.of(
+            new TaskContext.DeadLetterSink(
+                "letters",
+                broker.kafka().sink(topic + "-letters", Messages.json(DeadLetter.class))));
+
+    try (DrivenSink sink = new DrivenSink(output, letters)) {
+      sink.write(mixed(numbers(300), BAD));
+    }
+
+    List<String> arrived = committed(topic);
+    assertEquals(Set.copyOf(numbers(300)), Set.copyOf(arrived));
+    assertTrue(!exactlyOnce || arrived.equals(numbers(300)), "each message once and in order");
+    List<String> written = committed(topic + "-letters");
+    assertEquals(BAD.size(), written.size());
+    written.forEach(letter -> assertHolds("\"REFUSED\"", letter));
+    assertHolds("\"f\\tfuture\"", written.get(0));
+    assertHolds("InvalidTimestampException", written.get(0));
+    assertHolds("cannot write throws", written.get(8));
+    assertFalse(broker.has(topic + "-dead-letters"));
+    try (DrivenSink strict = new DrivenSink(output.onBadRecord(BadRecordPolicy.fail()), letters)) {
+      assertThrows(IllegalStateException.class, () -> strict.write(List.of("keyless")));
+    }
   }
 
   @Test

@@ -1,10 +1,12 @@
 package io.cairn.api.files;
 
 import io.cairn.api.DeliveryProgress;
+import io.cairn.api.Internal;
 import io.cairn.api.OperatorState;
 import io.cairn.api.Serializers;
 import io.cairn.api.SpoolingSink;
 import io.cairn.api.TaskContext;
+import io.cairn.api.outbox.IdempotentWriter;
 import io.cairn.storage.blob.BlobInfo;
 import io.cairn.storage.blob.BlobStore;
 import java.io.IOException;
@@ -24,33 +26,36 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes records exactly once. What is written between two checkpoints is one file, or one for each
- * 128 MiB; none if nothing is written. It is durable in {@code pending/} before the checkpoint is
- * acknowledged, and moved to {@code committed/} under the same name once the checkpoint is
- * complete. A file in {@code committed/} never changes, so that directory may be read by anyone at
- * any time: all its files together hold each record once. Jobs of several clusters may write into
- * one directory.
+ * A sink that writes records to files exactly once. The records between two checkpoints form one
+ * file, or one file for each 128 MiB. No file is written if there are no records.
  *
- * <p>In a task, files are written on the agent's disk and sent when they are whole. So the task
- * goes on while the store is slow or away; when the disk is nearly full, it waits.
+ * <p>A file is made durable in {@code pending/} before its checkpoint is acknowledged. It is moved
+ * to {@code committed/} under the same name when the checkpoint is complete. Files in {@code
+ * committed/} never change and together contain each record once, so other programs may read that
+ * directory at any time. Jobs of several clusters may write to the same directory.
  *
- * <p>In the bytes that describe a transaction, a line break is between the names of its files.
+ * <p>A task writes each file to the agent's disk first, and uploads it when it is complete. So the
+ * task continues while the store is slow or unavailable, until the disk is nearly full.
+ *
+ * <p>In a checkpoint, a transaction is stored as the names of its files, separated by newlines.
  *
  * @param <T> the record type
  */
-public final class TransactionalFileSink<T> implements SpoolingSink<T>, AutoCloseable {
+public final class TransactionalFileSink<T>
+    implements SpoolingSink<T>, IdempotentWriter.Provider<T>, AutoCloseable {
 
-  /** Where the files being written and the prepared ones are, below the sink's directory. */
+  /** The subdirectory for files that are being written or are waiting for their checkpoint. */
   public static final String PENDING = "pending";
 
-  /** Where the committed files are, below the sink's directory. */
+  /** The subdirectory for committed files. */
   public static final String COMMITTED = "committed";
 
-  /** Where those instances wrote from which this one goes on. */
+  /** Name of the state that holds the directory to which each instance writes. */
   private static final String DIRECTORIES = "file-sink-directories";
 
   /**
-   * Of which version their files were: extension and number. Releases before 0.3.0 said nothing.
+   * Name of the state that holds the extension and the format version of each instance's files.
+   * Releases before 0.3.0 did not write it.
    */
   private static final String VERSIONS = "file-sink-versions";
 
@@ -67,25 +72,26 @@ public final class TransactionalFileSink<T> implements SpoolingSink<T>, AutoClos
   private Consumer<byte[]> whole = names -> {};
   private @Nullable OpenFile<T> file;
 
-  /** Whole files of the present transaction. */
+  /** The names of the complete files in the present transaction. */
   private final List<String> ended = new ArrayList<>();
 
   /**
-   * Describes a sink of lines in UTF-8; nothing is opened before its task starts.
+   * Creates a sink that writes lines of UTF-8 text. Nothing is opened before its task starts.
    *
-   * @param directory {@code file:///…} or {@code hdfs://…}; made when needed; several sinks and
-   *     jobs may share it
-   * @param format makes one line of a record, without a line end
+   * @param directory the directory, as {@code file:///…} or {@code hdfs://…}. It is created if
+   *     needed, and several sinks and jobs may share it.
+   * @param format the function that turns a record into one line, without a newline
    */
   public TransactionalFileSink(URI directory, Function<? super T, String> format) {
     this(directory, new TextWriting<>(format));
   }
 
   /**
-   * Describes a sink of files in some format; nothing is opened before its task starts.
+   * Creates a sink that writes files in the given format. Nothing is opened before its task starts.
    *
-   * @param directory as for lines
-   * @param format such as {@code Parquet} of the artifact {@code cairn-formats}
+   * @param directory the directory, as {@code file:///…} or {@code hdfs://…}. It is created if
+   *     needed, and several sinks and jobs may share it.
+   * @param format the file format, such as {@code Parquet} from the artifact {@code cairn-formats}
    */
   public TransactionalFileSink(URI directory, WriteFormat<? super T> format) {
     this.directory = directory;
@@ -98,7 +104,9 @@ public final class TransactionalFileSink<T> implements SpoolingSink<T>, AutoClos
     whole = wholeFiles;
   }
 
-  /** Names the directory, without a user or password; the agent measures how long calls wait. */
+  /**
+   * Reports only the directory, without any user or password. The agent measures the delays itself.
+   */
   @Override
   public Optional<DeliveryProgress> deliveryProgress() {
     String named = directory.toString().replaceFirst("//[^/]*@", "//").replaceFirst("\\?.*", "");
@@ -125,11 +133,11 @@ public final class TransactionalFileSink<T> implements SpoolingSink<T>, AutoClos
       }
       versions.set(List.of(format.extension() + " " + format.version()));
     } catch (UnsupportedOperationException e) {
-      older = List.of(); // in tests that keep no lists
+      older = List.of(); // Some test contexts have no operator state.
     }
   }
 
-  /** So that all files of a directory have the same columns. */
+  /** Returns the format version of the existing files, so that new files get the same columns. */
   private int versionBefore(List<String> versions) {
     String ours = format.extension() + " ";
     return versions.stream()
@@ -137,6 +145,12 @@ public final class TransactionalFileSink<T> implements SpoolingSink<T>, AutoClos
         .mapToInt(one -> Integer.parseInt(one.substring(ours.length())))
         .min()
         .orElse(versions.isEmpty() ? 1 : format.version());
+  }
+
+  @Internal
+  @Override
+  public Optional<IdempotentWriter<T>> openIdempotentWriter(TaskContext task) throws IOException {
+    return Optional.of(new BatchFileWriter<>(task.openBlobStore(directory), format, task));
   }
 
   @Override
@@ -163,7 +177,10 @@ public final class TransactionalFileSink<T> implements SpoolingSink<T>, AutoClos
     return String.join("\n", names).getBytes(StandardCharsets.UTF_8);
   }
 
-  /** A new version of the job may write elsewhere; what was written before belongs there. */
+  /**
+   * Commits a restored file in the directory where it was prepared. A new version of the job may
+   * write to another directory.
+   */
   private void commitWhereItIs(String name) throws IOException {
     for (String before : older) {
       if (!before.equals(directory.toString()) && context != null) {
@@ -255,7 +272,7 @@ public final class TransactionalFileSink<T> implements SpoolingSink<T>, AutoClos
     String from = PENDING + "/" + name;
     String to = COMMITTED + "/" + name;
     try {
-      // COMMIT POINT: from here on readers see these records.
+      // COMMIT POINT: from here on, readers see these records.
       store.publishOnce(from, to);
     } catch (NoSuchFileException e) {
       NoSuchFileException lost =

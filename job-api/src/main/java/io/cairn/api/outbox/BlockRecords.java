@@ -5,14 +5,17 @@ import io.cairn.encoding.bytes.ByteReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 
-/** The records of some blocks, as {@link BlockWriter} wrote them; read anew each time. */
+/**
+ * The records in blocks that a {@link BlockWriter} wrote. Each iterator deserializes them again.
+ */
 record BlockRecords<R>(List<byte[]> blocks, Serializer<R> form) implements Iterable<R> {
 
-  /** How many records a block has. */
+  /** Returns the number of records in a block. */
   static int count(byte[] block) {
     ByteBuffer bytes = ByteBuffer.wrap(block);
     int records = 0;
@@ -20,6 +23,20 @@ record BlockRecords<R>(List<byte[]> blocks, Serializer<R> form) implements Itera
       records++;
     }
     return records;
+  }
+
+  /** Returns a block with the records of another from one index up to, but excluding, another. */
+  static byte[] slice(byte[] block, int from, int to) {
+    return Arrays.copyOfRange(block, offsetOf(block, from), offsetOf(block, to));
+  }
+
+  private static int offsetOf(byte[] block, int index) {
+    ByteBuffer bytes = ByteBuffer.wrap(block);
+    int at = 0;
+    for (int i = 0; i < index && at < block.length; i++) {
+      at += Integer.BYTES + bytes.getInt(at);
+    }
+    return at;
   }
 
   @Override

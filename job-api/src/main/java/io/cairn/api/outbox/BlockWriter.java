@@ -4,7 +4,10 @@ import io.cairn.api.Serializer;
 import io.cairn.encoding.bytes.ByteWriter;
 import java.io.IOException;
 
-/** Collects records: each is its length (4 bytes, big-endian) and its bytes. Of one thread. */
+/**
+ * Collects records into a block. Each record is stored as its length (4 bytes, big-endian) followed
+ * by its bytes. This class is not thread-safe.
+ */
 final class BlockWriter<R> {
   private final Serializer<R> form;
   private final ByteWriter bytes = new ByteWriter();
@@ -34,7 +37,7 @@ final class BlockWriter<R> {
     return bytes.length() == 0;
   }
 
-  /** The block, and begins the next. */
+  /** Returns the block and begins a new one. */
   byte[] take() {
     byte[] block = bytes.copy();
     bytes.clear();

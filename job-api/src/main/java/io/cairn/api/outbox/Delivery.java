@@ -12,16 +12,16 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings staged blocks to the store, in transactions that are short enough to hold nobody up there.
- * One thread delivers, beside the task's; any may ask for the marks.
+ * Writes staged blocks to the store, in transactions that are short enough not to block the store's
+ * other users. One background thread delivers. Any thread may ask for the marks.
  */
 final class Delivery<R> {
-  /** Added to the mark of an outbox from which the store takes no more blocks. */
+  /** This is added to the mark of an outbox to show that no more of its blocks may be delivered. */
   static final long SEALED = 1L << 62;
 
   /**
-   * What a transaction is to take while more is waiting. Others may wait for its end, and shorter
-   * ones leave the store idle more often.
+   * The target duration of a transaction while more blocks are waiting. Other users of the store
+   * may have to wait for its end, but shorter transactions leave the store idle more often.
    */
   private static final long GOAL_NANOS = TimeUnit.MILLISECONDS.toNanos(140);
 
@@ -35,22 +35,23 @@ final class Delivery<R> {
   private final Refusals<R> refusals;
   private final WaitingOutput waiting;
 
-  /** What the store is known to have. Guarded by this. */
-  private final Map<String, Long> marks = new HashMap<>();
+  /** The mark that the store is known to have for each outbox. Guarded by this. */
+  private final Map<String, Mark> marks = new HashMap<>();
 
-  /** The outbox whose only writer we are, as far as we know. */
+  /** The outbox that this instance has taken over, or null if it must take one over again. */
   private @Nullable String owned;
 
-  /** Whether the mark of that outbox is sealed. */
+  /** Whether the mark of the owned outbox is sealed. */
   private boolean sealed;
 
-  /**
-   * The transactions that were sent, by their last block, until the store is known to have them.
-   */
+  /** The transactions that were sent but are not yet confirmed, by their encoded marks. */
   private final Map<Long, Transaction<R>> unconfirmed = new TreeMap<>();
 
-  /** How much goes into a transaction. */
+  /** The present target size of a transaction. */
   private int bytes = FIRST_BYTES;
+
+  /** The bad records in confirmed transactions that have not completed a block yet. */
+  private long badInOpenBlock;
 
   Delivery(
       String operator,
@@ -65,107 +66,137 @@ final class Delivery<R> {
     this.waiting = waiting;
   }
 
-  /** The store had this mark before, or a later one. */
+  /** Records that the store has had this mark or a later one, so a lower one is an error. */
   synchronized void expect(String outbox, long mark) {
-    marks.merge(outbox, mark, Math::max);
+    marks.put(outbox, Mark.ofBlocks(Math.max(mark, known(outbox).blocks())));
   }
 
-  /** The marks of all outboxes; a copy. */
+  /** Returns the number of the last completely delivered block for each outbox, as a copy. */
   synchronized Map<String, Long> marks() {
-    return new HashMap<>(marks);
+    Map<String, Long> lastBlocks = new HashMap<>();
+    marks.forEach((outbox, mark) -> lastBlocks.put(outbox, mark.blocks()));
+    return lastBlocks;
   }
 
-  synchronized long mark(String outbox) {
-    return marks.getOrDefault(outbox, 0L);
+  private synchronized Mark known(String outbox) {
+    return marks.getOrDefault(outbox, Mark.ofBlocks(0));
   }
 
   synchronized void forget(String outbox) {
     marks.remove(outbox);
   }
 
-  /** How many bad records in a row end what the store has taken. */
+  /** Returns the number of consecutive bad records at the end of the delivered output. */
   long badInARow() {
     return refusals.inARow();
   }
 
-  private void took(String outbox, long mark) {
+  /** Records that the store has this mark. */
+  private void confirm(String outbox, Mark mark) {
     boolean ours = false;
-    long bad = 0;
     for (Map.Entry<Long, Transaction<R>> sent : unconfirmed.entrySet()) {
-      if (sent.getKey() <= mark) {
+      if (!mark.isBefore(sent.getValue().end())) {
         refusals.committed(sent.getValue());
         ours = true;
-        bad += sent.getValue().bad();
+        badInOpenBlock += sent.getValue().bad();
       }
     }
     unconfirmed.clear();
-    refusals.forgetUpTo(mark);
-    waiting.arrived(outbox, mark, ours, bad);
+    refusals.forgetUpTo(mark.blocks());
+    if (mark.blocks() > known(outbox).blocks() || mark.records() == 0) {
+      waiting.arrived(outbox, mark.blocks(), ours, badInOpenBlock);
+      badInOpenBlock = 0;
+    }
     synchronized (this) {
       marks.put(outbox, mark);
       notifyAll();
     }
   }
 
-  /** Waits until the store has a block. */
+  /** Waits until the store has the block with this number. */
   synchronized void await(String outbox, long number) throws InterruptedException {
-    while (mark(outbox) < number) {
+    while (known(outbox).blocks() < number) {
       wait();
     }
   }
 
-  /** Whether the store has these blocks of others, asked as the writer of an outbox. */
-  boolean storeHas(String outbox, Map<String, Long> blocksOfOthers) throws Exception {
+  /**
+   * Returns whether the store has the given blocks of other instances' outboxes.
+   *
+   * @param outbox an outbox of this instance, which is taken over to open the connection
+   * @param mayBeFine whether the marks of the others may be {@linkplain Mark#fine fine}
+   */
+  boolean storeHas(String outbox, Map<String, Long> blocksOfOthers, boolean mayBeFine)
+      throws Exception {
     try {
       own(outbox);
-      return store.has(blocksOfOthers);
+      return store.has(blocksOfOthers) && (!mayBeFine || hasByFineMarks(blocksOfOthers));
     } catch (Throwable e) {
       owned = null;
       throw e;
     }
   }
 
-  /** Delivers the blocks of an outbox up to this one, if the store lacks them. */
+  /** Checks the fine marks, which pass any comparison with a plain block number. */
+  private boolean hasByFineMarks(Map<String, Long> lastBlocks) throws Exception {
+    for (Map.Entry<String, Long> last : lastBlocks.entrySet()) {
+      long needed = new Mark(last.getValue(), 0, 0, true).encode();
+      if (store.has(Map.of(last.getKey(), Mark.FINE))
+          && !store.has(Map.of(last.getKey(), needed))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Delivers the blocks of an outbox up to the given one, as far as the store lacks them. */
   void upTo(String outbox, long last) throws Exception {
     try {
       do {
         own(outbox);
       } while (!deliver(outbox, last));
     } catch (Throwable e) {
-      owned = null; // whether the last transaction came to its end, the mark says
+      owned = null; // The mark will show whether the last transaction was committed.
       throw e;
     }
   }
 
-  /** Returns false if the store has refused records: then the outbox must be taken over again. */
+  /** Returns false if the store has refused records. The outbox must then be taken over again. */
   private boolean deliver(String outbox, long last) throws Exception {
-    long sent = mark(outbox);
+    Mark sent = known(outbox);
     for (List<byte[]> next = next(outbox, sent, last);
         !next.isEmpty();
         next = next(outbox, sent, last)) {
       if (sealed) {
         throw new IllegalStateException(rolledBack());
       }
-      Transaction<R> transaction = refusals.transaction(outbox, sent + 1, next);
+      Mark from = sent.owed() == 0 ? sent : refusals.settleOwed(outbox, sent, next.get(0));
+      Transaction<R> transaction = refusals.transaction(outbox, from, next);
       List<byte[]> covered = next.subList(0, transaction.blocks());
       try {
-        write(outbox, sent + covered.size(), transaction, covered);
+        write(outbox, transaction, covered);
       } catch (RefusedRecordsException e) {
-        refusals.add(sent + 1, covered, e);
-        unconfirmed.remove(sent + covered.size());
+        refusals.add(from, covered, e);
+        unconfirmed.remove(transaction.end().encode());
         owned = null;
         return false;
       }
-      sent += covered.size();
+      sent = transaction.end();
       if (store.keepsMarks()) {
-        took(outbox, sent);
+        confirm(outbox, sent);
+      } else if (sent.owed() > 0) { // A dead letter's number vouches for all records before it.
+        flush(outbox, sent);
       }
     }
-    if (sent > mark(outbox)) {
-      store.flush();
-      took(outbox, sent);
+    if (known(outbox).isBefore(sent)) {
+      flush(outbox, sent);
     }
     return true;
+  }
+
+  private void flush(String outbox, Mark sent) throws Exception {
+    store.flush();
+    confirm(outbox, sent);
   }
 
   private String rolledBack() {
@@ -175,20 +206,22 @@ final class Delivery<R> {
         + "/outbox";
   }
 
-  private void write(String outbox, long last, Transaction<R> transaction, List<byte[]> covered)
+  private void write(String outbox, Transaction<R> transaction, List<byte[]> covered)
       throws Exception {
+    long batch = transaction.end().encode();
     long size = covered.stream().mapToLong(block -> block.length).sum();
     long begun = System.nanoTime();
-    unconfirmed.put(last, transaction.withoutRecords());
+    unconfirmed.put(batch, transaction.withoutRecords());
     try {
-      // COMMIT POINT: from here on others see these records.
+      // COMMIT POINT: from here on, readers of the store see these records.
       if (transaction.deadLetters().isEmpty()) {
-        store.write(outbox, last, transaction.records());
+        store.write(outbox, batch, transaction.records());
       } else {
-        store.write(outbox, last, transaction.records(), transaction.deadLetters());
+        store.write(outbox, batch, transaction.records(), transaction.deadLetters());
       }
     } catch (Exception e) {
-      // A throttled store may never take so much in time, and refused records are found sooner.
+      // Smaller transactions help a throttled store to finish in time, and make refused records
+      // quicker to find.
       bytes = (int) Math.max(LEAST_BYTES, Math.min(bytes, size) / 2);
       throw e;
     }
@@ -196,9 +229,9 @@ final class Delivery<R> {
   }
 
   /**
-   * Closes an outbox of an older attempt for good, after all of it that counts is delivered. A
-   * savepoint may hold later blocks of it, which the job has rolled back and produces again; the
-   * seal keeps a job that starts from that savepoint from delivering them as well.
+   * Closes an outbox of an older attempt for good, after its restored blocks are delivered. A
+   * savepoint may hold later blocks of that outbox, which the job has rolled back and produces
+   * again. The seal keeps a job that starts from that savepoint from delivering them a second time.
    */
   void seal(String outbox) throws Exception {
     try {
@@ -212,7 +245,7 @@ final class Delivery<R> {
           store.write(outbox, SEALED + Math.max(0, found), List.of());
         }
       } else if (!sealed) {
-        store.write(outbox, SEALED + mark(outbox), List.of());
+        store.write(outbox, SEALED + known(outbox).encode(), List.of());
       }
     } finally {
       owned = null;
@@ -224,9 +257,10 @@ final class Delivery<R> {
       return;
     }
     OptionalLong found = store.takeOver(outbox);
-    @Nullable Long had = marks().get(outbox);
+    boolean hadMark = marks().containsKey(outbox);
+    Mark had = known(outbox);
     if (!store.keepsMarks()) {
-      took(outbox, had == null ? 0 : had);
+      confirm(outbox, had);
       owned = outbox;
       return;
     }
@@ -234,21 +268,24 @@ final class Delivery<R> {
     if (sealed) {
       found = OptionalLong.of(found.getAsLong() - SEALED);
     }
-    if (had != null && found.orElse(-1) < had) {
-      throw new LostMarkException(operator, outbox, had, found);
+    Mark mark = Mark.decode(found.orElse(0));
+    if (hadMark && (found.isEmpty() || mark.isBefore(had))) {
+      OptionalLong block = found.isEmpty() ? found : OptionalLong.of(mark.blocks());
+      throw new LostMarkException(operator, outbox, had.blocks(), block);
     }
     if (found.isEmpty()) {
       store.write(outbox, 0, List.of());
     }
-    took(outbox, found.orElse(0));
+    confirm(outbox, mark);
     owned = outbox;
   }
 
-  /** The blocks of the next transaction; none: all is delivered. */
-  private List<byte[]> next(String outbox, long sent, long last) {
+  /** Returns the blocks for the next transaction, or none if all are delivered. */
+  private List<byte[]> next(String outbox, Mark sent, long last) {
+    long end = refusals.lastBlockAfter(sent, last);
     List<byte[]> next = new ArrayList<>();
     int sum = 0;
-    for (long number = sent + 1; number <= last && sum < bytes; number++) {
+    for (long number = sent.nextBlock(); number <= end && sum < bytes; number++) {
       byte[] block = blocks.get(outbox, number);
       if (block == null) {
         break;
@@ -260,7 +297,8 @@ final class Delivery<R> {
   }
 
   private void adapt(long written, long nanos) {
-    if (nanos > GOAL_NANOS || written >= bytes) { // a small one that was quick says nothing
+    // A small, quick transaction says nothing about the right size.
+    if (nanos > GOAL_NANOS || written >= bytes) {
       long fitting = written * GOAL_NANOS / Math.max(1, nanos);
       long near = Math.max(bytes / 2, Math.min(2L * bytes, fitting));
       bytes = (int) Math.max(LEAST_BYTES, Math.min(MOST_BYTES, near));

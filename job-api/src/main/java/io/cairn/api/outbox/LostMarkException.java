@@ -2,7 +2,10 @@ package io.cairn.api.outbox;
 
 import java.util.OptionalLong;
 
-/** A store does not know any more what it had taken, so nobody can say what it still lacks. */
+/**
+ * Thrown when a store has lost the mark of an outbox, or has gone back to an older mark. The outbox
+ * can then no longer tell which records the store lacks.
+ */
 public final class LostMarkException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -1,7 +1,9 @@
 package io.cairn.api.outbox;
 
+import io.cairn.api.BadRecordPolicy;
 import io.cairn.api.BadRecords;
 import io.cairn.api.DeliveryProgress;
+import io.cairn.api.Internal;
 import io.cairn.api.OperatorState;
 import io.cairn.api.Serializer;
 import io.cairn.api.Serializers;
@@ -25,57 +27,69 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes records exactly once into a store that has transactions, and keeps none open for longer
- * than it takes to write it.
+ * A sink that writes records exactly once to a store with transactions. It keeps no transaction
+ * open for longer than it takes to write it. To write such a sink for a new store, implement {@link
+ * OutboxStore}.
  *
- * <p>Records are staged in the task's state, in blocks, and so are part of each checkpoint. When a
- * checkpoint is complete, a thread beside the task's writes its blocks to the store, in short
- * transactions, each with a mark of the last block that it holds. So nothing outside expires while
- * no checkpoint completes, nobody waits there for a checkpoint, and the store may be away: the task
- * and its checkpoints go on. After a failure the checkpoint has all blocks that the store may lack,
- * and the mark says which of them it has.
+ * <p>The sink stages records in the task's state, grouped into blocks, so they are part of each
+ * checkpoint. When a checkpoint is complete, a background thread writes its blocks to the store in
+ * short transactions. Each transaction also writes a <em>mark</em>, which is the number of its last
+ * block. After a failure, the checkpoint contains all blocks that the store may lack, and the mark
+ * says which of them the store has. So no transaction times out or blocks readers while checkpoints
+ * are delayed, and the task and its checkpoints continue while the store is unavailable.
  *
- * <p>An outbox is one attempt of one instance, and its name is never used again. Whoever goes on
- * from its checkpoint first delivers what is left of it, under that name: the output of an older
- * attempt comes before that of a newer one.
+ * <p>An <em>outbox</em> is the output of one attempt of one instance. Its name is never used again.
+ * A task that restores a checkpoint first delivers the rest of each older outbox, under that
+ * outbox's name. So the output of an older attempt arrives before that of a newer one.
  *
- * <p>A record that the store refuses is in a checkpoint already, so new code cannot correct it. The
- * job's {@link io.cairn.api.BadRecordPolicy} says how delivery gets past it.
+ * <p>A record that the store refuses is already in a checkpoint, so new code cannot correct it. It
+ * goes to the job's {@linkplain io.cairn.api.JobBuilder#deadLetters dead-letter sink}, or fails the
+ * task if the job has none. A {@link io.cairn.api.BadRecordPolicy} chooses something else.
  *
- * @param <T> the type of the records
- * @param <R> what is staged of a record
+ * @param <T> the record type
+ * @param <R> the type in which a record is staged
  */
-public final class Outbox<T, R> implements SpoolingSink<T> {
+public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Provider<T> {
   /** Name of the state that holds the staged blocks and the last mark confirmed by the store. */
   private static final String STATE = "outbox";
 
   /** Name of the state that holds the order in which outboxes are delivered. */
   private static final String ORDER = "outbox-order";
 
-  /** Stands for a mark that is not known yet: the list of marks is empty only if it was dropped. */
+  /**
+   * Stands for a mark that is not known yet. It keeps the list of marks from being empty, so an
+   * empty list means that the state was dropped.
+   */
   private static final long NO_MARK = -1;
 
   /**
-   * An entry of this name, with the instance behind it, stands among the marks while the last
-   * records were bad. It says how many, so that a restart does not lift the limit of bad records.
+   * The prefix of an extra entry in the list of marks, followed by the instance number. The entry
+   * holds the number of consecutive bad records at the end of the delivered output, so that a
+   * restart does not reset the limit of bad records.
    */
   private static final String BAD_IN_A_ROW = "bad-records/";
 
-  /** The format level from which marks are sealed and runs of bad records are kept. */
+  /**
+   * The name of an extra entry in the list of marks. It shows that the job has, or once had, a
+   * dead-letter sink, so that its outboxes may have {@linkplain Mark fine marks}.
+   */
+  private static final String FINE_MARKS = "fine-marks/";
+
+  /** The format level from which marks are sealed and runs of bad records are stored. */
   private static final int SEAL_LEVEL = 7;
 
   /**
-   * An outbox without output delivers an empty block so often. So a mark that has not changed for a
-   * day belongs to no running job, and people can tell which marks they may delete.
+   * An outbox without output delivers an empty block at this interval. So a mark that has not
+   * changed for a day belongs to no running job, and an administrator may delete it.
    */
   private static final long REFRESH_NANOS = TimeUnit.HOURS.toNanos(1);
 
-  /** A larger record has a block of its own. */
+  /** A block ends with the record that makes it at least this large. */
   private static final int BLOCK_BYTES = 256 << 10;
 
   /**
-   * So many blocks may wait for the store once their checkpoint is complete, 4 GiB; then the task
-   * waits. What waits for a checkpoint does not count, as that would wait for the task.
+   * When this many blocks (4 GiB) of complete checkpoints wait for the store, the task waits too.
+   * Blocks of incomplete checkpoints do not count, because those checkpoints need the task.
    */
   private static final long MOST_WAITING = 16_384;
 
@@ -90,30 +104,32 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
   /** Outboxes of older attempts that are still to be sealed. Only {@code restore} changes it. */
   private final Set<String> unsealed = new TreeSet<>();
 
-  /** Outboxes of older attempts whose blocks are not counted as waiting yet, by the first block. */
+  /** The first block number of each older outbox whose blocks are not yet counted as waiting. */
   private final Map<String, Long> uncounted = new TreeMap<>();
 
   /** Outboxes that have been delivered completely. */
   private final Set<String> finished = ConcurrentHashMap.newKeySet();
 
   private @Nullable Opened opened;
+  private Optional<DeadLetterWriter> deadLetters = Optional.empty();
+  private boolean mayHaveFineMarks;
 
-  /** The newest block, and the newest of the last barrier. */
+  /** The number of the newest block now, and at the last barrier. */
   private long newest;
 
   private long prepared;
 
-  /** When the newest block was staged, or the task opened. */
+  /** When the newest block was staged, or when the task opened if there is none. */
   private long stagedNanos;
 
-  /** The newest block whose checkpoint is complete. */
+  /** The number of the newest block whose checkpoint is complete. */
   private final AtomicLong complete = new AtomicLong();
 
   /**
-   * Makes what is kept of a record.
+   * Converts a record to the form in which it is staged.
    *
    * @param <T> the record type
-   * @param <R> what is staged
+   * @param <R> the type in which a record is staged
    */
   @FunctionalInterface
   public interface Staging<T, R> {
@@ -121,10 +137,10 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
   }
 
   /**
-   * What is there once the task is open.
+   * The objects that exist once the task is open.
    *
-   * @param name of this attempt's outbox
-   * @param removed by outbox, up to where its blocks are removed
+   * @param name the name of this attempt's outbox
+   * @param removed for each outbox, the last block that has been removed from the state
    * @param kept the marks at the last barrier
    */
   private record Opened(
@@ -138,11 +154,12 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
       Delivery<?> delivery) {}
 
   /**
-   * Describes a sink; nothing is opened before its task starts.
+   * Creates the sink for one task. Nothing is opened before the task starts.
    *
-   * @param staged what is kept of a record, in a form that later versions of the job still read
-   * @param form of that
-   * @param store of this instance alone
+   * @param staged converts a record to the form in which it is staged
+   * @param form the serializer of staged records. Later versions of the job must be able to read
+   *     what it writes.
+   * @param store the store, which no other instance may use
    */
   public Outbox(Staging<? super T, ? extends R> staged, Serializer<R> form, OutboxStore<R> store) {
     this(staged, form, store, System::nanoTime);
@@ -161,7 +178,7 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
     this.block = new BlockWriter<>(form);
   }
 
-  /** All is in the task's state already. */
+  /** Does nothing, because the output is already in the task's state. */
   @Override
   public void spoolTo(Path directory, Consumer<byte[]> whole) {}
 
@@ -188,6 +205,9 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
             OperatorState.Redistribution.UNION);
     Map<String, Long> removed = new ConcurrentHashMap<>();
     store.open(context);
+    mayHaveFineMarks =
+        (context.deadLetterSink().isPresent() && context.formatLevel() >= SEAL_LEVEL)
+            || kept.get().stream().anyMatch(entry -> entry.getKey().equals(FINE_MARKS));
     Delivery<R> delivery =
         new Delivery<>(
             context.operatorId(), store, blocks, refusals(context, kept.get()), waitingOutput);
@@ -195,7 +215,7 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
     uncounted.forEach(
         (outbox, first) -> {
           removed.put(outbox, first - 1);
-          if (first > 1) { // the store had those before, or else they were here
+          if (first > 1) { // Earlier blocks were removed, so the store had them.
             delivery.expect(outbox, first - 1);
           }
         });
@@ -207,7 +227,7 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
     OperatorState<Succession.Entry> order =
         context.operatorState(ORDER, Succession.SERIALIZER, OperatorState.Redistribution.UNION);
     String name = OutboxName.draw(context);
-    // Nobody waits for blocks that were dropped.
+    // If the state was dropped, the blocks of older outboxes are gone and must not be waited for.
     List<Succession.Entry> before = kept.get().isEmpty() ? List.of() : order.get();
     Succession succession = new Succession(name, before, removed.keySet());
     if (context.formatLevel() >= SEAL_LEVEL && store.keepsMarks()) {
@@ -224,13 +244,31 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
             .mapToLong(Map.Entry::getValue)
             .max()
             .orElse(0);
-    BadRecords policy = new BadRecords(context, store.badRecordPolicy(), store.takesDeadLetters());
-    return new Refusals<>(form, policy, inARow);
+    Optional<BadRecordPolicy> chosen =
+        store.hasChosenPolicy() ? Optional.of(store.badRecordPolicy()) : Optional.empty();
+    deadLetters = DeadLetterWriter.of(context, chosen, store.takesDeadLetters());
+    BadRecords policy =
+        new BadRecords(
+            context,
+            chosen.orElse(BadRecords.defaultPolicy(deadLetters.isPresent())),
+            store.takesDeadLetters() || deadLetters.isPresent());
+    return new Refusals<>(form, store::textOf, policy, deadLetters, inARow);
+  }
+
+  @Internal
+  @Override
+  public Optional<IdempotentWriter<T>> openIdempotentWriter(TaskContext context) throws Exception {
+    if (!store.keepsMarks()) {
+      return Optional.empty();
+    }
+    store.open(context);
+    return Optional.of(new MarkedWriter<>(staged, store));
   }
 
   /**
-   * The outboxes that this instance seals: those whose blocks it has, and those of its predecessors
-   * that have none. An outbox of another job is never sealed, because that job may still run.
+   * Returns the outboxes that this instance seals: those whose blocks it holds, and those of its
+   * predecessors that have no blocks left. An outbox of another job is never sealed, because that
+   * job may still be running.
    */
   private static Set<String> toSeal(
       TaskContext context, List<Succession.Entry> restored, Set<String> withBlocks) {
@@ -252,7 +290,7 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
     return open;
   }
 
-  /** Delivers what older attempts have left in the state, whatever they had prepared. */
+  /** Delivers the blocks that older attempts have left in the state. The argument is not needed. */
   @Override
   public void restore(List<byte[]> ignored) throws Exception {
     Opened open = opened();
@@ -287,12 +325,12 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
     }
   }
 
-  /** Delivers an outbox up to a block, behind what other instances have of older attempts. */
+  /** Delivers an outbox up to a block, once other instances have delivered all older outboxes. */
   private void inTurn(String outbox, long last) throws Exception {
     Opened open = opened();
     Map<String, Long> older = open.succession().before(outbox);
     if (!older.isEmpty()) {
-      if (!open.delivery().storeHas(outbox, older)) {
+      if (!open.delivery().storeHas(outbox, older, mayHaveFineMarks)) {
         throw new IOException(
             "other instances are still delivering what was staged before the parallelism changed");
       }
@@ -318,7 +356,7 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
     open.blocks().put(open.name(), newest, block.take());
   }
 
-  /** For a store that is slow or away. */
+  /** Waits while too many blocks are undelivered, because the store is slow or unavailable. */
   private void awaitRoom() throws InterruptedException {
     opened().delivery().await(opened().name(), complete.get() - MOST_WAITING);
   }
@@ -333,7 +371,8 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
     Opened open = opened();
     long waiting = newest > open.removed().getOrDefault(open.name(), 0L) ? newest : 0;
     open.order().set(open.succession().entries(waiting));
-    // An instance without output looks at the marks of the others too, before they are deleted.
+    // An instance without output also asks for a commit while it waits for other instances. That
+    // makes it read their marks before somebody deletes them.
     if (newest == prepared && !open.succession().waitsForOthers()) {
       return Optional.empty();
     }
@@ -341,10 +380,11 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
     return Optional.of(ByteBuffer.allocate(Long.BYTES).putLong(newest).array());
   }
 
-  /** What the store has need not be in the next checkpoint, but that it has it. */
+  /** Removes the delivered blocks from the state, and stores the marks in their place. */
   private void removeDelivered() {
     Opened open = opened();
-    Set<String> done = Set.copyOf(finished); // before the marks, which then have all of theirs
+    // Read before the marks, so that the marks of these outboxes are final.
+    Set<String> done = Set.copyOf(finished);
     Map<String, Long> marks = open.delivery().marks();
     marks.forEach(
         (outbox, mark) -> {
@@ -364,6 +404,9 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
     if (bad > 0 && open.context().formatLevel() >= SEAL_LEVEL) {
       marks.put(BAD_IN_A_ROW + open.context().instance(), bad);
     }
+    if (mayHaveFineMarks) {
+      marks.put(FINE_MARKS, 1L);
+    }
     open.kept().set(List.copyOf(marks.entrySet()));
   }
 
@@ -375,17 +418,23 @@ public final class Outbox<T, R> implements SpoolingSink<T> {
   }
 
   /**
-   * Delivers what later checkpoints hold too, if they are complete: a store that takes longer for a
-   * transaction than the job for a checkpoint would else fall behind for good.
+   * Delivers the transaction, together with those of later complete checkpoints. Otherwise a store
+   * whose transactions take longer than the checkpoint interval would never catch up.
    */
   @Override
   public void commit(byte[] transaction) throws Exception {
-    willCommit(transaction); // nobody has said it to a sink within another
+    willCommit(transaction); // A sink that wraps this one may not have called willCommit.
     inTurn(opened().name(), complete.get());
   }
 
   @Override
   public void close() throws Exception {
-    store.close();
+    try {
+      store.close();
+    } finally {
+      if (deadLetters.isPresent()) {
+        deadLetters.get().close();
+      }
+    }
   }
 }

@@ -6,12 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes and reads the names of outboxes: {@code CLUSTER.JOB.OPERATOR.INSTANCE.ATTEMPT.RANDOM}.
- * Release 0.3.0 wrote them without the last part.
+ * Creates and parses the names of outboxes: {@code CLUSTER.JOB.OPERATOR.INSTANCE.ATTEMPT.RANDOM}.
+ * Release 0.3.0 wrote them without the random suffix.
  *
- * <p>The numbers alone can come twice, for example in two runs of a test, or after the disks of the
- * coordinators were restored from a backup. An outbox that found the mark of another would skip
- * that many blocks.
+ * <p>The numbers alone can repeat, for example in two runs of a test, or after the disks of the
+ * coordinators were restored from a backup. Without the suffix, an outbox could find the mark of
+ * another one and would skip that many blocks.
  */
 final class OutboxName {
   private static final int RANDOM_DIGITS = 8;
@@ -19,18 +19,18 @@ final class OutboxName {
 
   private OutboxName() {}
 
-  /** A name that has not been used before. */
+  /** Returns a name that has not been used before. */
   static String draw(TaskContext context) {
     String random = UUID.randomUUID().toString().substring(0, RANDOM_DIGITS);
     return prefix(context) + context.instance() + "." + context.attempt() + "." + random;
   }
 
-  /** Whether an attempt of this very job has written the outbox. */
+  /** Returns whether the outbox belongs to an attempt of this job and operator. */
   static boolean isOfJob(String outbox, TaskContext context) {
     return outbox.startsWith(prefix(context));
   }
 
-  /** Whether the outbox is of this job, and of an instance that this one stands for. */
+  /** Returns whether the outbox belongs to this job, and to an instance that this one succeeds. */
   static boolean isOfPredecessor(String outbox, TaskContext context) {
     if (!isOfJob(outbox, context)) {
       return false;

@@ -8,99 +8,120 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * A store outside that takes records in transactions of its own: what an {@link Outbox} needs of
- * it, and all that there is to write for a new one.
+ * An external store that accepts records in transactions. Implement this interface and wrap it in
+ * an {@link Outbox} to get an exactly-once sink.
  *
- * <p>Output comes in parts, whose numbers only grow, from outboxes, whose names are never used
- * again. The store keeps a <em>mark</em> for each outbox: the number of the newest part that it
- * has. A mark is written in the transaction of its part; so whoever does not know whether that came
- * to its end looks at the mark.
+ * <p>Records arrive in <em>batches</em> from <em>outboxes</em>. The name of an outbox is never used
+ * again. Its batch numbers increase, possibly by large steps, so store them in 64 bits. The store
+ * keeps a <em>mark</em> for each outbox, which is the number of the newest batch that it has. It
+ * writes the mark in the same transaction as the batch. So the outbox can read the mark to find out
+ * whether a transaction was committed.
  *
- * <p>An {@link IOException} means that the store is away or busy: the call comes again, beginning
- * with {@link #takeOver}, for as long as it takes. Anything else ends the task. One thread calls at
- * a time; {@link #close} may come while another call is under way, which it may break off.
+ * <p>An {@link IOException} means that the store is unavailable or busy. The outbox then tries
+ * again without a limit, beginning with {@link #takeOver}. Any other exception, except a {@link
+ * RefusedRecordsException}, fails the task. Only one thread calls the store at a time, with one
+ * exception: {@link #close} may be called during another call, and may abort that call.
  *
- * @param <R> what is staged and written
+ * @param <R> the type of the staged records
  */
 public interface OutboxStore<R> {
 
-  /** Called once, before all else, on the task's thread: do not wait for the store here. */
+  /**
+   * Is called once, before all other methods, on the task's thread. Do not wait for the store here.
+   */
   default void open(TaskContext context) throws Exception {}
 
   /**
-   * Makes this the only writer of an outbox: a transaction that another one has left open can't be
-   * committed any more once this returns.
+   * Makes this instance the only writer of an outbox. Once this method returns, a transaction that
+   * another writer has left open can no longer be committed.
    *
-   * @return the outbox's mark; empty if it has none
+   * @return the outbox's mark, or nothing if it has none
    */
   OptionalLong takeOver(String outbox) throws Exception;
 
   /**
-   * Writes some records, and the mark of their outbox, in one transaction. {@link #takeOver} was
-   * called for it, and for no other since.
+   * Writes a batch of records and the mark of their outbox in one transaction. The last call of
+   * {@link #takeOver} was for this outbox.
    *
-   * @param part greater than the mark, but for the first time, when the mark is made: then it is 0,
-   *     and there are no records. Any other transaction may be without records too.
-   * @throws RefusedRecordsException if the store would take all but certain records
+   * @param batch the new mark, which is greater than the present one. If the outbox has no mark
+   *     yet, it is 0 and there are no records. Later batches may be empty too.
+   * @throws RefusedRecordsException if the store refuses certain records and would accept the
+   *     others
    */
-  void write(String outbox, long part, Iterable<R> records) throws Exception;
+  void write(String outbox, long batch, Iterable<R> records) throws Exception;
 
   /**
-   * Like {@link #write(String, long, Iterable)}, and writes dead letters in the same transaction.
-   * Called only if the store {@link #takesDeadLetters}. A dead letter must never be refused for
-   * what is in it.
+   * Writes a batch as {@link #write(String, long, Iterable)} does, and writes dead letters in the
+   * same transaction. It is called only if {@link #takesDeadLetters} returns true. The store must
+   * never refuse a dead letter because of its content.
    */
   default void write(
-      String outbox, long part, Iterable<R> records, List<RefusedRecord<R>> deadLetters)
+      String outbox, long batch, Iterable<R> records, List<RefusedRecord<R>> deadLetters)
       throws Exception {
     throw new UnsupportedOperationException("this store has no place for dead letters");
   }
 
-  /** Whether the store has a place for dead letters. */
+  /** Returns whether the store has its own destination for dead letters, such as a table. */
   default boolean takesDeadLetters() {
     return false;
   }
 
-  /** What the job has chosen to do with records that the store refuses. */
+  /** Returns the policy that the job has chosen for records that the store refuses. */
   default BadRecordPolicy badRecordPolicy() {
     return BadRecordPolicy.fail();
   }
 
   /**
-   * Names the server in alarms, such as {@code Kafka at broker1:9092}, without any password. Any
-   * thread may ask.
+   * Returns whether the job has chosen {@link #badRecordPolicy} itself. If it has not, refused
+   * records go to the job's dead-letter sink, if there is one. By default {@link
+   * BadRecordPolicy#fail} counts as not chosen, so override this method if a job can choose it.
+   */
+  default boolean hasChosenPolicy() {
+    return !badRecordPolicy().equals(BadRecordPolicy.fail());
+  }
+
+  /** Returns a refused record as text, for the job's dead-letter sink. */
+  default String textOf(R record) {
+    return String.valueOf(record);
+  }
+
+  /**
+   * Returns the name of the server for alarms, such as {@code Kafka at broker1:9092}. It must not
+   * contain a password. Any thread may call this method.
    */
   default String describe() {
     return "";
   }
 
   /**
-   * Whether the marks of outboxes that other instances deliver have come so far. They are only
-   * looked at, not taken over. Asked after a change of the parallelism, and after {@link
-   * #takeOver}: newer records wait until the answer is yes. A store that leaves this out may get
-   * newer records of a key before older ones at such a time.
+   * Returns whether the marks of the given outboxes have reached the given numbers. Other instances
+   * deliver these outboxes, so the store only reads their marks and does not take them over.
    *
-   * @param parts by outbox, the least that its mark is to be
+   * <p>The outbox calls this method after a rescale, and only after {@link #takeOver}. It holds
+   * newer records back until the answer is true. A store that does not implement this method may
+   * receive newer records of a key before older ones after a rescale.
+   *
+   * @param batches the minimum mark for each outbox
    */
-  default boolean has(Map<String, Long> parts) throws Exception {
+  default boolean has(Map<String, Long> batches) throws Exception {
     return true;
   }
 
   /**
-   * Whether the store keeps marks. One that cannot is given parts again that it may have, after a
-   * failure: the same records in the same order. What {@link #takeOver} returns does not matter
-   * then, and {@link #write} is not called to make a mark.
+   * Returns whether the store keeps marks. If it does not, delivery is at least once: after a
+   * failure the store may receive the same records again, in the same order. The result of {@link
+   * #takeOver} is then ignored, and {@link #write} is not called just to create a mark.
    */
   default boolean keepsMarks() {
     return true;
   }
 
   /**
-   * For a store without marks: what was written before is where others see it, and stays there. Not
-   * called for others, whose transactions say so.
+   * Makes all records that have been written durable and visible. It is called only for a store
+   * without marks, because other stores do this when they commit a transaction.
    */
   default void flush() throws Exception {}
 
-  /** Releases what is open; what is not committed is undone. */
+  /** Releases all resources and rolls back what is not committed. */
   void close() throws IOException;
 }

@@ -9,112 +9,261 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers which records of the outbox in delivery the store has refused, and makes the next
- * transaction without them, as far as the policy for bad records allows.
+ * Remembers which records of the current outbox the store has refused, and plans the next
+ * transaction without them, as far as the policy for bad records allows. Only the delivering thread
+ * may use this class, except for {@link #inARow}.
  *
- * <p>A bad record is left out in the transaction that moves the mark past its block, and its dead
- * letter is written in that transaction too. So none of this needs to survive a failure: the next
- * attempt finds the same records again. Only the delivering thread calls, but for {@link #inARow}.
+ * <p>If refused records are skipped, or go to the store's own table or topic, that happens in the
+ * transaction that moves the mark past their block. So nothing here needs to survive a failure.
+ *
+ * <p>The job's dead-letter sink cannot join that transaction. Writing the dead letters first would
+ * be wrong, because the store may refuse other records after a crash than it did before. Instead,
+ * the store's {@link Mark} records the decision:
+ *
+ * <ol>
+ *   <li>One transaction writes the good records up to the first refused one. Its mark points behind
+ *       that record, and says that a dead letter is owed for it. The record is never offered to the
+ *       store again. Consecutive refused records share one such transaction.
+ *   <li>The dead letter is written under the number of that mark. This step can be repeated without
+ *       effect (see {@link DeadLetterWriter}).
+ *   <li>Only then does the next transaction move the mark on.
+ * </ol>
+ *
+ * <p>Any attempt that finds a mark with owed letters continues at step 2. So each record ends up
+ * either in the store or in the dead-letter sink, exactly once, and no later checkpoint is needed.
+ * A crash between steps 1 and 2 loses only the store's error message.
  */
 final class Refusals<R> {
-  /** So much of the store's words is kept for each refused record of a transaction. */
+  /** Limits the error message that is kept for each refused record. */
   private static final int LONGEST_ERROR = 2_000;
 
+  private static final String LOST_REASON =
+      "the store has refused it; the reason was lost when the task restarted";
+
   private final Serializer<R> form;
+  private final Function<R, String> text;
   private final BadRecords policy;
 
-  /** The refused records by the number of their block, and then by their index in it. */
-  private final NavigableMap<Long, Map<Integer, Refusal>> refused = new TreeMap<>();
+  /** The writer for the job's dead-letter sink, if refused records go there. */
+  private final Optional<DeadLetterWriter> jobSink;
+
+  /** The refusals by block number, and then by index in the block. No inner map is empty. */
+  private final NavigableMap<Long, NavigableMap<Integer, Refusal>> refused = new TreeMap<>();
 
   private volatile long inARow;
 
   /**
-   * What is written in one transaction.
+   * The content of one transaction.
    *
-   * @param blocks how many blocks it covers
-   * @param records those of the blocks that have not been refused
-   * @param bad how many records are left out
-   * @param inARow how many bad records in a row there are at its end
+   * @param blocks how many blocks it covers, wholly or in part
+   * @param end the mark that it writes
+   * @param records the records that have not been refused
+   * @param deadLetters the records for the store's own table or topic of dead letters
+   * @param bad how many refused records it moves the mark past
+   * @param inARow the number of consecutive bad records at its end
    */
   record Transaction<R>(
-      int blocks, Iterable<R> records, List<RefusedRecord<R>> deadLetters, long bad, long inARow) {
+      int blocks,
+      Mark end,
+      Iterable<R> records,
+      List<RefusedRecord<R>> deadLetters,
+      long bad,
+      long inARow) {
 
-    /** Only the counts, to be kept after the records are sent. */
+    /** Returns a copy with only the counts, to be kept after the records are sent. */
     Transaction<R> withoutRecords() {
-      return new Transaction<>(blocks, List.of(), List.of(), bad, inARow);
+      return new Transaction<>(blocks, end, List.of(), List.of(), bad, inARow);
     }
   }
 
-  /** Goes on with the run of bad records that the restored checkpoint ends with. */
-  Refusals(Serializer<R> form, BadRecords policy, long inARow) {
+  /**
+   * Creates the instance for one attempt.
+   *
+   * @param text turns a record into the text of its dead letter
+   * @param inARow the number of consecutive bad records with which the restored checkpoint ends
+   */
+  Refusals(
+      Serializer<R> form,
+      Function<R, String> text,
+      BadRecords policy,
+      Optional<DeadLetterWriter> jobSink,
+      long inARow) {
     this.form = form;
+    this.text = text;
     this.policy = policy;
+    this.jobSink = jobSink;
     this.inARow = inARow;
   }
 
-  /** How many bad records in a row end what the store has taken. Any thread may ask. */
+  /**
+   * Returns the number of consecutive bad records at the end of the delivered output. Any thread
+   * may call this method.
+   */
   long inARow() {
     return inARow;
   }
 
+  /** Returns the last block that the next transaction can cover, at most the given one. */
+  long lastBlockAfter(Mark from, long last) {
+    Long next = refused.ceilingKey(from.nextBlock());
+    return jobSink.isEmpty() || next == null ? last : Math.min(last, next);
+  }
+
   /**
-   * Makes the transaction for consecutive blocks. It ends before a block with a record that the
-   * policy does not let pass, so that all earlier blocks are delivered before the task fails.
+   * Writes the dead letters that a committed mark owes, and returns where delivery continues. If
+   * refused records no longer go to the job's dead-letter sink, the next transaction handles the
+   * owed records according to the present policy.
    *
+   * @param block the block into which the mark points
+   */
+  Mark settleOwed(String outbox, Mark mark, byte[] block) throws Exception {
+    long number = mark.nextBlock();
+    NavigableMap<Integer, Refusal> here = refused.computeIfAbsent(number, none -> new TreeMap<>());
+    List<RefusedRecord<String>> letters = new ArrayList<>();
+    int first = mark.firstOpenRecord();
+    int index = first;
+    for (R record : recordsOf(BlockRecords.slice(block, first, mark.records()))) {
+      Refusal refusal = here.computeIfAbsent(index, i -> new Refusal(i, LOST_REASON, LOST_REASON));
+      String position = outbox + ", " + position(number, index++);
+      letters.add(new RefusedRecord<>(text.apply(record), position, refusal.detail()));
+    }
+    if (jobSink.isEmpty()) {
+      return mark;
+    }
+    jobSink.get().write(outbox, mark.encode(), letters, problem(number, first, here));
+    return mark.within(mark.records(), 0);
+  }
+
+  /**
+   * Plans the transaction for consecutive blocks. It ends before a block with a record that the
+   * policy does not accept, so that all earlier blocks are delivered before the task fails.
+   *
+   * @param from the mark from which delivery continues
    * @throws IllegalStateException if the first block has such a record
    */
-  Transaction<R> transaction(String outbox, long first, List<byte[]> blocks) {
-    if (refused.subMap(first, first + blocks.size()).isEmpty()) {
-      boolean empty = blocks.stream().allMatch(block -> block.length == 0);
-      return new Transaction<>(
-          blocks.size(), new BlockRecords<>(blocks, form), List.of(), 0, empty ? inARow : 0);
+  Transaction<R> transaction(String outbox, Mark from, List<byte[]> blocks) throws Exception {
+    long first = from.nextBlock();
+    int start = from.firstOpenRecord();
+    List<byte[]> open = new ArrayList<>(blocks);
+    if (start > 0) {
+      open.set(0, BlockRecords.slice(blocks.get(0), start, Integer.MAX_VALUE));
+      refused.computeIfPresent(first, (number, here) -> withoutFirst(start, here));
     }
+    Map.Entry<Long, NavigableMap<Integer, Refusal>> next = refused.ceilingEntry(first);
+    if (next == null || next.getKey() >= first + blocks.size()) {
+      boolean empty = open.stream().allMatch(block -> block.length == 0);
+      Iterable<R> records = new BlockRecords<>(open, form);
+      Mark end = from.plusBlocks(open.size());
+      return new Transaction<>(open.size(), end, records, List.of(), 0, empty ? inARow : 0);
+    }
+    if (jobSink.isEmpty()) {
+      return withoutRefused(outbox, from, open);
+    }
+    return next.getKey() > first
+        ? transaction(outbox, from, blocks.subList(0, (int) (next.getKey() - first)))
+        : throughFirstRefusals(outbox, from, blocks.get(0), next.getValue());
+  }
+
+  private static @Nullable NavigableMap<Integer, Refusal> withoutFirst(
+      int count, NavigableMap<Integer, Refusal> refusals) {
+    refusals.headMap(count).clear();
+    return refusals.isEmpty() ? null : refusals;
+  }
+
+  /** Plans a transaction that skips the refused records or writes them as the store's letters. */
+  private Transaction<R> withoutRefused(String outbox, Mark from, List<byte[]> open) {
     List<R> records = new ArrayList<>();
     List<RefusedRecord<R>> letters = new ArrayList<>();
     long run = inARow;
-    for (int i = 0; i < blocks.size(); i++) {
-      Map<Integer, Refusal> here = refused.getOrDefault(first + i, Map.of());
-      int index = 0;
-      for (R record : new BlockRecords<>(List.of(blocks.get(i)), form)) {
+    for (int i = 0; i < open.size(); i++) {
+      long number = from.nextBlock() + i;
+      Map<Integer, Refusal> here = refused.getOrDefault(number, new TreeMap<>());
+      int index = i == 0 ? from.firstOpenRecord() : 0;
+      for (R record : recordsOf(open.get(i))) {
         Refusal refusal = here.get(index++);
         if (refusal == null) {
           run = 0;
           records.add(record);
           continue;
         }
-        String position = "block " + (first + i) + ", record " + index;
+        String position = position(number, index - 1);
         run++;
         if (i > 0 && !policy.allows(run)) {
-          return transaction(outbox, first, blocks.subList(0, i));
+          return withoutRefused(outbox, from, open.subList(0, i));
         }
         policy.check(position, refusal.reason(), run);
         letters.add(new RefusedRecord<>(record, outbox + ", " + position, refusal.detail()));
       }
     }
     boolean written = policy.action() == BadRecordPolicy.Action.DEAD_LETTER;
+    Mark end = from.plusBlocks(open.size());
     return new Transaction<>(
-        blocks.size(), records, written ? letters : List.of(), letters.size(), run);
+        open.size(), end, records, written ? letters : List.of(), letters.size(), run);
   }
 
-  /** Notes the records that the store has refused of the transaction for these blocks. */
-  void add(long first, List<byte[]> blocks, RefusedRecordsException answer) {
+  /** Plans step 1 of the class comment for the first run of refused records in a block. */
+  private Transaction<R> throughFirstRefusals(
+      String outbox, Mark from, byte[] block, NavigableMap<Integer, Refusal> here)
+      throws Exception {
+    Map.Entry<Integer, Refusal> first = here.firstEntry();
+    int index = first.getKey();
+    long before = index > from.records() ? 0 : inARow;
+    policy.check(position(from.nextBlock(), index), first.getValue().reason(), before + 1);
+    // While the dead-letter sink is unavailable, the refusal is not made final.
+    jobSink.orElseThrow().connect(outbox, problem(from.nextBlock(), index, here));
+    int owed = 1;
+    while (owed < Mark.MAX_OWED
+        && here.containsKey(index + owed)
+        && policy.allows(before + owed + 1)) {
+      owed++;
+    }
+    Iterable<R> good = recordsOf(BlockRecords.slice(block, from.records(), index));
+    Mark end = from.within(index + owed, owed);
+    return new Transaction<>(1, end, good, List.of(), owed, before + owed);
+  }
+
+  private Iterable<R> recordsOf(byte[] block) {
+    return new BlockRecords<>(List.of(block), form);
+  }
+
+  private static String position(long block, int index) {
+    return "block " + block + ", record " + (index + 1);
+  }
+
+  private static String problem(long block, int index, Map<Integer, Refusal> refusals) {
+    Refusal refusal = Objects.requireNonNull(refusals.get(index));
+    return "bad record at " + position(block, index) + ": " + refusal.reason();
+  }
+
+  /**
+   * Remembers the records that the store has refused in a transaction.
+   *
+   * @param from the mark from which the transaction continued
+   * @param blocks the blocks that the transaction covered
+   */
+  void add(Mark from, List<byte[]> blocks, RefusedRecordsException answer) {
     Map<Integer, Refusal> named = new HashMap<>();
     answer.refusals().forEach(refusal -> named.put(refusal.index(), shortened(refusal)));
     int given = 0;
     for (int i = 0; i < blocks.size(); i++) {
-      Map<Integer, Refusal> here = new HashMap<>(refused.getOrDefault(first + i, Map.of()));
+      long number = from.nextBlock() + i;
+      NavigableMap<Integer, Refusal> here = refused.getOrDefault(number, new TreeMap<>());
       int count = BlockRecords.count(blocks.get(i));
-      for (int index = 0; index < count; index++) {
+      for (int index = i == 0 ? from.firstOpenRecord() : 0; index < count; index++) {
         Refusal refusal = here.containsKey(index) ? null : named.remove(given++);
         if (refusal != null) {
           here.put(index, refusal);
         }
       }
       if (!here.isEmpty()) {
-        refused.put(first + i, here);
+        refused.put(number, here);
       }
     }
     if (!named.isEmpty()) {
@@ -131,14 +280,14 @@ final class Refusals<R> {
         : new Refusal(refusal.index(), refusal.reason(), detail.substring(0, LONGEST_ERROR));
   }
 
-  /** The store has committed this transaction. */
+  /** Counts the bad records of a transaction that the store has committed. */
   void committed(Transaction<R> transaction) {
     inARow = transaction.inARow();
     policy.count(transaction.bad());
   }
 
-  /** Forgets the refusals of the blocks up to a mark. */
-  void forgetUpTo(long mark) {
-    refused.headMap(mark, true).clear();
+  /** Forgets the refusals in the blocks up to the given one. */
+  void forgetUpTo(long block) {
+    refused.headMap(block, true).clear();
   }
 }

@@ -1,10 +1,12 @@
 package io.cairn.api.outbox;
 
 /**
- * A record that the store has refused, on its way to the store's place for dead letters.
+ * A record that the store has refused. The outbox passes it back to the store, which writes it to
+ * its own table or topic for dead letters.
  *
- * @param position names the record in its outbox; no other record has the same
- * @param error the store's own words on why it refused the record
- * @param <R> what is staged of a record
+ * @param record the staged record
+ * @param position the record's place in its outbox, which no other record shares
+ * @param error the store's error message for the record
+ * @param <R> the type of the staged record
  */
 public record RefusedRecord<R>(R record, String position, String error) {}

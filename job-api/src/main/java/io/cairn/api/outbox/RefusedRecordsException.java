@@ -3,12 +3,12 @@ package io.cairn.api.outbox;
 import java.util.List;
 
 /**
- * Thrown by {@link OutboxStore#write} when the store refuses certain records because of what is in
- * them, and would take the others. Nothing of the transaction is committed. The outbox then calls
- * {@link OutboxStore#takeOver}, and writes the transaction again without these records if the job's
- * {@link io.cairn.api.BadRecordPolicy} allows that.
+ * Thrown by {@link OutboxStore#write} when the store refuses certain records because of their
+ * content, and would accept the others. Nothing of the transaction may be committed. The outbox
+ * then calls {@link OutboxStore#takeOver} and writes the other records again, if the job's {@link
+ * io.cairn.api.BadRecordPolicy} allows that.
  *
- * <p>A store names at least one record. It should name all that it can find cheaply, because each
+ * <p>The store names at least one record. It should name all that it can find cheaply, because each
  * round sends the other records again.
  */
 public final class RefusedRecordsException extends Exception {
@@ -17,12 +17,13 @@ public final class RefusedRecordsException extends Exception {
   private final List<Refusal> refusals;
 
   /**
-   * One refused record.
+   * Describes one refused record.
    *
-   * @param index of the record among those given to {@code write}, from 0
-   * @param reason says why to everybody who can see the cluster's alarms, so it holds none of the
-   *     record's values
-   * @param detail the store's own words, which may quote the record; only dead letters hold them
+   * @param index the record's index among those given to {@code write}, counted from 0
+   * @param reason why the record was refused. It appears in the cluster's alarms, so it must not
+   *     contain values from the record.
+   * @param detail the store's error message, which may quote the record. It appears only in dead
+   *     letters.
    */
   public record Refusal(int index, String reason, String detail) {}
 

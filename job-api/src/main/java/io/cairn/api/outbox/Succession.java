@@ -10,22 +10,23 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * In which order outboxes are delivered: those of older attempts first, so that the records of a
- * key stay in their order, and an old value is not written over a new one. After a change of the
- * parallelism, the older records of a key may be with another instance. Any thread.
+ * Decides the order in which outboxes are delivered. Those of older attempts come first, so that
+ * the records of a key stay in order and an old value does not overwrite a new one. After a
+ * rescale, the older records of a key may be held by another instance. This class is thread-safe.
  *
- * <p>Names do not tell the order, since a savepoint goes from job to job. So each attempt takes a
- * generation that is greater than all in its checkpoint.
+ * <p>The names of outboxes do not show their order, because a savepoint passes from one job to
+ * another. So each attempt takes a generation number that is greater than all those in the
+ * checkpoint that it restores.
  */
 final class Succession {
   /**
-   * An outbox as a checkpoint has it.
+   * Describes an outbox in a checkpoint.
    *
-   * @param waiting its newest block, if the store may lack that; else 0
+   * @param waiting the number of the outbox's newest block if the store may lack it, or else 0
    */
   record Entry(String outbox, long generation, long waiting) {}
 
-  /** The name in modified UTF-8, the generation (8 bytes), and the block (8). */
+  /** Writes the name in modified UTF-8, the generation (8 bytes) and the block number (8 bytes). */
   static final Serializer<Entry> SERIALIZER =
       Serializers.of(
           "outbox-order/1",
@@ -39,16 +40,19 @@ final class Succession {
   private final String own;
   private final long generation;
 
-  /** Older outboxes that the store may lack, by name: whose blocks are here, and whose are not. */
+  /**
+   * The older outboxes that the store may lack, by name. This instance holds the blocks of those in
+   * {@code here}, and other instances hold the blocks of those in {@code elsewhere}.
+   */
   private final Map<String, Entry> here = new HashMap<>();
 
   private final Map<String, Entry> elsewhere = new HashMap<>();
 
   /**
-   * Goes on from a checkpoint.
+   * Restores the order from a checkpoint.
    *
    * @param own the outbox of this attempt
-   * @param withBlocks the outboxes whose blocks this instance has
+   * @param withBlocks the outboxes whose blocks this instance holds
    */
   Succession(String own, List<Entry> restored, Set<String> withBlocks) {
     this.own = own;
@@ -64,7 +68,7 @@ final class Succession {
     here.remove(own);
   }
 
-  /** What this instance has still to deliver of older attempts, the oldest first. */
+  /** Returns the older outboxes that this instance still has to deliver, oldest first. */
   synchronized List<String> leftHere() {
     return here.values().stream()
         .sorted(Comparator.comparingLong(Entry::generation).thenComparing(Entry::outbox))
@@ -72,7 +76,10 @@ final class Succession {
         .toList();
   }
 
-  /** What other instances have to deliver before an outbox of this one: the last block of each. */
+  /**
+   * Returns the outboxes that other instances must deliver before the given one, each with the
+   * number of its last block.
+   */
   synchronized Map<String, Long> before(String outbox) {
     Entry older = here.get(outbox);
     long its = older == null ? generation : older.generation();
@@ -85,21 +92,23 @@ final class Succession {
     return blocks;
   }
 
-  /** Whether other instances have blocks of older attempts that the store may still lack. */
+  /**
+   * Returns whether other instances hold blocks of older attempts that the store may still lack.
+   */
   synchronized boolean waitsForOthers() {
     return !before(own).isEmpty();
   }
 
-  /** The store has all of these. */
+  /** Records that the store has all blocks of these outboxes. */
   synchronized void delivered(Set<String> outboxes) {
     here.keySet().removeAll(outboxes);
     elsewhere.keySet().removeAll(outboxes);
   }
 
   /**
-   * What the next checkpoint is to hold.
+   * Returns the entries for the next checkpoint.
    *
-   * @param waiting of this attempt's outbox, as in {@link Entry}
+   * @param waiting the value of {@link Entry#waiting} for this attempt's outbox
    */
   synchronized List<Entry> entries(long waiting) {
     List<Entry> all = new ArrayList<>(here.values());

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps account of the blocks that wait for the store and of the records that have arrived, for the
- * people who watch the job. Nothing else depends on it. Any thread may call.
+ * Counts the blocks that wait for the store and the records that have been delivered. The counts
+ * are used only for metrics and alarms. This class is thread-safe.
  */
 final class WaitingOutput {
   private record Block(long number, int bytes, int records, long sinceNanos) {}
@@ -20,7 +20,7 @@ final class WaitingOutput {
   /** The blocks of this attempt whose checkpoint is not complete yet. */
   private final Deque<Block> staged = new ArrayDeque<>();
 
-  /** The blocks that wait, by outbox. No queue is empty. */
+  /** The waiting blocks of each outbox. No queue is empty. */
   private final Map<String, Deque<Block>> waiting = new HashMap<>();
 
   private long waitingBytes;
@@ -31,12 +31,12 @@ final class WaitingOutput {
     this.nanoClock = nanoClock;
   }
 
-  /** This attempt has staged a block. It does not wait until its checkpoint is complete. */
+  /** Records a newly staged block. It counts as waiting only once its checkpoint is complete. */
   synchronized void staged(long number, int bytes, int records) {
     staged.add(new Block(number, bytes, records, 0));
   }
 
-  /** The checkpoint of this attempt's blocks up to this one is complete. */
+  /** Records that this attempt's blocks up to the given one are in a complete checkpoint. */
   synchronized void complete(String outbox, long last) {
     while (!staged.isEmpty() && staged.element().number() <= last) {
       Block block = staged.remove();
@@ -44,7 +44,7 @@ final class WaitingOutput {
     }
   }
 
-  /** A block waits from now on. The blocks of an outbox are added in their order. */
+  /** Counts a block as waiting from now on. The blocks of an outbox must be added in order. */
   synchronized void waits(String outbox, long number, int bytes, int records) {
     waiting
         .computeIfAbsent(outbox, name -> new ArrayDeque<>())
@@ -53,10 +53,10 @@ final class WaitingOutput {
   }
 
   /**
-   * The store has the blocks of an outbox up to a mark.
+   * Records that the store has the blocks of an outbox up to a mark.
    *
-   * @param ours whether this attempt has delivered them, and not an earlier one
-   * @param bad how many of their records were left out
+   * @param ours whether this attempt has delivered them, rather than an earlier one
+   * @param bad how many of their records were skipped or written as dead letters
    */
   synchronized void arrived(String outbox, long mark, boolean ours, long bad) {
     Deque<Block> blocks = waiting.getOrDefault(outbox, new ArrayDeque<>());

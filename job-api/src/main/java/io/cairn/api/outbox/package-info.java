@@ -1,9 +1,11 @@
 /**
- * Exactly once into any store that has transactions: what is written is staged in the checkpoint,
- * and written outside when that is complete, with a mark of what it was.
+ * Exactly-once output to any store that has transactions. Records are staged in the checkpoint.
+ * When the checkpoint is complete, they are written to the store together with a mark that shows
+ * how far the output has come.
  *
- * <p>Knows no particular store; connectors are modules of their own. Begin reading at {@link
- * io.cairn.api.outbox.Outbox}, and write a connector at {@link io.cairn.api.outbox.OutboxStore}.
+ * <p>This package knows no particular store, because connectors are separate modules. Begin reading
+ * at {@link io.cairn.api.outbox.Outbox}. To write a connector, implement {@link
+ * io.cairn.api.outbox.OutboxStore}.
  */
 @NullMarked
 package io.cairn.api.outbox;

@@ -1,6 +1,7 @@
 package io.cairn.agent.task;
 
 import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.DeadLetter;
 import io.cairn.api.EventClock;
 import io.cairn.api.EventTime;
 import io.cairn.api.InputSplit;
@@ -10,6 +11,7 @@ import io.cairn.api.KeyGroupRange;
 import io.cairn.api.KeyedContext;
 import io.cairn.api.ListState;
 import io.cairn.api.MapState;
+import io.cairn.api.OperatorCode;
 import io.cairn.api.OperatorState;
 import io.cairn.api.RecordTimestamp;
 import io.cairn.api.Serializer;
@@ -79,6 +81,19 @@ public final class StoreContext implements KeyedContext {
   @Override
   public boolean hasDeadLetterSink() {
     return identity.plan().deadLetterSink().isPresent();
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // JobBuilder.deadLetters takes only a sink of dead letters.
+  public Optional<DeadLetterSink> deadLetterSink() {
+    return identity
+        .plan()
+        .deadLetterSink()
+        .filter(node -> !node.id().equals(operatorId()))
+        .map(
+            node ->
+                new DeadLetterSink(
+                    node.id(), ((OperatorCode.OfSink<DeadLetter>) node.code()).code()));
   }
 
   /** Where the state is kept. */

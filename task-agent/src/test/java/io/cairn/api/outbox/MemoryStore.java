@@ -12,7 +12,7 @@ import java.util.Random;
 
 /**
  * Transactions on lists in memory, which may end before their answer, or not begin. Records that
- * begin with "bad" are refused.
+ * begin with "bad" are always refused, and those that begin with "fickle" now and then.
  */
 final class MemoryStore implements OutboxStore<String> {
   private final Place place;
@@ -28,6 +28,13 @@ final class MemoryStore implements OutboxStore<String> {
     int faults;
     final List<RefusedRecord<String>> deadLetters = new ArrayList<>();
     BadRecordPolicy policy = BadRecordPolicy.fail();
+
+    boolean hasDeadLetterTable = true;
+    boolean keepsMarks = true;
+    boolean comparesMarks;
+
+    /** Runs after each commit. It may throw to simulate a crash at that moment. */
+    Runnable afterCommit = () -> {};
 
     /** A larger transaction times out. */
     int mostRecords = Integer.MAX_VALUE;
@@ -69,13 +76,13 @@ final class MemoryStore implements OutboxStore<String> {
   }
 
   @Override
-  public void write(String outbox, long part, Iterable<String> records) throws Exception {
-    write(outbox, part, records, List.of());
+  public void write(String outbox, long batch, Iterable<String> records) throws Exception {
+    write(outbox, batch, records, List.of());
   }
 
   @Override
   public void write(
-      String outbox, long part, Iterable<String> records, List<RefusedRecord<String>> letters)
+      String outbox, long batch, Iterable<String> records, List<RefusedRecord<String>> letters)
       throws Exception {
     synchronized (place) {
       place.maybeFail("not begun");
@@ -83,13 +90,14 @@ final class MemoryStore implements OutboxStore<String> {
         throw new IllegalStateException("another writer has taken over " + outbox);
       }
       Long mark = place.marks.get(outbox);
-      if (mark == null ? part != 0 : part <= mark) {
-        throw new IllegalStateException("part " + part + " after " + mark);
+      if (place.keepsMarks && (mark == null ? batch != 0 : batch <= mark)) {
+        throw new IllegalStateException("batch " + batch + " after " + mark);
       }
       check(records);
       records.forEach(place.records::add);
       place.deadLetters.addAll(letters);
-      place.marks.put(outbox, part);
+      place.marks.put(outbox, batch);
+      place.afterCommit.run();
       place.maybeFail("the answer is lost");
     }
   }
@@ -99,7 +107,9 @@ final class MemoryStore implements OutboxStore<String> {
     List<Refusal> refusals = new ArrayList<>();
     int index = 0;
     for (String record : records) {
-      if (record.startsWith("bad") && (refusals.isEmpty() || place.random.nextBoolean())) {
+      boolean bad =
+          record.startsWith("bad") || (record.startsWith("fickle") && place.random.nextBoolean());
+      if (bad && (refusals.isEmpty() || place.random.nextBoolean())) {
         refusals.add(new Refusal(index, "it is bad", "cannot take " + record));
       }
       index++;
@@ -114,7 +124,21 @@ final class MemoryStore implements OutboxStore<String> {
 
   @Override
   public boolean takesDeadLetters() {
-    return true;
+    return place.hasDeadLetterTable;
+  }
+
+  @Override
+  public boolean keepsMarks() {
+    return place.keepsMarks;
+  }
+
+  @Override
+  public boolean has(Map<String, Long> batches) {
+    synchronized (place) {
+      return !place.comparesMarks
+          || batches.entrySet().stream()
+              .allMatch(least -> place.marks.getOrDefault(least.getKey(), 0L) >= least.getValue());
+    }
   }
 
   @Override

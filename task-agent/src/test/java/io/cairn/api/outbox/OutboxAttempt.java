@@ -9,6 +9,8 @@ import io.cairn.api.Serializers;
 import io.cairn.api.TaskBlocks;
 import io.cairn.api.TaskContext;
 import io.cairn.storage.blob.BlobStore;
+import io.cairn.storage.blob.BlobStores;
+import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +27,7 @@ final class OutboxAttempt implements TaskContext {
   long nanos;
   int level = Integer.MAX_VALUE;
   Optional<BadRecordPolicy> override = Optional.empty();
+  Optional<DeadLetterSink> deadLetterSink = Optional.empty();
 
   private final Place place;
   private final State state;
@@ -165,6 +168,11 @@ final class OutboxAttempt implements TaskContext {
   }
 
   @Override
+  public Optional<DeadLetterSink> deadLetterSink() {
+    return deadLetterSink;
+  }
+
+  @Override
   public int formatLevel() {
     return level;
   }
@@ -210,7 +218,7 @@ final class OutboxAttempt implements TaskContext {
   }
 
   @Override
-  public BlobStore openBlobStore(URI root) {
-    throw new UnsupportedOperationException("an outbox opens no files");
+  public BlobStore openBlobStore(URI root) throws IOException {
+    return BlobStores.open(root, Map.of());
   }
 }
