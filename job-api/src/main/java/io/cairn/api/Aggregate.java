@@ -1,27 +1,52 @@
 package io.cairn.api;
 
-/**
- * Makes one value of many records, as they come. Ready ones are in {@link Aggregates}. An instance
- * is used by many threads and has no mutable state of its own.
- *
- * @param <T> the records
- * @param <A> what is known so far, part of the keyed state
- * @param <V> what comes out
- */
-public interface Aggregate<T, A, V> {
+import org.jspecify.annotations.Nullable;
 
-  /** What is known before the first record. */
+/**
+ * Computes one value from the records of a window, one record at a time. Only an accumulator is
+ * kept in the keyed state, and not the records. {@link Aggregates} has the common aggregates.
+ *
+ * <pre>{@code
+ * class Visitors implements Aggregate<Click, List<String>, Integer> {
+ *   public List<String> begin() { return List.of(); }
+ *   public List<String> add(List<String> users, Click click) {
+ *     return merge(users, List.of(click.user()));
+ *   }
+ *   public List<String> merge(List<String> one, List<String> other) {
+ *     return Stream.concat(one.stream(), other.stream()).distinct().toList();
+ *   }
+ *   public Integer result(List<String> users) { return users.size(); }
+ *   public Serializer<List<String>> serializer() { return listOf(string()); }
+ * }
+ * }</pre>
+ *
+ * <p>Many threads use one instance, so it must have no mutable state of its own. An accumulator may
+ * be mutable, and is never null.
+ *
+ * @param <T> the record type
+ * @param <A> the accumulator type
+ * @param <V> the result type
+ */
+public interface Aggregate<T, A, V extends @Nullable Object> {
+
+  /** Returns the accumulator of no records. Merging it with another one must change nothing. */
   A begin();
 
-  /** What is known with a further record; may change and return what it is given. */
-  A add(A known, T record);
+  /** Adds a record to an accumulator. The method may change the accumulator and return it. */
+  A add(A accumulator, T record);
 
-  /** What is known of the records of both; may change and return the first one. */
+  /**
+   * Merges two accumulators. The method must be associative. It may change the first accumulator
+   * and return it, but it must not change the second one.
+   *
+   * @param one the accumulator of the earlier span of time
+   * @param other the accumulator of the later span of time
+   */
   A merge(A one, A other);
 
-  /** Changes nothing: more records may come. */
-  V result(A known);
+  /** Returns the result. The method must not change the accumulator, as more records may come. */
+  V result(A accumulator);
 
-  /** Of what is known so far. */
+  /** Returns the serializer of the accumulator. */
   Serializer<A> serializer();
 }

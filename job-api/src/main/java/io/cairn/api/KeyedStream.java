@@ -176,7 +176,8 @@ public final class KeyedStream<K, T> {
   /** Begins a window join: records with the same key in the same window are joined. */
   public <U> JoinedStreams<K, T, U> join(KeyedStream<K, U> other, Windows windows) {
     if (windows.isProcessingTime() || windows.areSessions()) {
-      throw new JobDefinitionException("join takes windows of a fixed size, in event time");
+      throw new JobDefinitionException(
+          "join takes tumbling, sliding or calendar windows in event time");
     }
     return new JoinedStreams<>(this, other, new JoinRule.SameWindow(windows), 0);
   }

@@ -45,7 +45,7 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   @Override
   public void process(K key, L record, Output<O> out) throws Exception {
     Opened<L, R> of = opened();
-    long pane = windows.paneStart(of.clock().ofFirst(record));
+    PaneBounds pane = windows.paneOf(of.clock().ofFirst(record));
     if (!of.clock().isFirstOver(lastEnd(pane) - 1, record, out)) {
       if (of.firsts().add(spanOf(pane), record)) {
         of.ends().set(nextEnd(pane, of.clock().time().lateBefore()));
@@ -57,7 +57,7 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   @Override
   public void processOther(K key, R record, Output<O> out) throws Exception {
     Opened<L, R> of = opened();
-    long pane = windows.paneStart(of.clock().ofSecond(record));
+    PaneBounds pane = windows.paneOf(of.clock().ofSecond(record));
     if (!of.clock().isSecondOver(lastEnd(pane) - 1, record, out)) {
       if (!plan.once()
           || of.seconds().isEmpty(spanOf(pane))) { // else it is known that there is one
@@ -70,7 +70,11 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   private void forgetOld(Opened<L, R> of) {
     long passed = of.clock().time().passed();
     if (EventClock.isKnown(passed)) {
-      long over = spanOf(windows.paneStart(passed - windows.sizeMillis()));
+      CalendarPeriods calendar = windows.calendar();
+      long over =
+          calendar != null
+              ? calendar.numberEndingNear(passed)
+              : spanOf(windows.paneOf(passed - windows.sizeMillis()));
       of.firsts().forgetBefore(over);
       of.seconds().forgetBefore(over);
     }
@@ -79,6 +83,11 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   @Override
   public void onTimer(K key, long atMillis, Output<O> out) throws Exception {
     Opened<L, R> of = opened();
+    CalendarPeriods calendar = windows.calendar();
+    if (calendar != null) {
+      joinPeriod(of, calendar.numberEndingNear(atMillis), atMillis, out);
+      return;
+    }
     boolean ended = of.ends().nowMillis() == Long.MAX_VALUE;
     long next = join(of, atMillis, ended, out);
     while (ended && next != Long.MAX_VALUE) {
@@ -99,8 +108,8 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     List<L> firsts = new ArrayList<>();
     List<R> seconds = new ArrayList<>();
     long next = Long.MAX_VALUE;
-    long begin = end - windows.sizeMillis();
-    for (long pane = begin; pane < end; pane += windows.paneMillis()) {
+    for (long start = end - windows.sizeMillis(); start < end; start += windows.paneMillis()) {
+      PaneBounds pane = new PaneBounds(start, start + windows.paneMillis());
       int before = firsts.size();
       of.firsts().forEach(spanOf(pane), firsts::add);
       of.seconds().forEach(spanOf(pane), seconds::add);
@@ -112,25 +121,49 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
         of.seconds().clear(spanOf(pane));
       }
     }
-    of.clock().timestamp().set(end - 1);
+    emit(firsts, seconds, end, out);
+    return next;
+  }
+
+  /**
+   * Emits the results of a calendar window, and deletes its records of the first stream. If an
+   * agent with other rules for the time zone has set the timer, more such records may follow. They
+   * then get a timer of their own.
+   */
+  private void joinPeriod(Opened<L, R> of, long period, long end, Output<O> out) throws Exception {
+    List<L> firsts = new ArrayList<>();
+    List<R> seconds = new ArrayList<>();
+    of.firsts().forEach(period, firsts::add);
+    of.seconds().forEach(period, seconds::add);
+    of.firsts().clear(period);
+    if (of.ends().nowMillis() == Long.MAX_VALUE) {
+      of.seconds().clear(period);
+    }
+    emit(firsts, seconds, end, out);
+  }
+
+  private void emit(List<L> firsts, List<R> seconds, long end, Output<O> out) throws Exception {
+    opened().clock().timestamp().set(end - 1);
     for (L one : firsts) {
       plan.emit(one, seconds, out);
       if (plan.all() && seconds.isEmpty()) {
         out.emit(plan.result().apply(one, Optional.empty()));
       }
     }
-    return next;
   }
 
-  private long spanOf(long pane) {
-    return Math.floorDiv(pane, windows.paneMillis());
+  private long spanOf(PaneBounds pane) {
+    CalendarPeriods calendar = windows.calendar();
+    return calendar != null
+        ? calendar.periodOf(pane.start()).number()
+        : Math.floorDiv(pane.start(), windows.paneMillis());
   }
 
-  private long lastEnd(long pane) {
-    return windows.lastEnd(pane, pane + windows.paneMillis());
+  private long lastEnd(PaneBounds pane) {
+    return windows.lastEnd(pane.start(), pane.end());
   }
 
-  private long nextEnd(long pane, long after) {
-    return windows.nextEnd(new Pane<>(pane, pane + windows.paneMillis(), 0), after);
+  private long nextEnd(PaneBounds pane, long after) {
+    return windows.nextEnd(pane.start(), pane.end(), after);
   }
 }

@@ -1,34 +1,35 @@
 package io.cairn.api;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Aggregates by key and window. A key has one row with its panes, in their order, and a timer for
- * whatever comes next: the end of a window, or the moment from which a pane is of no use. A session
- * that goes on leaves the timer where it is: when it fires there is nothing to do, and it is set
- * anew.
+ * The operator behind {@link WindowedStream#aggregate}. It adds each record to a pane of its key,
+ * and merges the panes of a window when that window ends. {@link PaneStore} holds the panes.
+ *
+ * <p>Each key has a timer for its next event, which is the end of a window or the removal of a
+ * pane. A session that grows does not move its timer. The timer then fires with nothing to do, and
+ * is set again.
  */
 final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
-  private static final String PANES = "panes";
   private static final String EARLY = "early";
 
   private final WindowedStream.Rules<T> rules;
   private final Windows windows;
+  private final PaneRules<T, A> paneRules;
   private final Aggregate<? super T, A, V> aggregate;
   private final WindowResult<K, V, R> result;
-  private @Nullable Opened<A> opened;
+  private @Nullable Opened<T, A> opened;
 
   /**
-   * What there is once it is open.
+   * The state and the timers that {@link #open} declares.
    *
-   * @param next one is set for each key that has panes, no later than anything is due
+   * @param timers each key with panes has one that fires no later than the key's next event
+   * @param early the timer for early results, or null if the job has not asked for them
    */
-  private record Opened<A>(
-      ValueState<List<Pane<A>>> panes,
-      Timers next,
+  private record Opened<T, A>(
+      PaneStore<T, A> panes,
+      Timers timers,
       @Nullable Timer early,
       LateRecords late,
       RecordTimestamp timestamp) {}
@@ -39,6 +40,8 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
       WindowResult<K, V, R> result) {
     this.rules = rules;
     this.windows = rules.windows();
+    this.paneRules =
+        new PaneRules<>(windows, rules.lateMillis(), aggregate, aggregate.serializer());
     this.aggregate = aggregate;
     this.result = result;
   }
@@ -49,84 +52,51 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
         Duration.ofMillis(windows.sizeMillis()).plusMillis(rules.lateMillis()));
     opened =
         new Opened<>(
-            context.value(PANES, Pane.serializer(aggregate.serializer())),
+            new PaneStore<>(context, paneRules),
             windows.isProcessingTime() ? context.timers() : context.eventTimers(),
             rules.earlyMillis() == 0 ? null : context.timer(EARLY),
             new LateRecords(context),
             context.recordTimestamp());
   }
 
-  private Opened<A> opened() {
+  private Opened<T, A> opened() {
     if (opened == null) {
       throw new IllegalStateException("open was not called");
     }
     return opened;
   }
 
-  private List<Pane<A>> panes() {
-    List<Pane<A>> stored = opened().panes().get();
-    return stored == null ? new ArrayList<>(1) : stored;
-  }
-
   @Override
   public void process(K key, T record, Output<R> out) throws Exception {
-    Opened<A> of = opened();
-    long now = of.next().nowMillis();
-    long at = windows.isProcessingTime() ? now : timestampOf(record);
-    List<Pane<A>> panes = panes();
-    long start = windows.paneStart(at);
-    long end = start + windows.paneMillis();
-    int place = 0;
-    while (place < panes.size() && panes.get(place).end() <= start) {
-      place++;
-    }
-    int behind = place;
-    while (behind < panes.size() && panes.get(behind).start() < end) {
-      start = Math.min(start, panes.get(behind).start());
-      end = Math.max(end, panes.get(behind).end());
-      behind++;
-    }
-    if (overAt(start, end) <= now) {
-      of.late().add(record, at, rules.lateTo(), out);
+    Opened<T, A> state = opened();
+    long now = state.timers().nowMillis();
+    long timestamp = windows.isProcessingTime() ? now : timestampOf(record);
+    Panes<T, A> panes = state.panes().load();
+    PaneBounds pane = panes.boundsFor(timestamp);
+    if (paneRules.overAt(pane.start(), pane.end()) <= now) {
+      state.late().add(record, timestamp, rules.lateTo(), out);
       return;
     }
-    A known = place == behind ? aggregate.begin() : panes.get(place).value();
-    for (int more = place + 1; more < behind; more++) { // sessions that the record joins
-      known = aggregate.merge(known, panes.get(more).value());
+    if (panes.add(pane, record, now)) {
+      state.timers().set(paneRules.nextDue(pane.start(), pane.end(), now));
     }
-    Pane<A> pane = new Pane<>(start, end, aggregate.add(known, record));
-    long next = place == behind ? nextOf(pane, now) : Long.MAX_VALUE;
-    boolean sooner = next < nextOf(panes, now);
-    replace(panes, place, behind, pane);
-    of.panes().put(panes);
-    if (rules.lateMillis() > 0) {
-      tellAgain(key, pane, panes, now, out);
+    panes.save();
+    if (rules.lateMillis() > 0 && now >= pane.start()) {
+      emitUpdates(key, pane, panes, now, out);
     }
-    if (sooner) {
-      of.next().set(next);
-    }
-    if (of.early() != null && of.early().atMillis().isEmpty()) {
-      of.early().set(of.early().nowMillis() + rules.earlyMillis());
+    Timer early = state.early();
+    if (early != null && early.atMillis().isEmpty()) {
+      early.set(early.nowMillis() + rules.earlyMillis());
     }
   }
 
-  private void replace(List<Pane<A>> panes, int from, int to, Pane<A> by) {
-    if (from == to) {
-      panes.add(from, by);
-    } else {
-      panes.set(from, by);
-      panes.subList(from + 1, to).clear();
-    }
-  }
-
-  /** The windows that have ended, and take late records, have a new result. */
-  private void tellAgain(K key, Pane<A> pane, List<Pane<A>> panes, long now, Output<R> out)
+  /** Emits a new result for each window of a pane that has ended within the allowed lateness. */
+  private void emitUpdates(K key, PaneBounds pane, Panes<T, A> panes, long now, Output<R> out)
       throws Exception {
-    for (long end = windows.nextEnd(pane, pane.start()); end <= now; ) {
-      if (end + rules.lateMillis() > now) {
-        emit(key, end, panes, out);
-      }
-      end = windows.nextEnd(pane, end);
+    long end = windows.nextEnd(pane.start(), pane.end(), now - rules.lateMillis());
+    while (end <= now) {
+      emit(key, end, panes, out);
+      end = windows.nextEnd(pane.start(), pane.end(), end);
     }
   }
 
@@ -138,103 +108,61 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
 
   @Override
   public void onTimer(K key, long atMillis, Output<R> out) throws Exception {
-    List<Pane<A>> panes = panes();
-    if (panes.isEmpty()) {
-      return;
+    Panes<T, A> panes = opened().panes().load();
+    if (opened().timers().nowMillis() == Long.MAX_VALUE) {
+      fireAll(key, panes, atMillis, out);
+    } else {
+      fire(key, panes, atMillis, out);
     }
-    if (opened().next().nowMillis() == Long.MAX_VALUE) {
-      end(key, panes, atMillis, out);
-    } else if (due(key, panes, atMillis, out)) {
-      keep(panes);
-    }
+    panes.save();
     if (!panes.isEmpty()) {
-      opened().next().set(nextOf(panes, atMillis));
+      opened().timers().set(panes.nextDue(atMillis));
     }
   }
 
+  /** Emits an early result for each window of the key that has not ended. */
   @Override
   public void onTimer(K key, String timer, long atMillis, Output<R> out) throws Exception {
-    List<Pane<A>> panes = panes();
-    long now = opened().next().nowMillis();
-    for (long end = endAfter(panes, now); end != Long.MAX_VALUE; end = endAfter(panes, end)) {
+    Panes<T, A> panes = opened().panes().load();
+    long now = opened().timers().nowMillis();
+    for (long end = panes.nextEnd(now); end != Long.MAX_VALUE; end = panes.nextEnd(end)) {
       emit(key, end, panes, out);
     }
   }
 
-  /** Does what is due at one moment; whether there are fewer panes then. */
-  private boolean due(K key, List<Pane<A>> panes, long at, Output<R> out) throws Exception {
-    if (endAfter(panes, at - 1) == at) {
-      emit(key, at, panes, out);
+  /** Emits the window that ends at the given time, if there is one, and removes expired panes. */
+  private void fire(K key, Panes<T, A> panes, long time, Output<R> out) throws Exception {
+    if (panes.nextEnd(time - 1) == time) {
+      emit(key, time, panes, out);
     }
-    return panes.removeIf(pane -> overAt(pane.start(), pane.end()) <= at);
+    panes.removeExpired(time);
   }
 
-  /** Time has ended: does all that is due from a moment on. */
-  private void end(K key, List<Pane<A>> panes, long from, Output<R> out) throws Exception {
-    for (long at = from; !panes.isEmpty(); at = nextOf(panes, at)) {
-      var unused = due(key, panes, at, out);
-    }
-    keep(panes);
-  }
-
-  private void keep(List<Pane<A>> panes) {
-    if (panes.isEmpty()) {
-      opened().panes().clear();
-    } else {
-      opened().panes().put(panes);
+  /** Handles all events from the given time on. After the end of the input no new timer fires. */
+  private void fireAll(K key, Panes<T, A> panes, long from, Output<R> out) throws Exception {
+    for (long time = from; !panes.isEmpty(); time = panes.nextDue(time)) {
+      fire(key, panes, time, out);
     }
   }
 
-  /** What goes by the clock ends with the input, as time itself does for the others. */
+  /** Closes the windows in processing time. The final watermark closes those in event time. */
   @Override
   public void endOfInput(Keys<K> keys, Output<R> out) throws Exception {
     if (windows.isProcessingTime()) {
       keys.forEach(
-          PANES,
+          PaneStore.LISTS,
           key -> {
-            List<Pane<A>> panes = panes();
-            end(key, panes, nextOf(panes, Long.MIN_VALUE), out);
+            Panes<T, A> panes = opened().panes().load();
+            fireAll(key, panes, panes.nextDue(Long.MIN_VALUE), out);
+            panes.save();
           });
     }
   }
 
-  private void emit(K key, long end, List<Pane<A>> panes, Output<R> out) throws Exception {
-    List<Pane<A>> parts = windows.at(end, panes);
-    A all = parts.get(0).value();
-    if (parts.size() > 1) {
-      all = aggregate.begin();
-      for (Pane<A> part : parts) {
-        all = aggregate.merge(all, part.value());
-      }
-    }
+  private void emit(K key, long end, Panes<T, A> panes, Output<R> out) throws Exception {
+    Pane<A> window = panes.window(end);
     opened().timestamp().set(end - 1);
-    out.emit(result.of(key, windows.window(end, parts), aggregate.result(all)));
-  }
-
-  /** From when on no record of a pane is taken any more. */
-  private long overAt(long start, long end) {
-    return windows.lastEnd(start, end) + rules.lateMillis();
-  }
-
-  private long endAfter(List<Pane<A>> panes, long after) {
-    long least = Long.MAX_VALUE;
-    for (int i = 0; i < panes.size(); i++) {
-      least = Math.min(least, windows.nextEnd(panes.get(i), after));
-    }
-    return least;
-  }
-
-  /** When there is something to do for the pane, after a time. */
-  private long nextOf(Pane<A> pane, long after) {
-    long end = windows.nextEnd(pane, after);
-    return end == Long.MAX_VALUE ? overAt(pane.start(), pane.end()) : end;
-  }
-
-  private long nextOf(List<Pane<A>> panes, long after) {
-    long least = Long.MAX_VALUE;
-    for (int i = 0; i < panes.size(); i++) {
-      least = Math.min(least, nextOf(panes.get(i), after));
-    }
-    return least;
+    out.emit(
+        result.of(key, Window.ofMillis(window.start(), end), aggregate.result(window.value())));
   }
 }

@@ -1,5 +1,7 @@
 package io.cairn.api;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Makes a record of what a window has for a key: often the constructor of one, {@code Views::new}.
  *
@@ -8,6 +10,6 @@ package io.cairn.api;
  * @param <R> the record
  */
 @FunctionalInterface
-public interface WindowResult<K, V, R> {
+public interface WindowResult<K, V extends @Nullable Object, R> {
   R of(K key, Window window, V value);
 }

@@ -1,115 +1,207 @@
 package io.cairn.api;
 
+import java.time.DayOfWeek;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Into which spans of time the records of a key are divided. Immutable.
+ * Describes how the records of a key are divided into windows of time. Pass it to {@link
+ * KeyedStream#window} or {@link KeyedStream#join(KeyedStream, Windows)}. This class is immutable.
  *
- * <p>Records are kept aggregated in <em>panes</em>: the largest spans of which every window is
- * made. A pane of a session is the session.
+ * <pre>{@code
+ * Windows.tumbling(ofHours(1))                       // 10:00 to 11:00, 11:00 to 12:00, ...
+ * Windows.sliding(ofDays(1), ofMinutes(1))           // the last 24 hours, once a minute
+ * Windows.session(ofMinutes(30))                     // until a key is inactive for 30 minutes
+ * Windows.calendarDays(ZoneId.of("Europe/Berlin"))   // from local midnight to local midnight
+ * }</pre>
+ *
+ * <p>Windows are in event time, unless {@link #processingTime} is called. A window includes its
+ * start and excludes its end. A window without records has no result.
+ *
+ * <p>The state holds no records, but one accumulator for each <em>pane</em>. A pane of sliding
+ * windows is the longest span that divides both the size and the step. For all other kinds, a pane
+ * is a whole window.
  */
 public final class Windows {
   private final long sizeMillis;
 
-  /** From the start of a window to that of the next; 0: sessions. */
+  /** The time from the start of a window to the start of the next, or 0 if that is not fixed. */
   private final long stepMillis;
 
   private final long paneMillis;
-  private final boolean clock;
+  private final @Nullable CalendarPeriods calendar;
+  private final boolean processingTime;
 
-  private Windows(long sizeMillis, long stepMillis, boolean clock) {
+  private Windows(
+      long sizeMillis,
+      long stepMillis,
+      @Nullable CalendarPeriods calendar,
+      boolean processingTime) {
     this.sizeMillis = sizeMillis;
     this.stepMillis = stepMillis;
-    this.paneMillis = stepMillis == 0 ? sizeMillis : greatestCommonPart(sizeMillis, stepMillis);
-    this.clock = clock;
+    this.paneMillis = greatestCommonDivisor(sizeMillis, stepMillis);
+    this.calendar = calendar;
+    this.processingTime = processingTime;
   }
 
-  private static long greatestCommonPart(long one, long other) {
-    return other == 0 ? one : greatestCommonPart(other, one % other);
+  private static long greatestCommonDivisor(long one, long other) {
+    return other == 0 ? one : greatestCommonDivisor(other, one % other);
   }
 
-  /** One after the other, from 1970 on in UTC: {@code tumbling(Duration.ofHours(1))}. */
+  /**
+   * Returns tumbling windows, which have a fixed size and follow each other without overlap. They
+   * are aligned to 1970-01-01T00:00Z. For days in a time zone, use {@link #calendarDays}.
+   */
   public static Windows tumbling(Duration size) {
     return sliding(size, size);
   }
 
-  /** Each so long, and one beginning at each step: a record is in several. */
+  /**
+   * Returns sliding windows, which have a fixed size and overlap, so that a record is in several of
+   * them. They are aligned to 1970-01-01T00:00Z.
+   *
+   * <p>A record is added to one pane only, however many windows it is in. The cost of a result
+   * grows only with the logarithm of the number of panes, so a day may slide by the minute.
+   *
+   * @param step the time from the start of one window to the start of the next; at least a
+   *     millisecond, and at most the size
+   */
   public static Windows sliding(Duration size, Duration step) {
     if (step.toMillis() < 1 || size.compareTo(step) < 0) {
-      throw new JobDefinitionException("windows of " + size + " each " + step + " leave gaps");
+      throw new JobDefinitionException(
+          "windows of %s with a step of %s: the step must be from a millisecond to the size"
+              .formatted(size, step));
     }
-    return new Windows(size.toMillis(), step.toMillis(), false);
+    return new Windows(size.toMillis(), step.toMillis(), null, false);
   }
 
-  /** From a key's first record until none has come for so long. */
+  /**
+   * Returns session windows. A session begins with a record, and ends when its key has had no
+   * record for the length of the gap. A record that falls between two sessions may merge them.
+   */
   public static Windows session(Duration gap) {
     if (gap.toMillis() < 1) {
-      throw new JobDefinitionException("a session ends after a silence of " + gap);
+      throw new JobDefinitionException(
+          "sessions with a gap of " + gap + ": give a millisecond or more");
     }
-    return new Windows(gap.toMillis(), 0, false);
+    return new Windows(gap.toMillis(), 0, null, false);
   }
 
-  /** By the machine's clock, when a record is read, instead of when it happened. */
+  /**
+   * Returns one window for each calendar day in a time zone. {@link Window#startDate} gives the
+   * date of such a window.
+   *
+   * <p>A day has 23 or 25 hours when summer time begins or ends. If midnight does not exist, the
+   * day begins at its first valid time. If midnight occurs twice, the day begins at the first one.
+   *
+   * <p>The zone's rules come from the agent's JVM. A window that is open keeps its bounds when its
+   * task moves to an agent with other rules.
+   */
+  public static Windows calendarDays(ZoneId zone) {
+    return of(CalendarPeriods.days(zone));
+  }
+
+  /**
+   * Returns one window for each week from Monday to Sunday in a time zone. Its days are those of
+   * {@link #calendarDays}.
+   */
+  public static Windows calendarWeeks(ZoneId zone) {
+    return calendarWeeks(zone, DayOfWeek.MONDAY);
+  }
+
+  /** Does the same as {@link #calendarWeeks(ZoneId)} for weeks that begin on another day. */
+  public static Windows calendarWeeks(ZoneId zone, DayOfWeek firstDay) {
+    return of(CalendarPeriods.weeks(zone, firstDay));
+  }
+
+  /**
+   * Returns one window for each calendar month in a time zone. Its days are those of {@link
+   * #calendarDays}.
+   */
+  public static Windows calendarMonths(ZoneId zone) {
+    return of(CalendarPeriods.months(zone));
+  }
+
+  private static Windows of(CalendarPeriods calendar) {
+    return new Windows(calendar.longestMillis(), 0, calendar, false);
+  }
+
+  /**
+   * Returns the same windows in processing time. A record then belongs to the windows of the moment
+   * at which the task processes it, and the stream needs no watermarks.
+   */
   public Windows processingTime() {
-    return new Windows(sizeMillis, stepMillis, true);
+    return new Windows(sizeMillis, stepMillis, calendar, true);
   }
 
-  /** From the start of a window to its end; of sessions, the silence that ends them. */
+  /** Returns the size of a window, the gap of sessions, or the longest calendar period. */
   long sizeMillis() {
     return sizeMillis;
   }
 
   boolean isProcessingTime() {
-    return clock;
+    return processingTime;
   }
 
   boolean areSessions() {
+    return paneIsWindow() && calendar == null;
+  }
+
+  /** Returns the periods of calendar windows, or null for all other kinds. */
+  @Nullable CalendarPeriods calendar() {
+    return calendar;
+  }
+
+  /** Returns whether each pane has bounds of its own, and is exactly one window. */
+  boolean paneIsWindow() {
     return stepMillis == 0;
   }
 
-  /** Where the pane of a record begins, alone. */
-  long paneStart(long atMillis) {
-    return areSessions() ? atMillis : Math.floorDiv(atMillis, paneMillis) * paneMillis;
-  }
-
-  /** How long a pane is; a session may become longer. */
+  /** Returns the length of a pane of tumbling or sliding windows. */
   long paneMillis() {
     return paneMillis;
   }
 
-  /** When the last window ends that has this pane. */
-  long lastEnd(long paneStart, long paneEnd) {
-    return areSessions() ? paneEnd : Math.floorDiv(paneStart, stepMillis) * stepMillis + sizeMillis;
+  /** Returns the pane of a timestamp, without regard to the panes that a key already has. */
+  PaneBounds paneOf(long timestamp) {
+    if (calendar != null) {
+      return calendar.periodOf(timestamp).bounds();
+    }
+    long start = paneIsWindow() ? timestamp : Math.floorDiv(timestamp, paneMillis) * paneMillis;
+    return new PaneBounds(start, start + paneMillis);
   }
 
-  /** When the first window ends after a time that has this pane; {@link Long#MAX_VALUE}: none. */
-  long nextEnd(Pane<?> pane, long after) {
-    long last = lastEnd(pane.start(), pane.end());
+  /** Returns the end of the last window that contains a pane. */
+  long lastEnd(long paneStart, long paneEnd) {
+    return paneIsWindow()
+        ? paneEnd
+        : Math.floorDiv(paneStart, stepMillis) * stepMillis + sizeMillis;
+  }
+
+  /**
+   * Returns the end of the first window that contains a pane and ends after the given time, or
+   * {@link Long#MAX_VALUE} if there is none.
+   */
+  long nextEnd(long paneStart, long paneEnd, long after) {
+    long last = lastEnd(paneStart, paneEnd);
     if (after >= last) {
       return Long.MAX_VALUE;
     }
-    long least = Math.max(after, pane.start()) + 1;
-    return areSessions() ? last : last - (last - least) / stepMillis * stepMillis;
+    long least = Math.max(after, paneStart) + 1;
+    return paneIsWindow() ? last : last - (last - least) / stepMillis * stepMillis;
   }
 
-  /** The panes of the window that ends then. */
-  <A> List<Pane<A>> at(long end, List<Pane<A>> panes) {
-    List<Pane<A>> parts = new ArrayList<>(panes.size());
-    for (Pane<A> pane : panes) {
-      if (areSessions()
-          ? pane.end() == end
-          : pane.start() < end && pane.start() >= end - sizeMillis) {
-        parts.add(pane);
-      }
-    }
-    return parts;
+  /** Returns the start of the first tumbling or sliding window that ends after the given time. */
+  long firstOpenStart(long after) {
+    return Math.floorDiv(after - sizeMillis, stepMillis) * stepMillis + stepMillis;
   }
 
-  /** The window that ends then, and has these panes. */
-  <A> Window window(long end, List<Pane<A>> panes) {
-    return Window.ofMillis(areSessions() ? panes.get(0).start() : end - sizeMillis, end);
+  /** Returns whether the window with the given end contains a pane. */
+  boolean contains(long end, Pane<?> pane) {
+    return paneIsWindow()
+        ? pane.end() == end
+        : pane.start() < end && pane.start() >= end - sizeMillis;
   }
 
   /**

@@ -1,0 +1,161 @@
+package io.cairn.api;
+
+import java.util.List;
+
+/**
+ * Keeps all panes of a key in one row of the state, in the order of time. Each operation scans the
+ * list, which is the fastest layout for a few panes. {@link PaneTree} is the layout for many.
+ */
+final class PaneList<T, A> implements Panes<T, A> {
+  private final PaneRules<T, A> rules;
+  private final ValueState<List<Pane<A>>> row;
+  private final List<Pane<A>> panes;
+  private boolean changed;
+
+  /** Takes over a mutable list of the panes that are stored in the row. */
+  PaneList(PaneRules<T, A> rules, ValueState<List<Pane<A>>> row, List<Pane<A>> panes) {
+    this.rules = rules;
+    this.row = row;
+    this.panes = panes;
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return panes.isEmpty();
+  }
+
+  @Override
+  public PaneBounds boundsFor(long timestamp) {
+    if (rules.windows().calendar() != null) {
+      return calendarBoundsFor(timestamp);
+    }
+    PaneBounds own = rules.windows().paneOf(timestamp);
+    long start = own.start();
+    long end = own.end();
+    for (int i = firstEndingAfter(start); i < panes.size() && panes.get(i).start() < end; i++) {
+      start = Math.min(start, panes.get(i).start());
+      end = Math.max(end, panes.get(i).end());
+    }
+    return new PaneBounds(start, end);
+  }
+
+  /**
+   * Finds the pane of a calendar window. The stored panes may come from an agent with another
+   * version of the time zone database, so they may overlap the period that this agent computes. Two
+   * days must never be merged because of that, and one day must not be split.
+   */
+  private PaneBounds calendarBoundsFor(long timestamp) {
+    int next = firstEndingAfter(timestamp);
+    if (next < panes.size() && panes.get(next).start() <= timestamp) {
+      return new PaneBounds(panes.get(next).start(), panes.get(next).end());
+    }
+    PaneBounds period = rules.windows().paneOf(timestamp);
+    long gapStart = next == 0 ? Long.MIN_VALUE : panes.get(next - 1).end();
+    long gapEnd = next == panes.size() ? Long.MAX_VALUE : panes.get(next).start();
+    long start = Math.max(period.start(), gapStart);
+    long end = Math.min(period.end(), gapEnd);
+    // A neighbour whose middle lies in the period is the same period, and grows to take the record.
+    if (next > 0 && period.contains(middle(panes.get(next - 1)))) {
+      start = panes.get(next - 1).start();
+    }
+    if (next < panes.size() && period.contains(middle(panes.get(next)))) {
+      end = panes.get(next).end();
+    }
+    return new PaneBounds(start, end);
+  }
+
+  private static long middle(Pane<?> pane) {
+    return pane.start() + (pane.end() - pane.start()) / 2;
+  }
+
+  private int firstEndingAfter(long time) {
+    int index = 0;
+    while (index < panes.size() && panes.get(index).end() <= time) {
+      index++;
+    }
+    return index;
+  }
+
+  @Override
+  public boolean add(PaneBounds pane, T record, long now) {
+    Aggregate<? super T, A, ?> aggregate = rules.aggregate();
+    int from = firstEndingAfter(pane.start());
+    int to = from;
+    while (to < panes.size() && panes.get(to).start() < pane.end()) {
+      to++;
+    }
+    A accumulator = from == to ? aggregate.begin() : panes.get(from).value();
+    for (int i = from + 1; i < to; i++) { // The record joins several sessions.
+      accumulator = aggregate.merge(accumulator, panes.get(i).value());
+    }
+    // A session that has ended and is extended by a late record may be due before its removal was.
+    boolean hasNewEnd = from == to || panes.get(to - 1).end() != pane.end();
+    boolean dueFirst = hasNewEnd && rules.nextDue(pane.start(), pane.end(), now) < nextDue(now);
+    Pane<A> updated = new Pane<>(pane.start(), pane.end(), aggregate.add(accumulator, record));
+    if (from == to) {
+      panes.add(from, updated);
+    } else {
+      panes.set(from, updated);
+      panes.subList(from + 1, to).clear();
+    }
+    changed = true;
+    return dueFirst;
+  }
+
+  @Override
+  public long nextEnd(long after) {
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < panes.size(); i++) {
+      Pane<A> pane = panes.get(i);
+      least = Math.min(least, rules.windows().nextEnd(pane.start(), pane.end(), after));
+    }
+    return least;
+  }
+
+  @Override
+  public long nextDue(long after) {
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < panes.size(); i++) {
+      Pane<A> pane = panes.get(i);
+      least = Math.min(least, rules.nextDue(pane.start(), pane.end(), after));
+    }
+    return least;
+  }
+
+  @Override
+  public Pane<A> window(long end) {
+    Windows windows = rules.windows();
+    int from = 0;
+    while (!windows.contains(end, panes.get(from))) {
+      from++;
+    }
+    int to = from + 1;
+    while (to < panes.size() && windows.contains(end, panes.get(to))) {
+      to++;
+    }
+    A merged = panes.get(from).value();
+    if (to - from > 1) {
+      merged = rules.aggregate().begin(); // A merge may change its first argument.
+      for (int i = from; i < to; i++) {
+        merged = rules.aggregate().merge(merged, panes.get(i).value());
+      }
+    }
+    long start = windows.paneIsWindow() ? panes.get(from).start() : end - windows.sizeMillis();
+    return new Pane<>(start, end, merged);
+  }
+
+  @Override
+  public void removeExpired(long time) {
+    changed |= panes.removeIf(pane -> rules.overAt(pane.start(), pane.end()) <= time);
+  }
+
+  @Override
+  public void save() {
+    if (changed && panes.isEmpty()) {
+      row.clear();
+    } else if (changed) {
+      row.put(panes);
+    }
+    changed = false;
+  }
+}

@@ -1,0 +1,126 @@
+package io.cairn.api;
+
+import io.cairn.encoding.bytes.DeclaredBytes;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node of a {@link PaneTree}, which is one row of the state. It has {@value #SLOTS} slots. A
+ * used slot of a leaf holds the accumulator of a pane. A used slot of an inner node stands for a
+ * child, and may hold the child's <em>summary</em>: the merge of all panes below that child.
+ *
+ * <p>Accumulators stay serialized here. So only those that are needed are deserialized, and each
+ * use gets a copy that it may change.
+ *
+ * <p>The row begins with one byte, whose bits 0 to 3 mark the used slots and whose bit 4 is {@link
+ * #isSummarized}. Each used slot follows as a length byte and its value. A length byte of 0 means
+ * no value, 1 to 254 is the length plus one, and 255 is followed by the length in four bytes.
+ */
+final class PaneNode {
+  static final int SLOT_BITS = 2;
+
+  /** More slots would mean fewer rows for a result, but more bytes to write for each record. */
+  static final int SLOTS = 1 << SLOT_BITS;
+
+  private static final int SUMMARIZED = 1 << SLOTS;
+  private static final int LONG_VALUE = 255;
+
+  private final byte[] @Nullable [] values = new byte[SLOTS][];
+  private int used;
+  private boolean summarized;
+
+  /**
+   * The map key of a node, stored as the level in one byte and the index in eight.
+   *
+   * @param level 0 for a leaf, 1 for the parent of a leaf, and so on
+   * @param index the position of the node among all possible nodes of its level, in time order
+   */
+  record Address(int level, long index) {
+    static final Serializer<Address> SERIALIZER =
+        Serializers.of(
+            "pane-node-address",
+            (address, out) -> {
+              out.writeByte(address.level());
+              out.writeLong(address.index());
+            },
+            in -> new Address(in.readByte(), in.readLong()));
+  }
+
+  /** Returns the serializer of nodes. Its schema includes the schema of the accumulators. */
+  static Serializer<PaneNode> serializer(Serializer<?> accumulators) {
+    return Serializers.of(
+        "pane-node(" + accumulators.schema() + ")", PaneNode::write, PaneNode::read);
+  }
+
+  boolean isEmpty() {
+    return used == 0;
+  }
+
+  boolean isUsed(int slot) {
+    return (used & 1 << slot) != 0;
+  }
+
+  /** Returns the first used slot from the given one on, or -1 if there is none. */
+  int firstUsedFrom(int slot) {
+    int rest = used >>> slot << slot;
+    return rest == 0 ? -1 : Integer.numberOfTrailingZeros(rest);
+  }
+
+  /** Returns the serialized accumulator in a slot, or null if the slot has none. */
+  byte @Nullable [] value(int slot) {
+    return values[slot];
+  }
+
+  /** Marks a slot as used, with a serialized accumulator or without one. */
+  void use(int slot, byte @Nullable [] value) {
+    used |= 1 << slot;
+    values[slot] = value;
+  }
+
+  void free(int slot) {
+    used &= ~(1 << slot);
+    values[slot] = null;
+  }
+
+  /** Returns whether the parent holds a summary of this node. */
+  boolean isSummarized() {
+    return summarized;
+  }
+
+  void setSummarized(boolean summarized) {
+    this.summarized = summarized;
+  }
+
+  private void write(DataOutput out) throws IOException {
+    out.writeByte(used | (summarized ? SUMMARIZED : 0));
+    for (int slot = firstUsedFrom(0); slot >= 0; slot = firstUsedFrom(slot + 1)) {
+      byte[] value = values[slot];
+      if (value == null) {
+        out.writeByte(0);
+        continue;
+      }
+      out.writeByte(Math.min(value.length + 1, LONG_VALUE));
+      if (value.length + 1 >= LONG_VALUE) {
+        out.writeInt(value.length);
+      }
+      out.write(value);
+    }
+  }
+
+  private static PaneNode read(DataInput in) throws IOException {
+    PaneNode node = new PaneNode();
+    int flags = in.readUnsignedByte();
+    node.used = flags & (SUMMARIZED - 1);
+    node.summarized = (flags & SUMMARIZED) != 0;
+    for (int slot = node.firstUsedFrom(0); slot >= 0; slot = node.firstUsedFrom(slot + 1)) {
+      int length = in.readUnsignedByte();
+      if (length > 0) {
+        node.values[slot] =
+            DeclaredBytes.read(in, length == LONG_VALUE ? in.readInt() : length - 1);
+      }
+    }
+    return node;
+  }
+}

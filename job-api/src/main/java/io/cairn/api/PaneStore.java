@@ -1,0 +1,81 @@
+package io.cairn.api;
+
+import io.cairn.api.PaneNode.Address;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keyed state of a window operator. It chooses the layout for each key: a {@link PaneList} for
+ * a few panes, and a {@link PaneTree} for many. Only the task's thread may use this class.
+ *
+ * <p>Every key begins with a list in the state {@value #LISTS}. When the list is loaded and has
+ * become too long, its panes move to the state {@value #TREES}. The lists of releases that had no
+ * trees are migrated by the same rule. An empty list stays behind to mark that the key has a tree,
+ * so a key without a tree costs no second read.
+ */
+final class PaneStore<T, A> {
+  /** The name of the state in which every key that has panes has a row. */
+  static final String LISTS = "panes";
+
+  private static final String TREES = "pane-tree";
+
+  /** The format level from which all agents of a cluster can read trees. */
+  private static final int TREE_FORMAT_LEVEL = 8;
+
+  /** Up to this number of panes, one row with a list costs about as much as the rows of a tree. */
+  private static final int MOST_PANES_IN_A_LIST = 16;
+
+  private final PaneRules<T, A> rules;
+  private final ValueState<List<Pane<A>>> lists;
+
+  /** Null if a window has only a few panes, or if the cluster's format level is too low. */
+  private final @Nullable MapState<Address, PaneNode> trees;
+
+  /** Declares the states. */
+  PaneStore(KeyedContext context, PaneRules<T, A> rules) {
+    Serializer<A> accumulators = rules.accumulators();
+    Windows windows = rules.windows();
+    boolean usesTrees =
+        windows.sizeMillis() / windows.paneMillis() > MOST_PANES_IN_A_LIST
+            && context.formatLevel() >= TREE_FORMAT_LEVEL;
+    this.rules = rules;
+    this.lists = context.value(LISTS, Pane.serializer(accumulators));
+    this.trees =
+        usesTrees
+            ? context.map(TREES, Address.SERIALIZER, PaneNode.serializer(accumulators))
+            : null;
+  }
+
+  /** Returns the panes of the current key. */
+  Panes<T, A> load() {
+    List<Pane<A>> panes = lists.get();
+    if (panes == null) {
+      return new PaneList<>(rules, lists, new ArrayList<>(1));
+    }
+    if (trees != null && panes.isEmpty()) {
+      PaneTree<T, A> tree = PaneTree.load(rules, trees, lists);
+      if (tree.paneMillis() == rules.windows().paneMillis()) {
+        return tree;
+      }
+      // A new version of the job has changed the length of the panes. Only a list can mix lengths.
+      panes = tree.removeAll();
+      lists.put(panes);
+    } else if (trees != null && panes.size() > MOST_PANES_IN_A_LIST && fitTree(panes)) {
+      lists.put(List.of());
+      return PaneTree.of(rules, trees, lists, panes);
+    }
+    return new PaneList<>(rules, lists, panes);
+  }
+
+  /** Returns whether all panes have the bounds that the current windows would give them. */
+  private boolean fitTree(List<Pane<A>> panes) {
+    for (Pane<A> pane : panes) {
+      PaneBounds expected = rules.windows().paneOf(pane.start());
+      if (expected.start() != pane.start() || expected.end() != pane.end()) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

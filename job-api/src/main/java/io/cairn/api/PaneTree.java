@@ -1,0 +1,401 @@
+package io.cairn.api;
+
+import static io.cairn.api.PaneNode.SLOTS;
+import static io.cairn.api.PaneNode.SLOT_BITS;
+
+import io.cairn.api.PaneNode.Address;
+import io.cairn.encoding.bytes.ByteReader;
+import io.cairn.encoding.bytes.ByteWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the panes of a key in a segment tree, for sliding windows that have many panes. A record
+ * usually changes one small row. A result takes O(log n) merges, in the order of time, and the
+ * aggregate needs no inverse.
+ *
+ * <p>A pane's <em>number</em> is its start divided by its length. Its <em>position</em> is that
+ * number with the sign bit flipped, so that times before and after 1970 have a common root. The
+ * lowest two bits of a position select the slot in a leaf, and the other bits are the index of that
+ * leaf. The index of a node is in turn its position at the next level. Only {@link PaneNode nodes}
+ * with panes below them are stored. They are read one by one, because a scan of the state would
+ * flush its write buffer.
+ *
+ * <p>The summary of a node is computed when a window first contains the whole node, and is then
+ * kept in its parent. A record that changes a summarized node drops the summaries above it. Records
+ * that are ahead of the watermark therefore touch only their leaf, in whatever order they come.
+ *
+ * <p>The header is stored in the first slot of a node at level -1: the length of a pane (8 bytes),
+ * the number of the first pane (8) and the level of the root (1).
+ */
+final class PaneTree<T, A> implements Panes<T, A> {
+  private static final Address HEADER = new Address(-1, 0);
+  private static final int HEADER_BYTES = 2 * Long.BYTES + 1;
+
+  private final PaneRules<T, A> rules;
+  private final MapState<Address, PaneNode> nodes;
+
+  /** The row that marks that the key has a tree. It is cleared together with the last pane. */
+  private final ValueState<?> marker;
+
+  private long paneMillis;
+  private long firstPane;
+  private int rootLevel;
+  private boolean empty = true;
+  private boolean headerChanged;
+
+  private PaneTree(PaneRules<T, A> rules, MapState<Address, PaneNode> nodes, ValueState<?> marker) {
+    this.rules = rules;
+    this.nodes = nodes;
+    this.marker = marker;
+    this.paneMillis = rules.windows().paneMillis();
+  }
+
+  /** Returns the tree of the current key. It is empty if a person has dropped the nodes' state. */
+  static <T, A> PaneTree<T, A> load(
+      PaneRules<T, A> rules, MapState<Address, PaneNode> nodes, ValueState<?> marker) {
+    PaneTree<T, A> tree = new PaneTree<>(rules, nodes, marker);
+    PaneNode header = nodes.get(HEADER);
+    if (header == null) {
+      tree.headerChanged = true;
+    } else {
+      ByteBuffer fields = ByteBuffer.wrap(Objects.requireNonNull(header.value(0)));
+      tree.paneMillis = fields.getLong();
+      tree.firstPane = fields.getLong();
+      tree.rootLevel = fields.get();
+      tree.empty = false;
+    }
+    return tree;
+  }
+
+  /** Stores the given panes as a new tree of the current key. */
+  static <T, A> PaneTree<T, A> of(
+      PaneRules<T, A> rules,
+      MapState<Address, PaneNode> nodes,
+      ValueState<?> marker,
+      List<Pane<A>> panes) {
+    PaneTree<T, A> tree = new PaneTree<>(rules, nodes, marker);
+    for (Pane<A> pane : panes) {
+      long number = tree.numberOf(pane.start());
+      tree.put(number, tree.node(0, parentOf(positionOf(number))), pane.value());
+    }
+    tree.save();
+    return tree;
+  }
+
+  /** Returns the length of the stored panes, which an earlier version of the job may have set. */
+  long paneMillis() {
+    return paneMillis;
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return empty;
+  }
+
+  @Override
+  public PaneBounds boundsFor(long timestamp) {
+    return rules.windows().paneOf(timestamp);
+  }
+
+  @Override
+  public boolean add(PaneBounds pane, T record, long now) {
+    long number = numberOf(pane.start());
+    PaneNode leaf = node(0, parentOf(positionOf(number)));
+    byte[] stored = leaf.value(slotOf(positionOf(number)));
+    boolean dueFirst =
+        stored == null && rules.nextDue(pane.start(), pane.end(), now) < nextDue(now);
+    A accumulator = stored == null ? rules.aggregate().begin() : deserialize(stored);
+    put(number, leaf, rules.aggregate().add(accumulator, record));
+    return dueFirst;
+  }
+
+  private void put(long number, PaneNode leaf, A accumulator) {
+    if (empty) {
+      empty = false;
+      rootLevel = 0;
+      setFirstPane(number);
+    }
+    while (number < firstUnderRoot() || number > lastUnderRoot()) {
+      addRoot();
+    }
+    if (number < firstPane) {
+      setFirstPane(number);
+    }
+    boolean isNew = leaf.isEmpty();
+    leaf.use(slotOf(positionOf(number)), serialize(accumulator));
+    storeChanged(0, parentOf(positionOf(number)), leaf, isNew);
+  }
+
+  private void setFirstPane(long number) {
+    firstPane = number;
+    headerChanged = true;
+  }
+
+  /** Puts a new root above the present one. */
+  private void addRoot() {
+    long oldRoot = positionOf(firstPane) >>> (SLOT_BITS * (rootLevel + 1));
+    PaneNode root = new PaneNode();
+    root.use(slotOf(oldRoot), null);
+    rootLevel++;
+    headerChanged = true;
+    nodes.put(new Address(rootLevel, parentOf(oldRoot)), root);
+  }
+
+  /** Stores or removes a node whose panes have changed, and updates its ancestors if needed. */
+  private void storeChanged(int level, long index, PaneNode node, boolean isNew) {
+    boolean parentChanges = isNew || node.isEmpty() || node.isSummarized();
+    node.setSummarized(false);
+    if (node.isEmpty()) {
+      nodes.remove(new Address(level, index));
+    } else {
+      nodes.put(new Address(level, index), node);
+    }
+    if (parentChanges && level < rootLevel) {
+      PaneNode parent = node(level + 1, parentOf(index));
+      boolean parentIsNew = parent.isEmpty();
+      if (node.isEmpty()) {
+        parent.free(slotOf(index));
+      } else {
+        parent.use(slotOf(index), null);
+      }
+      storeChanged(level + 1, parentOf(index), parent, parentIsNew);
+    }
+  }
+
+  @Override
+  public long nextEnd(long after) {
+    if (empty) {
+      return Long.MAX_VALUE;
+    }
+    long firstStart = firstPane * paneMillis;
+    OptionalLong pane =
+        firstPaneFrom(
+            after < firstStart ? firstPane : numberOf(rules.windows().firstOpenStart(after)));
+    if (pane.isEmpty()) {
+      return Long.MAX_VALUE;
+    }
+    long start = pane.getAsLong() * paneMillis;
+    return rules.windows().nextEnd(start, start + paneMillis, after);
+  }
+
+  @Override
+  public long nextDue(long after) {
+    return empty ? Long.MAX_VALUE : Math.min(nextEnd(after), firstPaneOverAt());
+  }
+
+  private long firstPaneOverAt() {
+    return rules.overAt(firstPane * paneMillis, (firstPane + 1) * paneMillis);
+  }
+
+  /** Returns the first stored pane whose number is at least the given one. */
+  private OptionalLong firstPaneFrom(long number) {
+    if (number <= firstPane) {
+      return OptionalLong.of(firstPane);
+    }
+    return number > lastUnderRoot() ? OptionalLong.empty() : search(number);
+  }
+
+  /** Climbs from a pane's leaf to the first node with a later child, and descends from there. */
+  private OptionalLong search(long number) {
+    int level = 0;
+    long index = parentOf(positionOf(number));
+    int slot = node(level, index).firstUsedFrom(slotOf(positionOf(number)));
+    while (slot < 0) {
+      if (level == rootLevel) {
+        return OptionalLong.empty();
+      }
+      level++;
+      slot = node(level, parentOf(index)).firstUsedFrom(slotOf(index) + 1);
+      index = parentOf(index);
+    }
+    while (level > 0) {
+      level--;
+      index = childOf(index, slot);
+      slot = node(level, index).firstUsedFrom(0);
+    }
+    return OptionalLong.of(childOf(index, slot) ^ Long.MIN_VALUE);
+  }
+
+  @Override
+  public Pane<A> window(long end) {
+    long start = end - rules.windows().sizeMillis();
+    long from = positionOf(Math.max(numberOf(start), firstPane));
+    long to = positionOf(Math.min(numberOf(end) - 1, lastUnderRoot()));
+    return new Pane<>(start, end, Objects.requireNonNull(mergeRange(null, 0, from, to)));
+  }
+
+  /**
+   * Merges the slots of one level from one position to another, both included, into an accumulator.
+   * Nodes that lie wholly in the range are taken from the next level, as summaries.
+   *
+   * @param before the merge of all earlier panes, or null if there are none
+   */
+  private @Nullable A mergeRange(@Nullable A before, int level, long from, long to) {
+    long first = parentOf(from);
+    long last = parentOf(to);
+    if (first == last) {
+      return mergeSlots(before, level, first, slotOf(from), slotOf(to));
+    }
+    A merged = before;
+    if (slotOf(from) > 0) {
+      merged = mergeSlots(merged, level, first, slotOf(from), SLOTS - 1);
+      first++;
+    }
+    boolean lastIsWhole = slotOf(to) == SLOTS - 1;
+    long lastWhole = lastIsWhole ? last : last - 1;
+    if (first <= lastWhole) {
+      merged = mergeRange(merged, level + 1, first, lastWhole);
+    }
+    return lastIsWhole ? merged : mergeSlots(merged, level, last, 0, slotOf(to));
+  }
+
+  /** Merges some slots of one node into an accumulator, and stores the summaries it computes. */
+  private @Nullable A mergeSlots(@Nullable A before, int level, long index, int from, int to) {
+    PaneNode node = node(level, index);
+    if (addSummaries(level, index, node, from, to)) {
+      nodes.put(new Address(level, index), node);
+    }
+    return mergeValues(before, node, from, to);
+  }
+
+  /** Computes the missing summaries in some slots of a node. Returns whether any was missing. */
+  private boolean addSummaries(int level, long index, PaneNode node, int from, int to) {
+    boolean added = false;
+    for (int slot = from; slot <= to; slot++) {
+      if (node.isUsed(slot) && node.value(slot) == null) {
+        long childIndex = childOf(index, slot);
+        PaneNode child = node(level - 1, childIndex);
+        var unused = addSummaries(level - 1, childIndex, child, 0, SLOTS - 1);
+        child.setSummarized(true);
+        nodes.put(new Address(level - 1, childIndex), child);
+        node.use(slot, serialize(Objects.requireNonNull(mergeValues(null, child, 0, SLOTS - 1))));
+        added = true;
+      }
+    }
+    return added;
+  }
+
+  private @Nullable A mergeValues(@Nullable A before, PaneNode node, int from, int to) {
+    A merged = before;
+    for (int slot = from; slot <= to; slot++) {
+      byte[] stored = node.value(slot);
+      if (stored != null) {
+        A value = deserialize(stored);
+        merged = merged == null ? value : rules.aggregate().merge(merged, value);
+      }
+    }
+    return merged;
+  }
+
+  @Override
+  public void removeExpired(long time) {
+    while (!empty && firstPaneOverAt() <= time) {
+      removeFirstPane();
+    }
+  }
+
+  private void removeFirstPane() {
+    long position = positionOf(firstPane);
+    PaneNode leaf = node(0, parentOf(position));
+    leaf.free(slotOf(position));
+    storeChanged(0, parentOf(position), leaf, false);
+    OptionalLong next = search(firstPane);
+    empty = next.isEmpty();
+    setFirstPane(next.orElse(0));
+  }
+
+  /** Removes the whole tree from the state, and returns its panes in the order of time. */
+  List<Pane<A>> removeAll() {
+    List<Pane<A>> panes = new ArrayList<>();
+    while (!empty) {
+      long position = positionOf(firstPane);
+      byte[] stored = Objects.requireNonNull(node(0, parentOf(position)).value(slotOf(position)));
+      long start = firstPane * paneMillis;
+      panes.add(new Pane<>(start, start + paneMillis, deserialize(stored)));
+      removeFirstPane();
+    }
+    save();
+    return panes;
+  }
+
+  @Override
+  public void save() {
+    if (headerChanged && empty) {
+      nodes.remove(HEADER);
+      marker.clear();
+    } else if (headerChanged) {
+      ByteBuffer fields = ByteBuffer.allocate(HEADER_BYTES);
+      fields.putLong(paneMillis).putLong(firstPane).put((byte) rootLevel);
+      PaneNode header = new PaneNode();
+      header.use(0, fields.array());
+      nodes.put(HEADER, header);
+    }
+    headerChanged = false;
+  }
+
+  /** Returns a stored node, or a new empty one. */
+  private PaneNode node(int level, long index) {
+    PaneNode stored = nodes.get(new Address(level, index));
+    return stored == null ? new PaneNode() : stored;
+  }
+
+  /** Returns the number of the first pane that has a place under the root. */
+  private long firstUnderRoot() {
+    return (positionOf(firstPane) & ~bitsUnderRoot()) ^ Long.MIN_VALUE;
+  }
+
+  /** Returns the number of the last pane that has a place under the root. */
+  private long lastUnderRoot() {
+    return (positionOf(firstPane) | bitsUnderRoot()) ^ Long.MIN_VALUE;
+  }
+
+  /** Returns a mask of the bits in which the positions of the panes under the root may differ. */
+  private long bitsUnderRoot() {
+    return -1L >>> (Long.SIZE - SLOT_BITS * (rootLevel + 1));
+  }
+
+  private long numberOf(long time) {
+    return Math.floorDiv(time, paneMillis);
+  }
+
+  private static long positionOf(long number) {
+    return number ^ Long.MIN_VALUE;
+  }
+
+  private static long parentOf(long position) {
+    return position >>> SLOT_BITS;
+  }
+
+  private static int slotOf(long position) {
+    return (int) (position & (SLOTS - 1));
+  }
+
+  private static long childOf(long index, int slot) {
+    return index << SLOT_BITS | slot;
+  }
+
+  private byte[] serialize(A accumulator) {
+    ByteWriter out = new ByteWriter();
+    try {
+      rules.accumulators().write(accumulator, out);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write a " + rules.accumulators().schema(), e);
+    }
+    return out.copy();
+  }
+
+  private A deserialize(byte[] bytes) {
+    try {
+      return rules.accumulators().read(new ByteReader(bytes, 0, bytes.length));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read a " + rules.accumulators().schema(), e);
+    }
+  }
+}
