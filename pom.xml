@@ -28,6 +28,8 @@
     <module>admin/dashboard</module>
     <module>raft-coordinator</module>
     <module>task-agent</module>
+    <module>testing</module>
+    <module>build/relocation</module>
     <module>connectors/kafka</module>
     <module>connectors/jdbc</module>
     <module>connectors/connect</module>
@@ -214,7 +216,12 @@
       </dependency>
       <dependency>
         <groupId>io.cairn</groupId>
-        <artifactId>cairn-task-agent</artifactId>
+        <artifactId>cairn-agent</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.cairn</groupId>
+        <artifactId>cairn-testing</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -37,7 +37,7 @@
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
-      <artifactId>cairn-task-agent</artifactId>
+      <artifactId>cairn-testing</artifactId>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>

@@ -29,7 +29,7 @@
     <dependency>
       <!-- Runs jobs in the process of a test. -->
       <groupId>io.cairn</groupId>
-      <artifactId>cairn-task-agent</artifactId>
+      <artifactId>cairn-testing</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -9,9 +9,9 @@
     <artifactId>cairn</artifactId>
     <version>0.4.0-SNAPSHOT</version>
   </parent>
-  <artifactId>cairn-task-agent</artifactId>
+  <artifactId>cairn-agent</artifactId>
   <name>Cairn: task-agent</name>
-  <description>The public task API, the task runtime, channels, snapshot and restore.</description>
+  <description>The agent's process and the task runtime, with channels, snapshots and restores.</description>
 
   <dependencies>
     <dependency>

@@ -21,7 +21,7 @@
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>
-      <artifactId>cairn-task-agent</artifactId>
+      <artifactId>cairn-agent</artifactId>
     </dependency>
     <dependency>
       <groupId>io.cairn</groupId>

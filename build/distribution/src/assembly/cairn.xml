@@ -89,9 +89,9 @@
         <include>connectors/kafka/src/main/java/io/cairn/kafka/**</include>
         <include>connectors/jdbc/src/main/java/io/cairn/jdbc/**</include>
         <include>connectors/connect/src/main/java/io/cairn/connect/**</include>
-        <include>task-agent/src/main/java/io/cairn/local/**</include>
-        <include>task-agent/src/main/java/io/cairn/testing/**</include>
-        <include>task-agent/src/main/java/io/cairn/trial/**</include>
+        <include>testing/src/main/java/io/cairn/local/**</include>
+        <include>testing/src/main/java/io/cairn/testing/**</include>
+        <include>testing/src/main/java/io/cairn/trial/**</include>
         <include>libraries/process/src/main/java/io/cairn/process/failpoint/Failpoint.java</include>
         <include>examples/src/test/java/io/cairn/examples/flights/verdict/OutputVerdictTest.java</include>
         <include>chaos-tests/src/main/java/io/cairn/chaos/nemesis/Nemesis.java</include>
@@ -271,20 +271,44 @@
     </file>
     <file>
       <source>${maven.multiModuleProjectDirectory}/task-agent/pom.xml</source>
+      <outputDirectory>repository/io/cairn/cairn-agent/${project.version}</outputDirectory>
+      <destName>cairn-agent-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/task-agent/target/cairn-agent-${project.version}.jar</source>
+      <outputDirectory>repository/io/cairn/cairn-agent/${project.version}</outputDirectory>
+      <destName>cairn-agent-${project.version}.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/task-agent/target/cairn-agent-${project.version}-sources.jar</source>
+      <outputDirectory>repository/io/cairn/cairn-agent/${project.version}</outputDirectory>
+      <destName>cairn-agent-${project.version}-sources.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/testing/pom.xml</source>
+      <outputDirectory>repository/io/cairn/cairn-testing/${project.version}</outputDirectory>
+      <destName>cairn-testing-${project.version}.pom</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/testing/target/cairn-testing-${project.version}.jar</source>
+      <outputDirectory>repository/io/cairn/cairn-testing/${project.version}</outputDirectory>
+      <destName>cairn-testing-${project.version}.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/testing/target/cairn-testing-${project.version}-sources.jar</source>
+      <outputDirectory>repository/io/cairn/cairn-testing/${project.version}</outputDirectory>
+      <destName>cairn-testing-${project.version}-sources.jar</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>${maven.multiModuleProjectDirectory}/build/relocation/pom.xml</source>
       <outputDirectory>repository/io/cairn/cairn-task-agent/${project.version}</outputDirectory>
       <destName>cairn-task-agent-${project.version}.pom</destName>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>${maven.multiModuleProjectDirectory}/task-agent/target/cairn-task-agent-${project.version}.jar</source>
-      <outputDirectory>repository/io/cairn/cairn-task-agent/${project.version}</outputDirectory>
-      <destName>cairn-task-agent-${project.version}.jar</destName>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
-      <source>${maven.multiModuleProjectDirectory}/task-agent/target/cairn-task-agent-${project.version}-sources.jar</source>
-      <outputDirectory>repository/io/cairn/cairn-task-agent/${project.version}</outputDirectory>
-      <destName>cairn-task-agent-${project.version}-sources.jar</destName>
       <fileMode>0644</fileMode>
     </file>
     <file>

@@ -113,7 +113,8 @@ class KafkaNewcomerIT {
       }
     }
     Path pom = project.resolve("pom.xml");
-    String text = Files.readString(pom);
+    // Projects that were made with 0.3.0 or earlier name the test kit like this, and must build.
+    String text = Files.readString(pom).replace("cairn-testing", "cairn-task-agent");
     int place = text.lastIndexOf("  </dependencies>\n\n  <build>");
     assertTrue(place > 0, text);
     Files.writeString(pom, text.substring(0, place) + DEPENDENCIES + text.substring(place));

@@ -25,7 +25,7 @@ record Artifact(String module, List<String> packages) {
           of("connectors/jdbc", "io.cairn.jdbc"),
           of("connectors/connect", "io.cairn.connect"),
           of("storage", "io.cairn.storage.blob"),
-          of("task-agent", "io.cairn.local", "io.cairn.testing", "io.cairn.trial"));
+          of("testing", "io.cairn.local", "io.cairn.testing", "io.cairn.trial"));
 
   private static Artifact of(String module, String... packages) {
     return new Artifact(module, List.of(packages));

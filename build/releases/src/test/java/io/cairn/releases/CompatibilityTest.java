@@ -41,7 +41,9 @@ class CompatibilityTest {
   /** {@code bin/release} commits this file as the baseline of the new release. */
   private static final Path CURRENT = Path.of("target/api.jar");
 
-  private static final Pattern MANAGED = Pattern.compile("<artifactId>(cairn-(?!bom<).+)</");
+  /** Leaves out the BOM itself, and the former name of {@code cairn-testing}. */
+  private static final Pattern MANAGED =
+      Pattern.compile("<artifactId>(cairn-(?!bom<|task-agent<).+)</");
 
   @BeforeAll
   static void writeTheCurrentApi() throws IOException {
