@@ -15,7 +15,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs an agent in this process until it is told to stop; besides, commands about agents. */
+/**
+ * Implements {@code cairn agent}, which runs an agent in this process until the process is stopped.
+ * Its subcommands list, drain and remove the agents of a cluster.
+ */
 @Command(
     name = "agent",
     description = "Run a task agent until it is stopped (SIGTERM); list and drain agents.",

@@ -21,7 +21,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
-/** The main of {@code bin/cairn}. */
+/**
+ * The main class that {@code bin/cairn} starts. It runs one command, and turns a failure into a
+ * message and an exit code.
+ */
 @Command(
     name = "cairn",
     description = {
@@ -34,7 +37,10 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Begin with 'cairn demo'. Each command explains itself with --help."})
 public final class CairnMain implements Runnable {
-  /** To Nagios and its like 2 is an alarm. */
+  /**
+   * The exit code of {@code status --check} after a usage error. The usual code, 2, would mean
+   * "critical" to Nagios and similar monitors.
+   */
   private static final int CHECK_UNKNOWN = 3;
 
   @Option(
@@ -46,10 +52,10 @@ public final class CairnMain implements Runnable {
   @Spec private CommandSpec spec;
 
   private CairnMain() {
-    this.spec = CommandSpec.create(); // replaced by picocli when it reads the annotations
+    this.spec = CommandSpec.create(); // Picocli replaces this value.
   }
 
-  /** Runs one command; the exit code is one of {@link ExitCode}. */
+  /** Runs one command, and exits with one of the codes of {@link ExitCode}. */
   public static void main(String[] args) {
     CommonPool.prepare();
     CommandLine line = line(args.length == 0 ? "" : args[0]);
@@ -58,7 +64,7 @@ public final class CairnMain implements Runnable {
     System.exit(code);
   }
 
-  /** The command as tests and the main use it. */
+  /** Returns the command line with all subcommands, for tests. */
   public static CommandLine commandLine() {
     return line("");
   }
@@ -81,7 +87,10 @@ public final class CairnMain implements Runnable {
     return line;
   }
 
-  /** The help names the jar of examples where it is: an unpacked archive has no {@code target}. */
+  /**
+   * Makes the examples in the help name the right path of the examples' jar. An installation has
+   * the jar in {@code lib}, a checkout in {@code examples/target}.
+   */
   private static void nameExamples(String home) {
     if (!home.isEmpty() && Files.isDirectory(Path.of(home, "lib"))) {
       System.setProperty("cairn.examples", "lib/cairn-examples-*.jar");
@@ -108,7 +117,8 @@ public final class CairnMain implements Runnable {
     } else {
       line = VisibleText.of(e.toString()) + "; run again with --stacktrace to see where";
     }
-    if (LastLine.isJson()) { // a coordinator or an agent, for a failure that nobody foresaw
+    // A coordinator or an agent that logs JSON reports an unexpected failure as JSON too.
+    if (LastLine.isJson()) {
       err.print(LastLine.text(line, e));
       err.flush();
       return code;

@@ -2,7 +2,7 @@ package io.cairn.cli;
 
 import io.cairn.process.VisibleText;
 
-/** Ends a command with one line for the person and an exit code. */
+/** Ends a command with an error message for the user and an exit code. */
 public final class CliException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -10,10 +10,10 @@ public final class CliException extends RuntimeException {
   private final boolean inLines;
 
   /**
-   * For what failed while it was done.
+   * Creates an exception without a cause.
    *
-   * @param exitCode one of {@link io.cairn.process.ExitCode}
-   * @param line what failed, with which value, and what to do next
+   * @param exitCode one of the codes of {@link io.cairn.process.ExitCode}
+   * @param line a message that says what failed, with which value, and what to do next
    */
   public CliException(int exitCode, String line) {
     super(line);
@@ -21,7 +21,7 @@ public final class CliException extends RuntimeException {
     this.inLines = false;
   }
 
-  /** As above, with the exception behind it, shown by {@code --stacktrace} only. */
+  /** Creates an exception with a cause. The cause is printed only with {@code --stacktrace}. */
   public CliException(int exitCode, String line, Throwable cause) {
     this(exitCode, line, cause, false);
   }
@@ -32,18 +32,18 @@ public final class CliException extends RuntimeException {
     this.inLines = inLines;
   }
 
-  /** With further lines below the first, such as the end of a log. */
+  /** Returns an exception whose message has several lines, for example the end of a log. */
   public static CliException inLines(int exitCode, String lines, Throwable cause) {
     return new CliException(exitCode, lines, cause, true);
   }
 
-  /** What the person reads. */
+  /** Returns the message as it is printed, with control characters made visible. */
   String text() {
     String text = String.valueOf(getMessage());
     return inLines ? text : VisibleText.of(text);
   }
 
-  /** One of {@link io.cairn.process.ExitCode}. */
+  /** Returns one of the codes of {@link io.cairn.process.ExitCode}. */
   public int exitCode() {
     return exitCode;
   }

@@ -8,7 +8,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Runs a coordinator in this process until it is told to stop. */
+/**
+ * Implements {@code cairn coordinator}, which runs a coordinator in this process until the process
+ * is stopped.
+ */
 @Command(
     name = "coordinator",
     description = "Run a coordinator until it is stopped (SIGTERM).",

@@ -22,16 +22,18 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * What can follow {@code cairn}. Picocli reads every annotation of a command that it knows, which
- * is a third of an agent's whole start; so a process is told only of the one that was typed.
+ * Registers the subcommands of {@code cairn} with picocli.
+ *
+ * <p>Picocli reads all annotations of every registered command. For all commands together, that
+ * takes a third of an agent's start-up time. So only the command that the user typed is registered.
  */
 final class Subcommands {
-  /** Needs to know all others. */
+  /** The {@code completion} command needs all other commands to be registered. */
   private static final String COMPLETION = "completion";
 
   private static final List<String> VERSION = List.of("--version", "-V");
 
-  /** In the order of the help. */
+  /** The names of all subcommands, in the order in which the help lists them. */
   private static final List<String> NAMES =
       List.of(
           "demo",
@@ -65,14 +67,14 @@ final class Subcommands {
 
   private Subcommands() {}
 
-  /** Adds all. */
+  /** Registers all subcommands. */
   static void addAll(CommandLine line) {
     NAMES.forEach(name -> of(name).ifPresent(type -> line.addSubcommand(name, type)));
   }
 
   /**
-   * Scripts say "do not ask" to every command that asks a cluster for something. The help shows it
-   * only where there is a question.
+   * Lets every command that contacts a cluster accept {@code --yes}, so that scripts can always
+   * pass it. The help shows the option only for commands that ask for confirmation.
    */
   private static void acceptYes(CommandLine command) {
     CommandSpec spec = command.getCommandSpec();
@@ -83,7 +85,9 @@ final class Subcommands {
     command.getSubcommands().values().forEach(Subcommands::acceptYes);
   }
 
-  /** Adds what the first word needs: that command, or all when it is none. */
+  /**
+   * Registers the subcommand that the first argument names, or all subcommands if it names none.
+   */
   static void addFor(String typed, CommandLine line) {
     if (NAMES.contains(typed) && !typed.equals(COMPLETION)) {
       of(typed).ifPresentOrElse(type -> line.addSubcommand(typed, type), () -> addAll(line));
@@ -93,7 +97,10 @@ final class Subcommands {
     acceptYes(line);
   }
 
-  /** Empty for a command of the module dev-cluster, where its jar is not installed. */
+  /**
+   * Returns the class of a subcommand. The result is empty if the subcommand belongs to the module
+   * dev-cluster and that module's jar is not installed.
+   */
   private static Optional<Class<?>> of(String name) {
     String other = OF_DEV_CLUSTER.get(name);
     try {
@@ -103,7 +110,10 @@ final class Subcommands {
     }
   }
 
-  /** A class is not loaded before its line is reached. */
+  /**
+   * Returns the class of a subcommand of this module. A switch is used because it loads only the
+   * class that is asked for.
+   */
   private static Class<?> own(String name) {
     return switch (name) {
       case "status" -> StatusCommand.class;

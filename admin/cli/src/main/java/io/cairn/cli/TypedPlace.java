@@ -7,16 +7,17 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** A place in a blob store as a person types it: a URI, or a path of this machine. */
+/** Parses a blob store location that the user typed, which is either a URI or a local path. */
 public final class TypedPlace {
   private static final Pattern WITH_SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]*:.*");
 
   private TypedPlace() {}
 
   /**
-   * As a URI with a path. Spaces may be there as they are, or as {@code %20} in a URI.
+   * Returns the location as a URI with a path. A URI may contain spaces, either literally or as
+   * {@code %20}.
    *
-   * @throws CliException with one line, if it is neither
+   * @throws CliException if the text is neither a URI with a path nor a local path
    */
   public static URI uri(String typed) {
     try {
@@ -28,14 +29,16 @@ public final class TypedPlace {
         return uri;
       }
     } catch (URISyntaxException | InvalidPathException e) {
-      // The answer is the same as for a URI without a path.
+      // The error below covers this case too.
     }
     throw new CliException(
         ExitCode.USAGE,
         "'" + typed + "' is neither a path nor a URI such as hdfs://HOST:PORT/PATH");
   }
 
-  /** The same store with another path, in which nothing is escaped. */
+  /**
+   * Returns the URI of another path in the same store. The given path must not be percent-encoded.
+   */
   public static URI withPath(URI store, String path) {
     try {
       return new URI(

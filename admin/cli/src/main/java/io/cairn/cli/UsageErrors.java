@@ -10,9 +10,12 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** What was typed wrongly, in one line for a person. */
+/** Turns picocli's errors about wrong arguments into one-line messages for the user. */
 final class UsageErrors {
-  /** Picocli names an enum's constants as they are in the code. */
+  /**
+   * Matches picocli's list of enum constants. Picocli prints them in upper case, but users type
+   * them in lower case.
+   */
   private static final Pattern CHOICES =
       Pattern.compile("expected one of \\[([A-Z_, ]+)] \\(case-insensitive\\)");
 
@@ -21,7 +24,10 @@ final class UsageErrors {
 
   private UsageErrors() {}
 
-  /** The line: what is wrong, the nearest right words, and where to read more. */
+  /**
+   * Returns a message that says what is wrong, suggests similar valid words, and points to the
+   * help.
+   */
   static String line(ParameterException e) {
     CommandLine command = e.getCommandLine();
     String hint = "Try '" + command.getCommandSpec().qualifiedName() + " --help'.";
@@ -53,7 +59,10 @@ final class UsageErrors {
     return message.endsWith(".") ? message : message + ".";
   }
 
-  /** Of a time that was given with its unit, the number that is meant. */
+  /**
+   * Returns a hint with the plain number to type if the user gave a duration with a unit, such as
+   * {@code 5s}. Otherwise returns an empty string.
+   */
   private static String inNumbers(String message, @Nullable ArgSpec option) {
     Matcher time = TIME.matcher(message);
     String unit = option == null ? "" : option.paramLabel();

@@ -5,11 +5,14 @@ import java.io.InputStream;
 import java.util.Properties;
 import picocli.CommandLine.IVersionProvider;
 
-/** What {@code cairn --version} prints: the version that Maven put into the jar. */
+/**
+ * Provides the text of {@code cairn --version}. Cairn's version is the one that Maven wrote into
+ * the jar.
+ */
 public final class Version implements IVersionProvider {
   private static final String RESOURCE = "/META-INF/maven/io.cairn/cairn-cli/pom.properties";
 
-  /** That of Cairn alone. */
+  /** Returns Cairn's version, or {@code (not packaged)} if the classes are not in a jar. */
   public static String ofCairn() throws IOException {
     Properties properties = new Properties();
     try (InputStream in = Version.class.getResourceAsStream(RESOURCE)) {

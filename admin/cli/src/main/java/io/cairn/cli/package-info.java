@@ -1,8 +1,8 @@
 /**
- * The {@code cairn} command: its subcommands, exit codes and the way errors are told to a person.
+ * The {@code cairn} command: its list of subcommands, its exit codes and its error messages.
  *
- * <p>Knows the mains of the other modules and starts them; must not know how they work inside.
- * Begin reading at {@link io.cairn.cli.CairnMain}.
+ * <p>This package starts the main classes of the other modules. It must not know how those modules
+ * work inside. Begin reading at {@link io.cairn.cli.CairnMain}.
  */
 @NullMarked
 package io.cairn.cli;

@@ -21,26 +21,26 @@ import java.util.concurrent.ForkJoinPool;
 import javax.net.ssl.SSLContext;
 
 /**
- * Calls the admin API of a cluster, whichever coordinator answers. Thread-safe.
+ * Calls the admin API of a cluster, at whichever coordinator responds. This class is thread-safe.
  *
- * <p>Reads and commands alike may be sent to several coordinators: a command carries a request id
- * by which the cluster does it once. So a coordinator that hangs costs {@link #STAGGER}, not the
- * call.
+ * <p>Both reads and commands may be sent to several coordinators. That is safe because a command
+ * carries a request id, and the cluster executes each id only once. So a coordinator that hangs
+ * delays a call by {@link #STAGGER}, but does not make it fail.
  */
 public final class AdminClient {
   /**
-   * A call ends within this, whatever the coordinators do; but where they answer that they are
-   * busy, it may take as much longer as they wait for each other.
+   * The default timeout of a call. If a coordinator reports that it is busy, the timeout grows by
+   * the extra time for which the coordinators currently wait for each other.
    */
   public static final Duration BOUND = Duration.ofMillis(4_500);
 
   /**
-   * The default where a person waits. A coordinator without a leader says so after 2.9 s; with the
-   * start of a JVM a command then answers within 5 s.
+   * The default timeout of a call from the command line. A coordinator reports a missing leader
+   * after 2.9 s. Including the start of the JVM, a command then ends within 5 s.
    */
   public static final Duration PERSON_BOUND = Duration.ofMillis(3_300);
 
-  /** After this without an answer the next coordinator is asked too. */
+  /** The time without a response after which the request is also sent to the next coordinator. */
   static final Duration STAGGER = Duration.ofMillis(500);
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -67,15 +67,15 @@ public final class AdminClient {
     this.limits = limits;
   }
 
-  /** The same with another bound on each call. */
+  /** Returns a copy of this client with another timeout for each call. */
   public AdminClient within(Duration bound) {
     Duration stagger = bound.compareTo(BOUND) <= 0 ? STAGGER : bound;
     return with(new StaggeredCall.Limits(bound, stagger, Duration.ZERO, ""));
   }
 
   /**
-   * The same for the command line: the time that this process needs for itself does not count, and
-   * a call that times out says how to wait longer.
+   * Returns a copy of this client for the command line. The time that this process spends on its
+   * own work does not count towards the timeout, and a timeout's message says how to wait longer.
    */
   AdminClient forCommand(Duration requestTimeout) {
     return with(
@@ -87,12 +87,18 @@ public final class AdminClient {
     return new AdminClient(http, scheme, coordinators, other, token);
   }
 
-  /** The same for somebody with this token; without one as before. */
+  /**
+   * Returns a copy of this client that sends this bearer token, or no token if the argument is
+   * empty.
+   */
   public AdminClient as(Optional<String> bearer) {
     return new AdminClient(http, scheme, coordinators, limits, bearer);
   }
 
-  /** The same, which asks this one first: who leads knows more than the log holds. */
+  /**
+   * Returns a copy of this client that tries the given coordinator first. Callers pass the leader,
+   * because only the leader knows the live data that is not in the log.
+   */
   public AdminClient preferring(HostPort first) {
     List<HostPort> order = new ArrayList<>(coordinators);
     order.remove(first);
@@ -100,12 +106,15 @@ public final class AdminClient {
     return new AdminClient(http, scheme, order, limits, token);
   }
 
-  /** For the admin addresses of one cluster's coordinators, tried in this order. */
+  /**
+   * Returns a plain HTTP client for the admin addresses of a cluster's coordinators. The addresses
+   * are tried in the given order.
+   */
   public static AdminClient of(List<HostPort> coordinators) {
     return of(coordinators, PLAIN, Optional.empty());
   }
 
-  /** The same over HTTPS. */
+  /** Returns an HTTPS client for the admin addresses of a cluster's coordinators. */
   public static AdminClient of(List<HostPort> coordinators, SSLContext tls) {
     return of(coordinators, SECURE, Optional.of(tls));
   }
@@ -121,17 +130,18 @@ public final class AdminClient {
     return new AdminClient(http, scheme, coordinators, limits, Optional.empty());
   }
 
-  /** As below, without certificates. */
+  /** Calls {@link #parse(String, Optional)} without a TLS context. */
   public static AdminClient parse(String addresses) {
     return parse(addresses, Optional.empty());
   }
 
   /**
-   * For {@code host:port,host:port}; a leading {@code http://} or {@code https://} is taken off.
+   * Returns a client for a list of addresses such as {@code host:port,host:port}. An address may
+   * begin with {@code http://} or {@code https://}.
    *
-   * @param tls if given, HTTPS is spoken; with {@code https://} only, the JDK's own authorities
-   *     count
-   * @throws IllegalArgumentException when one is no address, or some are to be secure and some not
+   * @param tls the context for HTTPS; if it is empty and an address begins with {@code https://},
+   *     the JDK's default certificate authorities are trusted
+   * @throws IllegalArgumentException if an address is invalid, or if HTTP and HTTPS are mixed
    */
   public static AdminClient parse(String addresses, Optional<SSLContext> tls) {
     List<HostPort> parsed = new ArrayList<>();
@@ -158,18 +168,20 @@ public final class AdminClient {
   }
 
   /**
-   * Reads {@code /api/v1/PATH}.
+   * Sends a GET request to {@code /api/v1/PATH}, and returns the response.
    *
-   * @throws AdminException when no coordinator answered, or the answer is a problem
+   * @throws AdminException if no coordinator responded, or the response is an error
    */
   public JsonNode get(String path) throws InterruptedException {
     return call(path, HttpRequest.newBuilder().GET());
   }
 
   /**
-   * Posts JSON to {@code /api/v1/PATH}; it must hold a {@code requestId}.
+   * Posts JSON to {@code /api/v1/PATH}, and returns the response. The body must contain a {@code
+   * requestId}.
    *
-   * @throws AdminException as for {@link #get}; without an answer, the command may have been done
+   * @throws AdminException if the response is an error, or no coordinator responded; in the second
+   *     case the command may have been executed
    */
   public JsonNode post(String path, JsonNode body) throws InterruptedException {
     HttpRequest.Builder request =
@@ -179,14 +191,17 @@ public final class AdminClient {
     return call(path, request);
   }
 
-  /** As {@link #get}, for what has to be read in blob stores; see {@link PatientCall}. */
+  /**
+   * Works like {@link #get}, but waits as long as the coordinator needs to read from blob stores.
+   * See {@link PatientCall}.
+   */
   public JsonNode getSlow(String path) throws InterruptedException {
     return patient(path, HttpRequest.newBuilder(), HttpRequest.BodyPublishers.noBody());
   }
 
   /**
-   * As {@link #post}, for a command that reads and writes much in blob stores: it may take as long
-   * as that needs; see {@link PatientCall}.
+   * Works like {@link #post}, but waits as long as the coordinator needs to read and write blob
+   * stores. See {@link PatientCall}.
    */
   public JsonNode postSlow(String path, JsonNode body) throws InterruptedException {
     return patient(
@@ -196,9 +211,9 @@ public final class AdminClient {
   }
 
   /**
-   * Posts the bytes of a file, likewise.
+   * Uploads the content of a file, and waits as long as {@link #postSlow} does.
    *
-   * @throws FileNotFoundException when there is no such file
+   * @throws FileNotFoundException if the file does not exist
    */
   public JsonNode postFile(String path, Path file)
       throws InterruptedException, FileNotFoundException {
@@ -237,7 +252,10 @@ public final class AdminClient {
     return read(answer);
   }
 
-  /** Ready to be sent, once it is known where to. */
+  /**
+   * Completes the request with its URI. The result is a future because the host name may have to be
+   * resolved first.
+   */
   private CompletableFuture<HttpRequest> at(
       HostPort address, String path, HttpRequest.Builder request) {
     return HttpAddress.uri(
@@ -245,7 +263,7 @@ public final class AdminClient {
         .thenApply(uri -> request.uri(uri).build());
   }
 
-  /** An answer as JSON; a missing node when it is none. */
+  /** Parses a response body. Returns a missing node if the body is not JSON. */
   static JsonNode json(String body) {
     try {
       return JSON.readTree(body);

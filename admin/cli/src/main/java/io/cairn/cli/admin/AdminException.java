@@ -1,6 +1,8 @@
 package io.cairn.cli.admin;
 
-/** The cluster did not do or answer what it was asked; the message is one line for a person. */
+/**
+ * Signals that a call to the admin API failed. The message is one line that is meant for the user.
+ */
 public final class AdminException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -14,29 +16,35 @@ public final class AdminException extends RuntimeException {
     this(line, 0, "");
   }
 
-  /** With the status of the answer and its code for programs; 0 and empty when there was none. */
+  /**
+   * Creates an exception with the response's HTTP status and error code. If there was no response,
+   * the status is 0 and the code is empty.
+   */
   AdminException(String line, int status, String code) {
     super(line);
     this.status = status;
     this.code = code;
   }
 
-  /** True when another change of the coordinators is under way. */
+  /** Returns whether the call failed because another membership change is in progress. */
   boolean isBusy() {
     return code.equals("change-in-progress");
   }
 
-  /** True when none of the coordinators leads now, or the one that does is slow. */
+  /**
+   * Returns whether a retry may succeed, because the cluster has no leader right now or the leader
+   * is slow.
+   */
   public boolean mayComeTrue() {
     return code.equals(NO_LEADER) || code.equals(NO_ANSWER);
   }
 
-  /** True when it is not known who asks, or they may not. */
+  /** Returns whether the caller is not authenticated, or lacks the permission for this call. */
   public boolean isForbidden() {
     return status == 401 || status == 403;
   }
 
-  /** True when a coordinator answered that it will not: asking again gives the same answer. */
+  /** Returns whether a coordinator refused the request. A retry would get the same response. */
   public boolean isRefusal() {
     return status >= 400 && status < 500;
   }

@@ -13,7 +13,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** What every admin command takes: where the cluster is, and how to print the answer. */
+/**
+ * The options that every command for a cluster takes: the coordinators' addresses, the credentials,
+ * the timeout and the output format. Commands also use this class to send requests and print
+ * results.
+ */
 public final class AdminOptions {
   private static final Pattern JOB_PREFIX = Pattern.compile("(id|name):");
   private static final Pattern NUMBER = Pattern.compile("(job-)?[0-9]+");
@@ -37,20 +41,22 @@ public final class AdminOptions {
 
   @Mixin private OutputOptions output = new OutputOptions();
 
-  /** One call to the cluster. */
+  /** One request to the cluster. */
   public interface Call {
     JsonNode with(AdminClient client) throws InterruptedException;
   }
 
-  /** How an answer becomes a line or some: for commands whose answer is no table. */
+  /**
+   * Renders a response as lines of text that do not depend on the output format or the terminal.
+   */
   public interface View {
     Iterable<String> lines(JsonNode answer);
   }
 
   /**
-   * Asks the cluster.
+   * Sends a request to the cluster, and returns the response.
    *
-   * @throws CliException with one line, when nobody answers or the answer is a refusal
+   * @throws CliException if no coordinator responds, or the response is an error
    */
   public JsonNode ask(Call call) throws InterruptedException {
     AdminClient client = client();
@@ -62,9 +68,9 @@ public final class AdminOptions {
   }
 
   /**
-   * A client for whoever asks more than once.
+   * Returns a client, for commands that send several requests.
    *
-   * @throws CliException when no address is given, or one is wrong
+   * @throws CliException if no address is given, or an address is invalid
    */
   public AdminClient client() {
     String addresses = coordinators;
@@ -89,33 +95,35 @@ public final class AdminOptions {
     }
   }
 
-  /** The same failure as the end of a command. */
+  /**
+   * Converts a failed request into the exception that ends the command with the matching exit code.
+   */
   public static CliException failed(AdminException e) {
     int code = e.isForbidden() ? ExitCode.NOT_PERMITTED : ExitCode.FAILED;
     return new CliException(code, String.valueOf(e.getMessage()), e);
   }
 
-  /** How answers are printed. */
+  /** Returns the option that selects the output format. */
   public OutputOptions output() {
     return output;
   }
 
-  /** Prints an answer that is a line or some. */
+  /** Prints a response whose text does not depend on the output format or the terminal. */
   public void show(CommandSpec spec, JsonNode answer, View view) {
     output.show(spec, answer, (tree, look) -> view.lines(tree));
   }
 
-  /** For an answer with a table, which is another when wide. */
+  /** Prints a response whose text depends on the output format or the terminal, such as a table. */
   public void show(CommandSpec spec, JsonNode answer, OutputOptions.Drawing drawing) {
     output.show(spec, answer, drawing);
   }
 
-  /** The rows of a table for each element of an array. */
+  /** Adds the table row for one element of a JSON array. */
   interface Row {
     void add(Table table, JsonNode element);
   }
 
-  /** How lines for a person are drawn now. */
+  /** Returns the settings for rendering text at this moment. */
   Look look() {
     return output.look();
   }
@@ -126,8 +134,9 @@ public final class AdminOptions {
   }
 
   /**
-   * The path of the job that a person typed, for a command: a number, {@code job-7}, a name, or
-   * without doubt {@code id:7} and {@code name:7}.
+   * Returns the API path of the job that the user named, for use in a POST request. The user may
+   * give a number, an id such as {@code job-7}, a name, or the unambiguous forms {@code id:7} and
+   * {@code name:7}.
    */
   public static String job(String typed) {
     int colon = JOB_PREFIX.matcher(typed).lookingAt() ? typed.indexOf(':') + 1 : 0;
@@ -135,8 +144,11 @@ public final class AdminOptions {
   }
 
   /**
-   * The path of something of this job, for a question. One that may mean two jobs says that a
-   * person typed it: then it is refused, as a command would be.
+   * Returns the API path of a resource below the job that the user named, for use in a GET request.
+   *
+   * <p>A number could be one job's id and another job's name. In that case the path gets the
+   * parameter {@code typed=true}, which makes the coordinator refuse an ambiguous request, as it
+   * does for POST requests.
    */
   public static String ofJob(String typed, String rest) {
     String path = job(typed) + rest;
@@ -145,7 +157,10 @@ public final class AdminOptions {
         : path;
   }
 
-  /** A path segment that a person typed: letters, digits and {@code -_} only. */
+  /**
+   * Returns the user's text after checking that it is a safe path segment. Only letters, digits,
+   * {@code -} and {@code _} are allowed.
+   */
   public static String segment(String what, String typed) {
     if (!typed.matches("[A-Za-z0-9_-]{1,80}")) {
       throw new CliException(

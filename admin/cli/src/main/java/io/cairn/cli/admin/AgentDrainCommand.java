@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn agent drain}. */
+/** Implements {@code cairn agent drain}, which moves all tasks off an agent. */
 @Command(
     name = "drain",
     description = {

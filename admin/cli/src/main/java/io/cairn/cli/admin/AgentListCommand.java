@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn agent list}. */
+/** Implements {@code cairn agent list}, which prints a table of the cluster's agents. */
 @Command(
     name = "list",
     description = "List the agents: since when each is here or lost, its slots, and who drains it.",

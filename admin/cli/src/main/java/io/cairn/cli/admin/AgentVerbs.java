@@ -9,11 +9,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Commands that say one thing of an agent: {@code cairn agent undrain} and {@code remove}. */
+/**
+ * Contains the agent commands that only send one request: {@code cairn agent undrain} and {@code
+ * cairn agent remove}.
+ */
 public final class AgentVerbs {
   private AgentVerbs() {}
 
-  /** {@code cairn agent undrain}. */
+  /** Implements {@code cairn agent undrain}, which lets a drained agent get tasks again. */
   @Command(
       name = "undrain",
       description = "An agent that was drained may get tasks again: agent drain --undo.",
@@ -32,7 +35,7 @@ public final class AgentVerbs {
     }
   }
 
-  /** {@code cairn agent remove}. */
+  /** Implements {@code cairn agent remove}, which makes the cluster forget a lost agent. */
   @Command(
       name = "remove",
       description = {

@@ -9,15 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The file of a person who looks after one cluster. What it says counts where neither an option nor
- * a variable says it.
+ * The user's configuration file for the CLI. A value from this file is used only if no option and
+ * no environment variable sets it.
  *
- * @param addresses {@code coordinators: [HOST:PORT, ...]}, joined by commas
- * @param authorities whose certificates of coordinators count
- * @param certificate what is shown to them
- * @param key of the certificate
- * @param tokenFile holds the person's token
- * @param requestTimeout how long a coordinator's answer is waited for
+ * @param addresses the entries of {@code coordinators: [HOST:PORT, ...]}, joined by commas
+ * @param authorities the file with the certificate authorities that the coordinators' certificates
+ *     are checked against
+ * @param certificate the file with the client certificate
+ * @param key the file with the private key of the client certificate
+ * @param tokenFile the file with the user's token
+ * @param requestTimeout how long to wait for a coordinator's response
  */
 record ClientConfig(
     Optional<String> addresses,
@@ -28,7 +29,7 @@ record ClientConfig(
     Optional<Duration> requestTimeout) {
   static final String VARIABLE = "CAIRN_CONFIG";
 
-  /** What is not in the file, when there is none. */
+  /** The configuration that applies if there is no file. */
   static final ClientConfig NONE =
       new ClientConfig(
           Optional.empty(),
@@ -39,9 +40,10 @@ record ClientConfig(
           Optional.empty());
 
   /**
-   * Reads it.
+   * Reads the file that {@code CAIRN_CONFIG} names, or else the default file if it exists.
    *
-   * @throws io.cairn.process.config.ConfigException when it is there, or named, and cannot be used
+   * @throws io.cairn.process.config.ConfigException if the file is invalid, or if a file that
+   *     {@code CAIRN_CONFIG} names is missing
    */
   static ClientConfig read(Map<String, String> environment, Path home) {
     String named = environment.getOrDefault(VARIABLE, "");
@@ -62,7 +64,7 @@ record ClientConfig(
     return config;
   }
 
-  /** Its coordinators, empty when there is no file. */
+  /** Returns the coordinators' addresses from the file, or an empty result if there is no file. */
   static Optional<String> coordinators(Map<String, String> environment, Path home) {
     return read(environment, home).addresses();
   }
@@ -73,14 +75,16 @@ record ClientConfig(
         : Optional.empty();
   }
 
-  /** Relative ones are beside the file. */
+  /** Reads a path. A relative path is resolved against the directory of the configuration file. */
   private static Optional<Path> path(ConfigSection section, String key, Path file) {
     return section.has(key)
         ? Optional.of(file.toAbsolutePath().resolveSibling(section.path(key)))
         : Optional.empty();
   }
 
-  /** As the XDG base directory specification says. */
+  /**
+   * Returns the default location of the file, according to the XDG Base Directory Specification.
+   */
   private static Path usual(Map<String, String> environment, Path home) {
     String configured = environment.getOrDefault("XDG_CONFIG_HOME", "");
     Path base = configured.isBlank() ? home.resolve(".config") : Path.of(configured);

@@ -6,8 +6,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs the HTTP client's own work, such as loading classes, looking up names and computing TLS
- * handshakes, and knows whether any is left. Thread-safe. Its threads end when they are idle.
+ * Runs the HTTP client's own work, such as loading classes, resolving host names and computing TLS
+ * handshakes. {@link WaitClock} asks it whether any such work is pending.
+ *
+ * <p>This class is thread-safe. Its threads end when they are idle.
  */
 final class ClientWork implements Executor {
   private final Executor threads = Executors.newCachedThreadPool(Daemons.named("admin-client"));
@@ -26,7 +28,7 @@ final class ClientWork implements Executor {
         });
   }
 
-  /** True while a task runs or waits for a processor. */
+  /** Returns whether a task is running or waiting for a processor. */
   boolean isBusy() {
     return unfinished.get() > 0;
   }

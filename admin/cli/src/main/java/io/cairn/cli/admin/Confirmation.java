@@ -11,22 +11,25 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** Asks a person before something is done that is not undone by another command. */
+/**
+ * Asks the user for confirmation before an action that cannot be undone. The option {@code --yes}
+ * skips the question.
+ */
 public final class Confirmation {
   @Option(
       names = {"-y", "--yes"},
       description = "Do not ask.")
   private boolean yes;
 
-  /** True when there is nothing to ask. */
+  /** Returns whether the user has already confirmed with {@code --yes}. */
   boolean isGiven() {
     return yes;
   }
 
   /**
-   * Returns when it may be done.
+   * Asks the question, and returns normally if the user agrees.
    *
-   * @throws CliException when the person says no, or there is nobody to ask
+   * @throws CliException if the user declines, or standard input has no answer
    */
   public void require(CommandSpec spec, String what) {
     if (yes) {
@@ -36,7 +39,7 @@ public final class Confirmation {
     spec.commandLine().getErr().flush();
     String answer = line();
     if (answer == null) {
-      spec.commandLine().getErr().println(); // ends the question's line
+      spec.commandLine().getErr().println(); // This ends the line of the question.
       throw new CliException(
           ExitCode.USAGE, "nobody answers on standard input; give --yes to go on without asking");
     }

@@ -7,16 +7,22 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 
-/** The HTTP clients that an {@link AdminClient} and its copies share. Thread-safe. */
+/**
+ * Holds the HTTP clients that an {@link AdminClient} shares with its copies. This class is
+ * thread-safe.
+ */
 final class Connections {
   private final Optional<SSLContext> tls;
   private final ClientWork work = new ClientWork();
   private final HttpClient unlimited;
 
-  /** By their connect timeout; a process uses one or two. */
+  /** The clients that have a connect timeout, keyed by that timeout. A process uses one or two. */
   private final Map<Duration, HttpClient> limited = new ConcurrentHashMap<>();
 
-  /** Without a context, the JDK's own authorities count. */
+  /**
+   * Creates the clients. If {@code tls} is empty, they trust the JDK's default certificate
+   * authorities.
+   */
   Connections(Optional<SSLContext> tls) {
     this.tls = tls;
     this.unlimited = builder().build();
@@ -30,19 +36,22 @@ final class Connections {
   }
 
   /**
-   * Returns the client for calls that keep their own time. It has no connect timeout, because the
-   * JDK counts the client's part of the TLS handshake into that.
+   * Returns the client for calls that enforce their own timeout. This client has no connect
+   * timeout, because the JDK would count the client's own share of the TLS handshake towards it.
    */
   HttpClient client() {
     return unlimited;
   }
 
-  /** Returns the client for calls that may take long once they are connected. */
+  /** Returns the client for calls that may take a long time once they are connected. */
   HttpClient connectingWithin(Duration timeout) {
     return limited.computeIfAbsent(timeout, key -> builder().connectTimeout(key).build());
   }
 
-  /** Starts a clock that leaves out up to {@code maxUncounted} of this process's own time. */
+  /**
+   * Starts a clock that does not count the time that this process spends on its own work, up to
+   * {@code maxUncounted}.
+   */
   WaitClock startClock(Duration maxUncounted) {
     return new WaitClock(System::nanoTime, work::isBusy, maxUncounted);
   }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn gc ...}. */
+/** Implements {@code cairn gc}, which finds and deletes orphaned files in the blob store. */
 @Command(
     name = "gc",
     description = "Find and delete what is left over in the blob store.",

@@ -12,7 +12,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn health}. */
+/**
+ * Implements {@code cairn health}, which checks that the coordinators agree and that no alarm is
+ * critical.
+ */
 @Command(
     name = "health",
     description = {

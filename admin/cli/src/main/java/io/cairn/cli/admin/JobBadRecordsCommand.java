@@ -17,7 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn job bad-records}. */
+/**
+ * Implements {@code cairn job bad-records}, which overrides what a source or a sink does with
+ * records that it cannot handle.
+ */
 @Command(
     name = "bad-records",
     description = {

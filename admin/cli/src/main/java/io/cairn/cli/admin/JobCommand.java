@@ -18,7 +18,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn job ...}. */
+/**
+ * Implements {@code cairn job}. The subcommands {@code list} and {@code stop} are methods of this
+ * class, and the others have their own classes.
+ */
 @Command(
     name = "job",
     description = "Write, list, submit, rescale and stop jobs.",
@@ -77,7 +80,9 @@ public final class JobCommand implements Runnable {
       @Mixin AdminOptions admin,
       @Parameters(
               paramLabel = "JOB",
-              arity = "0..1", // so that '--savepoint JOB' can be told from a missing JOB
+              // JOB is optional for picocli, because in '--savepoint JOB' the option consumes the
+              // job's name.
+              arity = "0..1",
               hideParamSyntax = true,
               description = "Its name, or its id.")
           @Nullable String typedJob,

@@ -7,13 +7,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The lines of {@code cairn job show} about what arrives at a job's stores. Pure. */
+/**
+ * Renders the lines of {@code cairn job show} about a job's sinks, its dropped records and its
+ * alarms. This class has no side effects.
+ */
 final class JobHealthLines {
   private static final String INDENT = "   ";
 
   private JobHealthLines() {}
 
-  /** Of the answer of the route {@code movement}; none if the coordinator is too old to say. */
+  /**
+   * Renders the response of the route {@code movement}. The result is empty if the coordinator is
+   * too old to report a job's health.
+   */
   static List<String> of(JsonNode movement) {
     List<String> lines = new ArrayList<>();
     JsonNode health = movement.path("health");
@@ -49,7 +55,10 @@ final class JobHealthLines {
     return false;
   }
 
-  /** The last error is told once: by the sink's alarm, if it has one. */
+  /**
+   * Renders one sink. The sink's last error is left out if the sink has an alarm, because the alarm
+   * shows that error.
+   */
   private static String sink(JsonNode sink, boolean hasAlarm) {
     String store = sink.path("store").asText();
     List<String> parts = new ArrayList<>();

@@ -20,7 +20,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn job logs}. */
+/**
+ * Implements {@code cairn job logs}, which prints the recent log lines that the leader keeps for a
+ * job.
+ */
 @Command(
     name = "logs",
     description = {

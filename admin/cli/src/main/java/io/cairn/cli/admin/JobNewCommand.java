@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn job new}. */
+/** Implements {@code cairn job new}, which creates a Maven project with an example job. */
 @Command(
     name = "new",
     description = {

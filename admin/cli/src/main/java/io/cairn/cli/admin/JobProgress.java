@@ -13,26 +13,28 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A job's tasks, and how they get on. */
+/** Reads the progress of a job's tasks, and renders it as the table of {@code cairn job show}. */
 final class JobProgress {
   private JobProgress() {}
 
-  /** The job, with the answer of its route {@code movement} where the cluster has that. */
+  /** Reads a job. If the job is running, adds its progress as the field {@code movement}. */
   static JsonNode with(AdminClient client, String path) throws InterruptedException {
     JsonNode job = client.get(path);
-    // A job that stops may wait long for a store to take its last output.
+    // A stopping job is included, because it may wait a long time for a store to accept its last
+    // output.
     boolean runs = Set.of("RUNNING", "STOPPING").contains(job.path("state").asText());
     if (job instanceof ObjectNode shown && runs) {
       try {
         shown.set("movement", client.get("jobs/id:" + job.path("id").asLong() + "/movement"));
       } catch (AdminException unknown) {
-        // An older coordinator, or nobody leads now: the rest is worth showing.
+        // The coordinator is too old for this route, or there is no leader. The job is shown
+        // without its progress.
       }
     }
     return job;
   }
 
-  /** A row for each task that is placed. */
+  /** Renders a table with one row for each task that is placed on an agent. */
   static Iterable<String> table(JsonNode placement, JsonNode movement, Look look) {
     Map<Integer, JsonNode> paces = new HashMap<>();
     movement.path("tasks").forEach(task -> paces.put(task.path("task").asInt(), task));
@@ -84,14 +86,20 @@ final class JobProgress {
     return task.path("phase").asText();
   }
 
-  /** A source emits them, the others read them. */
+  /**
+   * Formats a task's records per second: the records that it reads or, for a source, the records
+   * that it emits.
+   */
   private static String records(JsonNode pace) {
     double read = pace.path("readPerSecond").asDouble();
     double perSecond = read > 0 ? read : pace.path("emittedPerSecond").asDouble();
     return String.format(Locale.ROOT, perSecond < 10 ? "%.1f" : "%,.0f", perSecond);
   }
 
-  /** Of its stream, in UTC; the line above the table has the day. */
+  /**
+   * Formats a task's watermark as a time of day in UTC. The date is shown in a line above the
+   * table.
+   */
   private static String time(JsonNode millis) {
     return millis.isMissingNode()
         ? ""

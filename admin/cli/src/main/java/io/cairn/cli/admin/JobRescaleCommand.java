@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn job rescale}. */
+/** Implements {@code cairn job rescale}, which changes the parallelism of a running job. */
 @Command(
     name = "rescale",
     description = {

@@ -14,7 +14,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn job restore}. */
+/**
+ * Implements {@code cairn job restore}, which resumes a job of a lost cluster from that cluster's
+ * blob store.
+ */
 @Command(
     name = "restore",
     description = {
@@ -62,7 +65,8 @@ final class JobRestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    // A path of this machine is meant as one that every coordinator and agent sees.
+    // A local path is sent as a file URI. All coordinators and agents must see the same files
+    // there.
     String from = TypedPlace.uri(directory).toString();
     ObjectNode body = RequestBodies.plain().put("from", from);
     if (name != null) {

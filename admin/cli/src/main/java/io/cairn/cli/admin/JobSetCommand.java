@@ -16,7 +16,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn job set}. */
+/**
+ * Implements {@code cairn job set}, which shows or changes the checkpoint settings of a running
+ * job.
+ */
 @Command(
     name = "set",
     description = {

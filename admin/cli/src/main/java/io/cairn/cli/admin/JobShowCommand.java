@@ -18,7 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn job show}. */
+/** Implements {@code cairn job show}, which shows a job's state, checkpoints, alarms and tasks. */
 @Command(
     name = "show",
     description = {
@@ -43,7 +43,10 @@ final class JobShowCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** {@code job-7 word-count is RUNNING in attempt 2: lines 4, count 4, write 4}. */
+  /**
+   * Returns a summary such as {@code job-7 word-count is RUNNING in attempt 2: lines 4, count 4,
+   * write 4}.
+   */
   static String summary(JsonNode job) {
     List<String> operators = new ArrayList<>();
     for (JsonNode operator : job.path("operators")) {
@@ -118,7 +121,10 @@ final class JobShowCommand implements Callable<Integer> {
     return lines;
   }
 
-  /** A command that helps has a line of its own, so that it can be copied. */
+  /**
+   * Renders the reason for the job's state. A command that the reason recommends gets its own line,
+   * so that it can be copied.
+   */
   private static List<String> reason(String reason) {
     if (reason.isEmpty()) {
       return List.of();

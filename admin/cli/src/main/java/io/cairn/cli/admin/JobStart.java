@@ -10,29 +10,45 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * What becomes of a job in its first seconds: that the cluster has taken it does not say that its
- * code works. A first attempt may fail and the second succeed, and a job may wait for slots that a
- * script starts next; both are well. Of one thread.
+ * Watches a newly submitted job for a few seconds, to tell the user whether it really runs. That
+ * the cluster has accepted a job does not prove that the job's code works.
+ *
+ * <p>Two cases count as success although the job does not run at once. Its first attempt may fail
+ * and its second succeed. Or it may wait for slots of agents that a script starts next.
+ *
+ * <p>Only one thread may use an instance.
  */
 final class JobStart {
-  /** Long enough for a class path of 200 MB; a person who looks on waits no longer. */
+  /**
+   * How long a job without restored state is watched. That is enough to load a class path of 200
+   * MB, and as long as a user wants to wait.
+   */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** Whether code can go on with the state that it is given shows when it opens that, on agents. */
+  /**
+   * How long a job with restored state is watched. Incompatible state is detected only when the
+   * agents open it.
+   */
   static final Duration LONGEST_RESTORE = Duration.ofSeconds(30);
 
-  /** Code that fails on its first record has run for a moment. */
+  /**
+   * How long a job must stay RUNNING to count as started. Code that fails on its first record is
+   * also RUNNING for a moment.
+   */
   private static final long STEADY_MILLIS = 1_000;
 
-  /** The slots of a job that was just stopped become free within less. */
+  /**
+   * How long a job must lack slots before that is reported. A job that was just stopped frees its
+   * slots sooner.
+   */
   private static final long SLOTS_MILLIS = 2_000;
 
-  /** What fails so often in a row is not cured by one attempt more. */
+  /** The number of consecutive failures after which another attempt is not expected to help. */
   private static final int FAILURES = 3;
 
   private static final long POLL_MILLIS = 200;
 
-  /** How it began, in a line. */
+  /** The result of watching a job's start: whether it succeeded, and the message for the user. */
   record Outcome(boolean well, String line) {}
 
   private final long untilMillis;
@@ -44,9 +60,10 @@ final class JobStart {
   }
 
   /**
-   * Looks at a job that was just submitted until it is known how it began; prints that for people.
+   * Polls a newly submitted job until the outcome of its start is known. Prints the outcome, unless
+   * the output format is JSON or YAML.
    *
-   * @throws CliException when it does not run, and will not by itself
+   * @throws CliException if the job does not run and will not recover by itself
    */
   static int follow(AdminOptions admin, CommandSpec spec, String id, Duration patience)
       throws InterruptedException {
@@ -56,7 +73,7 @@ final class JobStart {
       Outcome outcome = null;
       try {
         outcome = start.look(client.get("jobs/" + id), now());
-      } catch (AdminException e) { // an election, perhaps; the job goes on
+      } catch (AdminException e) { // The cause may be an election, which does not affect the job.
         if (e.isRefusal() || now() > start.untilMillis) {
           throw AdminOptions.failed(e);
         }
@@ -78,7 +95,7 @@ final class JobStart {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  /** Null as long as it is not known. */
+  /** Evaluates one poll of the job. Returns the outcome, or null if it is not known yet. */
   @Nullable Outcome look(JsonNode job, long nowMillis) {
     String who = "job-" + job.path("id").asLong() + " " + job.path("name").asText();
     String status = job.path("state").asText();

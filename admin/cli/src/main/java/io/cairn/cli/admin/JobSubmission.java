@@ -23,14 +23,15 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Submits a job: its graph is found by running its definition here, as each agent will do.
+ * A request to submit a job. To find the job's graph, {@link #send} runs the job's definition in
+ * this process, as each agent will do later.
  *
- * @param jar holds the job's classes
- * @param entryClass implements {@link Job}
- * @param name unique among jobs that have not ended
- * @param arguments of the job
- * @param policy when checkpoints are taken
- * @param restore what it begins from
+ * @param jar the jar with the job's classes
+ * @param entryClass the name of the class that implements {@link Job}
+ * @param name the job's name, which must be unique among the jobs that have not ended
+ * @param arguments the job's arguments
+ * @param policy the job's checkpoint and restart settings
+ * @param restore the state that the job starts from
  */
 public record JobSubmission(
     Path jar,
@@ -40,50 +41,56 @@ public record JobSubmission(
     Policy policy,
     Restore restore) {
 
-  /** A job that begins empty. */
+  /** Creates a submission of a job that starts without state. */
   public JobSubmission(
       Path jar, String entryClass, String name, Map<String, String> arguments, Policy policy) {
     this(jar, entryClass, name, arguments, policy, Restore.FRESH);
   }
 
   /**
-   * What a job begins from.
+   * Selects the state that a job starts from.
    *
-   * @param fresh it begins empty
-   * @param savepoint {@code JOB/NAME}, or its directory below the blob store's root; empty: the
-   *     newest cut of the last job of the same name, if there was one
-   * @param dropState what is left behind: operators, or single states as {@code OPERATOR/STATE}
+   * @param fresh whether the job starts without state
+   * @param savepoint a savepoint, as {@code JOB/NAME} or as its directory below the blob store's
+   *     root; if empty, the job starts from the newest checkpoint of the last job with the same
+   *     name, if there is one
+   * @param dropState the state that is not restored: ids of operators, or single states as {@code
+   *     OPERATOR/STATE}
    */
   public record Restore(boolean fresh, String savepoint, List<String> dropState) {
-    /** Empty. */
+    /** Starts the job without state. */
     public static final Restore FRESH = new Restore(true, "", List.of());
 
-    /** From a savepoint, or where the last job of the name was. */
+    /**
+     * Selects a savepoint or, if {@code savepoint} is empty, the newest checkpoint of the last job
+     * with the same name.
+     */
     public Restore(String savepoint, List<String> dropState) {
       this(false, savepoint, dropState);
     }
   }
 
   /**
-   * When checkpoints are taken, in milliseconds, and how many are kept.
+   * The checkpoint and restart settings of a job.
    *
-   * @param restartDelayMillis between the end of an attempt and the next
+   * @param retained the number of completed checkpoints that are kept
+   * @param restartDelayMillis the delay between the end of one attempt and the start of the next
    */
   public record Policy(
       long intervalMillis, long timeoutMillis, int retained, long restartDelayMillis) {
-    /** With defaults for the rest. */
+    /** Returns a policy with this checkpoint interval, and defaults for the other settings. */
     public static Policy every(long intervalMillis) {
       return new Policy(intervalMillis, 600_000, 3, 1_000);
     }
   }
 
   /**
-   * Uploads the jar and submits.
+   * Uploads the jar and submits the job.
    *
-   * @return {@code {"jobId": n}}
-   * @throws JobDefinitionException when the class is no job, or rejects its arguments
-   * @throws IOException when the jar cannot be read
-   * @throws AdminException when the cluster refuses or does not answer
+   * @return the response, {@code {"jobId": n}}
+   * @throws JobDefinitionException if the class is not a job, or the job rejects its arguments
+   * @throws IOException if the jar cannot be read
+   * @throws AdminException if the cluster refuses the job or does not respond
    */
   public JsonNode send(AdminClient client) throws IOException, InterruptedException {
     if (!Files.isRegularFile(jar)) {
@@ -115,8 +122,8 @@ public record JobSubmission(
   }
 
   /**
-   * Refuses a secret that is given itself, before anything is sent: the cluster's log keeps all
-   * arguments.
+   * Checks that every secret argument is a reference to a secret, and not the secret's value. This
+   * happens before anything is sent, because the cluster's log stores all arguments.
    */
   private void requireReferences() throws IOException {
     if (arguments.values().stream().allMatch(SecretArguments::isReference)) {
@@ -125,13 +132,17 @@ public record JobSubmission(
     try (InputStream classes = Files.newInputStream(jar)) {
       for (String name : SecretArguments.in(classes)) {
         if (arguments.containsKey(name)) {
-          var unused = JobArguments.of(arguments).secret(name); // says what is wrong with it
+          // This throws an exception with an explanation if the value is not a reference.
+          var unused = JobArguments.of(arguments).secret(name);
         }
       }
     }
   }
 
-  /** {@code io.acme.FlightDelays} as {@code flight-delays}. */
+  /**
+   * Derives a job's name from its class, for example {@code flight-delays} from {@code
+   * io.acme.FlightDelays}.
+   */
   public static String nameOf(String entryClass) {
     String simple = entryClass.substring(entryClass.lastIndexOf('.') + 1);
     return simple.replaceAll("([a-z0-9])([A-Z])", "$1-$2").toLowerCase(Locale.ROOT);
@@ -142,7 +153,8 @@ public record JobSubmission(
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
     try (URLClassLoader loader = new URLClassLoader(classPath, Job.class.getClassLoader())) {
-      thread.setContextClassLoader(loader); // as on an agent: libraries of the job look there
+      // The job's libraries use the context class loader, so it is set as on an agent.
+      thread.setContextClassLoader(loader);
       Object job = Class.forName(entryClass, true, loader).getConstructor().newInstance();
       if (!(job instanceof Job defined)) {
         throw new JobDefinitionException(entryClass + " does not implement " + Job.class.getName());
@@ -158,8 +170,9 @@ public record JobSubmission(
   }
 
   /**
-   * The graph that the job defines. If it does not ask for the argument {@code parallelism}, that
-   * is given to each of its operators: agents take it from the submission, not from the code.
+   * Returns the job's definition. If the argument {@code parallelism} is set but does not affect
+   * the job's graph, it is applied to every operator whose parallelism is not fixed. That works
+   * because agents take the parallelism from the submission, not from the job's code.
    */
   private JobDefinition definition(Job job) {
     JobDefinition defined = JobDefinition.of(job, JobArguments.of(arguments));

@@ -19,7 +19,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn job submit}. */
+/**
+ * Implements {@code cairn job submit}, which uploads a job's jar, starts the job, and reports
+ * whether it runs.
+ */
 @Command(
     name = "submit",
     description = {

@@ -14,11 +14,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Commands that tell a job one thing: {@code cairn job restart} and {@code cairn job cancel}. */
+/** Contains the commands {@code cairn job restart} and {@code cairn job cancel}. */
 final class JobVerbs {
   private JobVerbs() {}
 
-  /** {@code cairn job restart}. */
+  /** Implements {@code cairn job restart}, which restarts a job from a completed checkpoint. */
   @Command(
       name = "restart",
       description = {
@@ -86,7 +86,7 @@ final class JobVerbs {
     }
   }
 
-  /** {@code cairn job cancel}. */
+  /** Implements {@code cairn job cancel}, which ends a job without a final checkpoint. */
   @Command(
       name = "cancel",
       description = {

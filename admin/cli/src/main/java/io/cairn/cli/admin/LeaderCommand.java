@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn leader ...}. */
+/** Implements {@code cairn leader}, which shows the leader or transfers leadership. */
 @Command(
     name = "leader",
     description = "Show the leader, or hand leadership over.",
@@ -68,7 +68,8 @@ public final class LeaderCommand implements Runnable {
     if (to != null) {
       body.put("to", AdminOptions.segment("coordinator's id", to));
     } else {
-      // Said to several coordinators, it moves leadership once: away from who has it now.
+      // The request may reach several coordinators. Naming the current leader ensures that
+      // leadership moves only once.
       String from = admin.ask(client -> client.get("cluster")).path("leader").path("id").asText();
       body.put("from", from);
     }

@@ -5,8 +5,8 @@ import io.cairn.process.HostPort;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads from the leader where it is known: only the leader hears how many bytes are uploaded up to
- * now. Used by one thread.
+ * Sends reads to the leader first, if the leader is known. Only the leader has live data, such as
+ * the number of bytes uploaded so far. Only one thread may use an instance.
  */
 public final class LeaderFirst {
   private static final long KNOWN_FOR_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -16,16 +16,16 @@ public final class LeaderFirst {
   private long knownAt;
   private boolean known;
 
-  /** Finds it by the coordinators that this client knows. */
+  /** Creates a reader that finds the leader by asking the coordinators of the given client. */
   public LeaderFirst(AdminClient any) {
     this.any = any;
     this.client = this.any;
   }
 
   /**
-   * As {@link AdminClient#get}.
+   * Works like {@link AdminClient#get}, but tries the leader first.
    *
-   * @throws AdminException when nobody answers, or it is a refusal
+   * @throws AdminException if no coordinator responds, or the response is an error
    */
   public JsonNode get(String path) throws InterruptedException {
     if (!known || System.nanoTime() - knownAt > KNOWN_FOR_NANOS) {

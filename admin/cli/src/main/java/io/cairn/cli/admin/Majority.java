@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Set;
 
 /**
- * Tells a cluster that is busy from one without a majority. Both confirm nothing in time, but in
- * the first the others still answer whoever asks them how they are.
+ * Distinguishes a busy cluster from a cluster that has lost its majority. Neither confirms a read
+ * in time, but the members of a busy cluster still respond to health probes.
  */
 public final class Majority {
   private static final Set<String> SILENT = Set.of("UNREACHABLE", "FOREIGN", "EMPTY");
@@ -13,9 +13,9 @@ public final class Majority {
   private Majority() {}
 
   /**
-   * Whether a leader and more than half of the members answer.
+   * Returns whether more than half of the members respond, and a leader is among them.
    *
-   * @param members as one of them sees them now, without a confirmation
+   * @param members the members as one coordinator reports them in a stale read
    */
   public static boolean answers(JsonNode members) {
     int up = 0;

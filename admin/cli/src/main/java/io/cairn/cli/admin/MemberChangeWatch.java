@@ -12,28 +12,33 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * A change of the coordinators, followed to its end: a new one first gets the log. The cluster goes
- * on with it whoever watches, and does what is left when it is asked again; so whatever ends the
- * watching says how far it is. Of one thread.
+ * Requests a change of the cluster's coordinators, and waits until it is done. A change takes time,
+ * because a new coordinator must first copy the log.
  *
- * @param goes the id of the one that is removed; empty: none
- * @param comes of the one that is added; empty: none
+ * <p>The cluster continues the change even if this command ends, and repeating the request
+ * completes the remaining steps. So after a timeout or an interrupt, this class reports how far the
+ * change has got. Only one thread may use an instance.
+ *
+ * @param goes the id of the coordinator to remove, or an empty string if there is none
+ * @param comes the id of the coordinator to add, or an empty string if there is none
  */
 record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String goes, String comes) {
   private static final String DONE = "DONE";
   private static final String AGAIN =
       "give the same command again: it does what is left, and 'cairn member list' shows it";
 
-  /** For the next leader: a change may have been interrupted because the last one is gone. */
+  /**
+   * How long to wait for a new leader. The loss of the old leader may have interrupted the change.
+   */
   private static final long ELECTION_MILLIS = 15_000;
 
-  /** Between two questions of which the first was refused or not answered at once. */
+  /** The pause before a request is repeated after an error. */
   private static final long PAUSE_MILLIS = 200;
 
   /**
-   * Asks for it until it is done.
+   * Repeats the request until the change is done.
    *
-   * @throws CliException when it is refused, or not done in time
+   * @throws CliException if the change is refused, or is not done in time
    */
   JsonNode await(String path, ObjectNode body, int seconds) throws InterruptedException {
     Thread hook = new Thread(this::interrupted, "member-change-interrupted");
@@ -44,7 +49,7 @@ record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String goes, Stri
       try {
         Runtime.getRuntime().removeShutdownHook(hook);
       } catch (IllegalStateException ends) {
-        // The process ends just now, and the hook says so.
+        // The process is already shutting down, and the hook reports the progress.
       }
     }
   }
@@ -98,7 +103,7 @@ record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String goes, Stri
     }
   }
 
-  /** How far a change is, by the list of members. */
+  /** Describes how far a change has got, based on the list of members. */
   static String reached(JsonNode members, String goes, String comes) {
     List<String> parts = new ArrayList<>();
     if (!comes.isEmpty()) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn member ...}. */
+/** Implements {@code cairn member}, which lists, adds, removes and replaces coordinators. */
 @Command(
     name = "member",
     description = "List, add, remove and replace coordinators.",
@@ -41,7 +41,8 @@ public final class MemberCommand implements Runnable {
       mixinStandardHelpOptions = true,
       footer = {"", "Example:  cairn member list -o json"})
   int list(@Mixin AdminOptions admin) throws InterruptedException {
-    // Both at once: a slow address takes its part of the time from each.
+    // The stale read runs at the same time as the confirmed read. Otherwise a slow address would
+    // delay the command twice.
     AdminClient client = admin.client();
     CompletableFuture<JsonNode> known =
         CompletableFuture.supplyAsync(
@@ -159,7 +160,7 @@ public final class MemberCommand implements Runnable {
     return ExitCode.OK;
   }
 
-  /** For a health check too. */
+  /** Renders the table of members. {@code cairn health} prints the same table. */
   static List<String> lines(JsonNode members, Look look) {
     Table table =
         new Table(

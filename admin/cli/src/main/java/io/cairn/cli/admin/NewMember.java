@@ -3,7 +3,7 @@ package io.cairn.cli.admin;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import picocli.CommandLine.Option;
 
-/** A coordinator that is to be added. */
+/** The options that give the three addresses of a new coordinator. */
 final class NewMember {
   @Option(
       names = "--raft",

@@ -9,16 +9,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A project for a job, from the files in {@code /io/cairn/cli/project}.
+ * Writes the project of {@code cairn job new}, from the templates in {@code /io/cairn/cli/project}.
  *
- * @param name like {@code word-count}; its class is {@code WordCount}
- * @param version of Cairn
- * @param repository has Cairn's artifacts, if it is there
+ * @param name the project's name; the name {@code word-count} gives the class {@code WordCount}
+ * @param version the version of Cairn that the project depends on
+ * @param repository the Maven repository with Cairn's artifacts; it does not exist in a checkout
  */
 record NewProject(String name, String packageName, String version, Path repository) {
   private static final String TEMPLATES = "/io/cairn/cli/project/";
 
-  /** Writes it into a directory that is not there yet. */
+  /** Writes the project into a directory that does not exist yet. */
   void write(Path directory) throws IOException {
     Path sources = Path.of(packageName.replace('.', '/'));
     Path main = directory.resolve("src/main/java").resolve(sources);

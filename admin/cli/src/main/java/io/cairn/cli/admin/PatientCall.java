@@ -20,16 +20,20 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A call that takes its time: it uploads a file, or the coordinator has to read and write much. One
- * is asked after the other, until one does it. Only silence ends that: a coordinator refuses a line
- * that is too slow to come to an end.
+ * An admin API call that may take a long time, because it uploads a file or makes the coordinator
+ * read and write a lot of data. The coordinators are tried one after another until one handles the
+ * call.
  *
- * <p>When all bytes are under way, the system's buffers still hold some, and the coordinator waits
- * for its blob store: nothing moves here, so it is asked whether it lives. Of one thread.
+ * <p>An upload has no overall timeout, and fails only if it stops making progress. The coordinator
+ * itself refuses an upload that is too slow to finish.
  *
- * @param request the call to a coordinator, without its body
- * @param living a question that a coordinator that lives answers at once
- * @param clocks starts a clock of the time that counts against a coordinator
+ * <p>After the last byte is sent, this process sees no more progress. Bytes may still be in the
+ * operating system's buffers, or the coordinator may be waiting for its blob store. From then on,
+ * the call regularly probes whether the coordinator is alive. Only one thread may use an instance.
+ *
+ * @param request creates the request for a coordinator, without its body
+ * @param living creates a probe that a live coordinator responds to at once
+ * @param clocks starts a clock for the time that counts against a coordinator
  */
 record PatientCall(
     HttpClient http,
@@ -39,27 +43,31 @@ record PatientCall(
     Supplier<WaitClock> clocks) {
 
   /**
-   * What is waited for.
+   * The timeouts of a slow call.
    *
-   * @param silence without a sign of life
-   * @param look how often that is looked at
-   * @param working from the last byte to the answer, at most
+   * @param silence the longest time without progress and without a response to a probe
+   * @param look the interval at which progress is checked
+   * @param working the longest time from the last byte sent to the response
    */
   record Patience(Duration silence, Duration look, Duration working) {
-    /** The last one is that of 2 MiB in the system's buffers, at a coordinator's least speed. */
+    /**
+     * The default timeouts. The 35 minutes let 2 MiB drain from the operating system's buffers at
+     * the lowest speed that a coordinator accepts.
+     */
     static final Patience USUAL =
         new Patience(Duration.ofSeconds(60), Duration.ofSeconds(5), Duration.ofMinutes(35));
 
-    /** The same, but silence is borne for at least this long. */
+    /** Returns a copy that allows at least this much time without progress. */
     Patience atLeast(Duration least) {
       return least.compareTo(silence) > 0 ? new Patience(least, look, working) : this;
     }
   }
 
   /**
-   * Posts a body, whose bytes can be had more than once; without one it is a GET.
+   * Posts the body, or sends a GET request if the body is empty. The body must be readable more
+   * than once.
    *
-   * @throws AdminException when no coordinator answers
+   * @throws AdminException if no coordinator responds
    */
   StaggeredCall.Answer send(List<HostPort> coordinators, BodyPublisher bytes)
       throws InterruptedException {
@@ -89,7 +97,8 @@ record PatientCall(
         return attempt(address, new Moving(bytes), clock);
       } catch (ExecutionException e) {
         Throwable cause = e.getCause() == null ? e : e.getCause();
-        // Nothing was sent. If this process has used up much of the time itself, it tries again.
+        // After a connect timeout nothing has been sent. The call is repeated if this process spent
+        // much of the timeout on its own work.
         if (!(cause instanceof HttpConnectTimeoutException)
             || clock.waitedNanos() >= connectNanos * 3 / 4) {
           return failed(address, StaggeredCall.words(address, cause));
@@ -128,7 +137,8 @@ record PatientCall(
     return body.contentLength() == 0
         ? request
         : HttpRequest.newBuilder(request, (name, value) -> true)
-            .expectContinue(true) // a refusal comes before a large file is sent
+            // This lets the coordinator refuse the request before a large file is sent.
+            .expectContinue(true)
             .POST(body)
             .build();
   }
@@ -145,7 +155,10 @@ record PatientCall(
     return new StaggeredCall.Answer(address, 0, "", why);
   }
 
-  /** The body, and when the last of it went. Of the client's threads, and the one that waits. */
+  /**
+   * Wraps a request body, and records when the upload last made progress. The HTTP client's threads
+   * and the waiting thread share an instance.
+   */
   private static final class Moving implements BodyPublisher {
     private final BodyPublisher bytes;
     private volatile long movedNanos = System.nanoTime();

@@ -8,13 +8,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How long a command waits for the answer to one request. */
+/**
+ * The option {@code --request-timeout}, which sets how long a command waits for the response to one
+ * request.
+ */
 final class RequestTimeoutOption {
   static final String NAME = "--request-timeout";
   static final String VARIABLE = "CAIRN_REQUEST_TIMEOUT";
   static final int MAX_SECONDS = 3_600;
 
-  /** The end of the message when no coordinator has answered in time. */
+  /** The advice that ends the error message when no coordinator has responded in time. */
   static final String ADVICE = "; to wait longer, give " + NAME + " SECONDS or set " + VARIABLE;
 
   @Option(
@@ -27,9 +30,10 @@ final class RequestTimeoutOption {
   private @Nullable String seconds;
 
   /**
-   * Returns what the option says, or else the variable, or else the configuration file.
+   * Returns the timeout from the option, or else from the environment variable, or else from the
+   * configuration file.
    *
-   * @throws CliException when the option or the variable is no number of seconds
+   * @throws CliException if the option or the variable is not a valid number of seconds
    */
   Duration find(Map<String, String> environment, Optional<Duration> configured) {
     if (seconds != null) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn savepoint ...}. */
+/** Implements {@code cairn savepoint}, which creates, lists and deletes savepoints. */
 @Command(
     name = "savepoint",
     description = {

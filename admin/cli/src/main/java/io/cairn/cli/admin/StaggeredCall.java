@@ -24,32 +24,38 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call, sent to the first address, and to the next when that fails or takes long; the first
- * answer that is not "unavailable" counts. Used once, by one thread.
+ * Sends one request to the first coordinator, and also to the next one whenever a coordinator fails
+ * or is slow. The first response that is not "503 Unavailable" is the result.
  *
- * <p>Who takes long is also asked whether it is merely busy: then the call may take as much longer
- * as that coordinator waits for the others.
+ * <p>A slow coordinator is also asked whether it is only busy. If it is, the timeout grows by the
+ * extra time for which that coordinator waits for the other coordinators.
+ *
+ * <p>An instance is used once, by one thread.
  */
 final class StaggeredCall {
-  /** An answer, or why there is none. */
+  /** A coordinator's response or, in {@code failure}, the reason why there is none. */
   record Answer(HostPort from, int status, String body, @Nullable String failure) {}
 
   /**
-   * How long a call waits.
+   * The timeouts of a call.
    *
-   * @param bound for an answer, unless coordinators say that they are busy
-   * @param stagger before the next coordinator is asked too
-   * @param maxUncounted of this process's own time is left out of both; see {@link WaitClock}
-   * @param advice ends the message of a call that has timed out
+   * @param bound the time to wait for a response, unless a coordinator reports that it is busy
+   * @param stagger the time after which the request is also sent to the next coordinator
+   * @param maxUncounted the most time for this process's own work that is left out of both
+   *     timeouts; see {@link WaitClock}
+   * @param advice the text that ends the error message after a timeout
    */
   record Limits(Duration bound, Duration stagger, Duration maxUncounted, String advice) {
-    /** No request of a call is of use after this. */
+    /** Returns the longest time that a call can take, with all extensions. */
     Duration longest() {
       return bound.plus(maxUncounted).plusMillis(MAX_LONGER_MILLIS);
     }
   }
 
-  /** What the JDK says when the other side closes at once, as a port of TLS does. */
+  /**
+   * The JDK's message when the server closes the connection at once. A TLS port does that when it
+   * receives plain HTTP.
+   */
   private static final String NO_BYTES = "header parser received no bytes";
 
   static final String UNAVAILABLE = "no leader";
@@ -58,7 +64,10 @@ final class StaggeredCall {
 
   static final long MAX_LONGER_MILLIS = 30_000;
 
-  /** The next is asked after so many staggers even if the client is busy: a look-up may hang. */
+  /**
+   * After this many stagger periods, the next coordinator is tried even if the client is still
+   * busy. The client may be stuck resolving a host name.
+   */
   private static final int MAX_STAGGERS = 4;
 
   private final HttpClient http;
@@ -69,7 +78,11 @@ final class StaggeredCall {
   private final Function<HostPort, CompletableFuture<HttpRequest>> busy;
   private final AtomicLong longerNanos = new AtomicLong();
 
-  /** {@code busy}: asks a coordinator for its {@code waitsLongerMillis}. */
+  /**
+   * Creates a call.
+   *
+   * @param busy creates the request that asks a coordinator for its {@code waitsLongerMillis}
+   */
   StaggeredCall(
       Connections connections,
       List<HostPort> addresses,
@@ -112,7 +125,10 @@ final class StaggeredCall {
     }
   }
 
-  /** Returns null when the call is late, or when it is time to ask the next coordinator too. */
+  /**
+   * Waits for the next response. Returns null if the call has timed out, or if it is time to try
+   * the next coordinator too.
+   */
   private @Nullable Answer awaitAnswer() throws InterruptedException {
     long staggerNanos = limits.stagger().toNanos();
     long next = clock.waitedNanos() + staggerNanos;
@@ -130,7 +146,10 @@ final class StaggeredCall {
     return clock.waitedNanos() >= limits.bound().toNanos() + longerNanos.get();
   }
 
-  /** Asks the one before, which has not answered; the one that is asked for an answer now. */
+  /**
+   * Asks the previous coordinator, which has not responded, whether it is busy. Returns {@code
+   * next}, which is the previous coordinator of the following round.
+   */
   private HostPort askWhetherBusy(@Nullable HostPort slow, HostPort next) {
     if (slow != null) {
       var unused =
@@ -169,7 +188,10 @@ final class StaggeredCall {
         : why;
   }
 
-  /** What to say when all have failed; {@code otherwise}: unless it is for want of a leader. */
+  /**
+   * Returns the exception for a call that failed at all coordinators. The message begins with
+   * {@code otherwise}, unless a coordinator reported that there is no leader.
+   */
   static AdminException unreachable(List<String> failures, String otherwise) {
     String why = failures.isEmpty() ? "" : ": " + String.join("; ", failures);
     if (failures.stream().anyMatch(failure -> failure.endsWith(UNAVAILABLE))) {
@@ -185,7 +207,7 @@ final class StaggeredCall {
     return answer.failure() != null ? answer.failure() : UNAVAILABLE;
   }
 
-  /** Why a call has failed, for a person. */
+  /** Describes for the user why a request failed. */
   static String words(HostPort address, Throwable failure) {
     Throwable cause = HttpAddress.reason(address.host(), failure);
     if (cause instanceof HttpTimeoutException) {

@@ -7,25 +7,28 @@ import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
 
 /**
- * Which word of {@code cairn job stop --savepoint flights} is what. An option with an optional
- * value takes the next word, but where no other one is left, that is the job: none can be stopped
- * without.
+ * Resolves an ambiguity in the arguments of {@code cairn job stop}.
  *
- * @param savepoint its name, empty for the default; null: without one
+ * <p>The value of {@code --savepoint} is optional. So in {@code cairn job stop --savepoint
+ * flights}, picocli takes {@code flights} for the savepoint's name. But the command needs a job, so
+ * the word must be the job's name.
+ *
+ * @param savepoint the savepoint's name, an empty string for the default name, or null to stop
+ *     without a savepoint
  */
 record StopWords(String job, @Nullable String savepoint) {
   private static final String SAVEPOINT = "--savepoint";
 
   /**
-   * As a person meant it.
+   * Returns the job and the savepoint that the user meant.
    *
-   * @throws MissingParameterException when there is no job
+   * @throws MissingParameterException if no job is given
    */
   static StopWords of(CommandLine stop, @Nullable String job, @Nullable String savepoint) {
     if (job != null) {
       return new StopWords(job, savepoint);
     }
-    // Of '--savepoint=flights' it is sure what it means.
+    // The form '--savepoint=flights' is not ambiguous, and always names the savepoint.
     List<String> typed = stop.getParseResult().originalArgs();
     if (savepoint != null && !savepoint.isEmpty() && typed.contains(SAVEPOINT)) {
       return new StopWords(savepoint, "");

@@ -10,7 +10,10 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How a command knows that it talks to the cluster, and the cluster who gives the command. */
+/**
+ * The TLS options of a command: the certificate authorities that identify the cluster, and the
+ * client certificate that identifies the user.
+ */
 final class TlsOptions {
   @Option(
       names = "--authorities",
@@ -34,9 +37,10 @@ final class TlsOptions {
   private @Nullable Path key;
 
   /**
-   * What the options say, or else the file.
+   * Returns the TLS context from the options, or else from the configuration file. The result is
+   * empty if no authorities are given.
    *
-   * @throws CliException when a file cannot be used, or one is missing
+   * @throws CliException if a file is invalid or missing
    */
   Optional<SSLContext> context(ClientConfig config) {
     Optional<Path> trusted = Optional.ofNullable(authorities).or(config::authorities);

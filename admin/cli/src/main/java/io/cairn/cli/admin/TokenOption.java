@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Where a person's token comes from: a file, or the environment. Never the command line, which
- * other users of the machine see, and shells remember.
+ * Finds the user's token in a file or in the environment. No option takes the token itself, because
+ * other users can see command lines and shells keep them in their history.
  */
 final class TokenOption {
   static final String FILE_VARIABLE = "CAIRN_TOKEN_FILE";
@@ -31,10 +31,10 @@ final class TokenOption {
   private @Nullable Path file;
 
   /**
-   * The token, by the first of these that says it: the option, the variables, the file of the
-   * configuration.
+   * Returns the token from the first source that has one: the option, the environment variables, or
+   * the configuration file.
    *
-   * @throws CliException with one line when a file cannot be read
+   * @throws CliException if the token file cannot be read
    */
   Optional<String> find(Map<String, String> environment, Optional<Path> configured) {
     if (file != null) {
@@ -64,7 +64,7 @@ final class TokenOption {
     }
   }
 
-  /** It goes into a header. */
+  /** Returns the token after checking that it is valid in an HTTP header. */
   private static String checked(String token, String what) {
     if (!token.matches("[!-~]+")) {
       throw new CliException(ExitCode.USAGE, what + ": should hold one token and nothing else");

@@ -7,18 +7,23 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A build leaves several jars beside each other, and {@code target/job-*.jar} means them all. */
+/**
+ * Picks the job's jar from the jars that the user named. A build produces several jars, and a
+ * pattern such as {@code target/job-*.jar} matches them all.
+ */
 public final class TypedJars {
-  /** What build tools put beside a jar of classes. */
+  /**
+   * Matches the additional jars that build tools produce, such as those with sources or Javadoc.
+   */
   private static final Pattern BESIDE =
       Pattern.compile("-(sources|javadoc|tests|test-sources)\\.jar$|/original-[^/]*$");
 
   private TypedJars() {}
 
   /**
-   * The one that holds the classes.
+   * Returns the jar that contains the job's classes.
    *
-   * @throws CliException if several may
+   * @throws CliException if there is not exactly one candidate
    */
   public static Path chosen(List<Path> typed) {
     List<Path> meant =

@@ -5,17 +5,21 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Measures how long one call has waited for coordinators. Used by one thread, which reads it at
- * least every {@link #TICK}.
+ * Measures how long one call has waited for coordinators. One thread uses an instance, and must
+ * read it at least once every {@link #TICK}.
  *
- * <p>On a busy machine a new JVM needs many seconds for its first request. That is not the
- * coordinators' fault, so two kinds of time do not count: ticks at whose end the client still has
- * work of its own, and whatever a tick takes beyond its length, because the process did not run.
+ * <p>On a busy machine, a new JVM needs many seconds for its first request. The coordinators did
+ * not cause that delay, so the clock leaves out two kinds of time. It skips a tick if the HTTP
+ * client is still doing its own work at the end of the tick. It also skips the time by which a tick
+ * is overdue, because this process was not running then.
  */
 final class WaitClock {
   static final Duration TICK = Duration.ofMillis(50);
 
-  /** A command ends even if its process hardly ever runs: beyond this, all time counts. */
+  /**
+   * The most time that is left out. The limit ensures that a command ends even if its process
+   * hardly ever gets a processor.
+   */
   static final Duration MAX_UNCOUNTED = Duration.ofSeconds(60);
 
   private final LongSupplier nanoTime;
@@ -25,7 +29,7 @@ final class WaitClock {
   private long lastNanos;
   private long countedNanos;
 
-  /** With a {@code maxUncounted} of zero it is an ordinary clock. */
+  /** Starts the clock. If {@code maxUncounted} is zero, the clock counts all time. */
   WaitClock(LongSupplier nanoTime, BooleanSupplier clientIsBusy, Duration maxUncounted) {
     this.nanoTime = nanoTime;
     this.clientIsBusy = clientIsBusy;

@@ -4,7 +4,9 @@ import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
 import picocli.CommandLine.Option;
 
-/** How long a command waits for a change that takes its time. */
+/**
+ * The option {@code --timeout}, which sets how long a command waits for a slow change to finish.
+ */
 final class WaitOption {
   @Option(
       names = "--timeout",

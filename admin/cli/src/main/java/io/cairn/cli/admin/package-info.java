@@ -1,9 +1,9 @@
 /**
- * The client of the coordinators' admin HTTP API, and the commands that are little more than one
- * call of it.
+ * The client of the coordinators' admin HTTP API, and the commands that consist of only a few calls
+ * to it.
  *
- * <p>Knows the API's paths and JSON, nothing of how a coordinator answers. Begin reading at {@link
- * io.cairn.cli.admin.AdminClient}.
+ * <p>This package knows the API's paths and JSON, but not how a coordinator produces its responses.
+ * Begin reading at {@link io.cairn.cli.admin.AdminClient}.
  */
 @NullMarked
 package io.cairn.cli.admin;

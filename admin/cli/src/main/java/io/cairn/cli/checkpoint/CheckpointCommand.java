@@ -17,7 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn checkpoint ...}. */
+/**
+ * Implements {@code cairn checkpoint}. The short subcommands are methods of this class, and the
+ * others have their own classes.
+ */
 @Command(
     name = "checkpoint",
     description = "List, watch, trigger and abort checkpoints; pause and resume them.",

@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Checkpoints as lines for a person. Pure. */
+/**
+ * Renders checkpoints as text for {@code cairn checkpoint list} and {@code show}. This class has no
+ * side effects.
+ */
 final class CheckpointLines {
   private CheckpointLines() {}
 
-  /** The answer of {@code GET jobs/JOB/checkpoints}. */
+  /** Renders the response of {@code GET jobs/JOB/checkpoints}. */
   static List<String> list(JsonNode answer, Look look) {
     JsonNode counts = answer.path("counts");
     List<String> lines = new ArrayList<>();
@@ -67,7 +70,12 @@ final class CheckpointLines {
     return lines;
   }
 
-  /** The answer of {@code GET jobs/JOB/checkpoints/ID}, its slowest {@code limit} tasks. */
+  /**
+   * Renders the response of {@code GET jobs/JOB/checkpoints/ID}, with the {@code limit} slowest
+   * tasks.
+   *
+   * @param edges the edges of the job's graph, or a missing node if they are not known
+   */
   static List<String> detail(String job, JsonNode c, int limit, Look look) {
     List<String> lines = new ArrayList<>();
     lines.add(

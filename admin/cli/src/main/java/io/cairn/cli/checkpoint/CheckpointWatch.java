@@ -22,17 +22,21 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Follows one checkpoint until it ends: on a terminal as a picture that is drawn over and over,
- * else as a line when something has changed. Goes on while no leader answers, for {@link
- * #PATIENCE_MILLIS}.
+ * Polls one checkpoint until it ends, and prints its progress. On a terminal the progress is
+ * redrawn in place. Otherwise a line is printed after each change.
+ *
+ * <p>If no leader responds, polling continues for up to {@link #PATIENCE_MILLIS}.
  */
 final class CheckpointWatch {
   private static final long POLL_MILLIS = 400;
 
-  /** Without a change a log gets a line so often. */
+  /** Output to a pipe or a file gets a line at this interval even if nothing has changed. */
   private static final long LINE_MILLIS = 5_000;
 
-  /** An election takes less than a second; who is away that long will not be back at once. */
+  /**
+   * How long to keep polling without a response. An election takes less than a second, so a cluster
+   * that is away this long will not be back soon.
+   */
   private static final long PATIENCE_MILLIS = 30_000;
 
   private final CommandSpec spec;
@@ -57,9 +61,10 @@ final class CheckpointWatch {
   }
 
   /**
-   * Returns the exit code of what it came to.
+   * Watches the checkpoint until it ends, and returns the exit code for its outcome.
    *
-   * @throws CliException when nobody answers for long, or the checkpoint is forgotten
+   * @throws CliException if no coordinator responds for a long time, or the cluster no longer knows
+   *     the checkpoint
    */
   int follow(long id) throws InterruptedException {
     String path = AdminOptions.ofJob(job, "/checkpoints/" + id);
@@ -81,9 +86,10 @@ final class CheckpointWatch {
   }
 
   /**
-   * The oldest checkpoint in progress, or the next to begin, however soon it ends.
+   * Returns the id of the oldest checkpoint in progress. If there is none, waits for the next
+   * checkpoint and returns its id, even if it has already ended.
    *
-   * @throws CliException when none begins within {@code seconds}
+   * @throws CliException if no checkpoint begins within {@code seconds}
    */
   long awaitOne(int seconds) throws InterruptedException {
     String path = AdminOptions.ofJob(job, "/checkpoints?limit=" + NextCheckpoint.ROWS);

@@ -4,22 +4,26 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.OptionalLong;
 
 /**
- * Which checkpoint somebody means who asks for "the one in progress, or the next". Many take less
- * time than passes between two looks; but ids only grow, so what began meanwhile is known by its
- * id, also when it has ended. Pure.
+ * Picks the checkpoint to watch when the user names none: the one in progress, or else the next
+ * one. This class has no side effects.
  *
- * @param seen the newest id before; negative: nobody has looked yet
+ * <p>Many checkpoints begin and end between two polls. Ids only grow, so such a checkpoint is
+ * recognized by an id above the newest id of the previous poll.
+ *
+ * @param seen the newest id of the previous poll, or a negative number before the first poll
  */
 record NextCheckpoint(long seen) {
-  /** What an answer to {@code GET jobs/JOB/checkpoints} should hold at most. */
+  /** The number of rows to request from {@code GET jobs/JOB/checkpoints}. */
   static final int ROWS = 20;
 
   static final NextCheckpoint UNSEEN = new NextCheckpoint(-1);
 
-  /** The oldest of those in progress, or that began since the last look. */
+  /**
+   * Returns the oldest checkpoint in the list that is in progress or began after the previous poll.
+   */
   OptionalLong in(JsonNode list) {
     OptionalLong next = OptionalLong.empty();
-    for (JsonNode row : list.path("checkpoints")) { // the newest comes first
+    for (JsonNode row : list.path("checkpoints")) { // The newest comes first.
       long id = row.path("id").asLong();
       if (!Sight.hasEnded(row) || (seen >= 0 && id > seen)) {
         next = OptionalLong.of(id);
@@ -28,7 +32,7 @@ record NextCheckpoint(long seen) {
     return next;
   }
 
-  /** After this answer, in which there was none. */
+  /** Returns the state for the next poll, after {@link #in} found no checkpoint in this list. */
   NextCheckpoint after(JsonNode list) {
     return new NextCheckpoint(
         Math.max(Math.max(0, seen), list.path("checkpoints").path(0).path("id").asLong()));

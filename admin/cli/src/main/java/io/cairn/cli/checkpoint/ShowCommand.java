@@ -10,7 +10,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn checkpoint show}. */
+/**
+ * Implements {@code cairn checkpoint show}, which shows one checkpoint and the progress of its
+ * tasks.
+ */
 @Command(
     name = "show",
     description = {

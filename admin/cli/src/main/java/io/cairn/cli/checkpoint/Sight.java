@@ -10,32 +10,40 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a watcher has seen of a checkpoint up to now. Pure; times are the watcher's.
+ * The progress of a checkpoint, accumulated over the polls of {@link CheckpointWatch}. Times are
+ * measured by this process. This record is immutable.
  *
- * @param checkpoint answer of {@code GET jobs/JOB/checkpoints/ID}
- * @param tasks the slowest first
- * @param bytesPerSecond uploaded by all tasks
- * @param millis of a clock that only goes forward
+ * @param checkpoint the latest response of {@code GET jobs/JOB/checkpoints/ID}
+ * @param tasks the tasks, the slowest first
+ * @param bytesPerSecond the upload rate of all tasks together
+ * @param millis the time of the latest response, on a monotonic clock
  */
 record Sight(JsonNode checkpoint, List<TaskSight> tasks, long bytesPerSecond, long millis) {
   private static final String PENDING = "PENDING";
   private static final String ALIGNING = "ALIGNING";
   private static final List<String> PHASES = List.of(PENDING, "STARTED", "LOCAL", "ACKED");
 
-  /** Rates over less than this would only jump. */
+  /**
+   * The shortest period over which a rate is computed. Rates over shorter periods would fluctuate
+   * too much.
+   */
   private static final long RATE_MILLIS = 1_000;
 
   /**
-   * A task of it.
+   * The progress of one task in the checkpoint.
    *
-   * @param name {@code OPERATOR/INSTANCE}
-   * @param phase as the coordinators call it; {@code ALIGNING} while it has some of its barriers
-   * @param barriers while ALIGNING, which input channels are blocked
-   * @param phaseMillis in its phase, at least: the watcher may have come later
-   * @param sawIt whether the watcher saw the phase begin
-   * @param tookMillis alignment, local stage and upload, when it is done
-   * @param rate bytes per second
-   * @param trouble why its last try to upload failed; empty if it did not
+   * @param name the task's name, as {@code OPERATOR/INSTANCE}
+   * @param phase the phase that the coordinators report, or {@code ALIGNING} while the task has
+   *     received only some of its barriers
+   * @param barriers the state of the alignment while the phase is {@code ALIGNING}, otherwise null
+   * @param phaseMillis how long the task has been in this phase; a lower bound unless {@code sawIt}
+   *     is true
+   * @param sawIt whether the start of the phase is known
+   * @param tookMillis the time for alignment, local snapshot and upload together, once the task is
+   *     done
+   * @param rate the task's upload rate
+   * @param trouble the error of the task's last upload attempt, or an empty string if it did not
+   *     fail
    */
   record TaskSight(
       int task,
@@ -53,7 +61,10 @@ record Sight(JsonNode checkpoint, List<TaskSight> tasks, long bytesPerSecond, lo
       return phase.equals("ACKED");
     }
 
-    /** The phase, of an alignment with the blocked of its channels: {@code ALIGNING 3/4}. */
+    /**
+     * Returns the phase for display. During alignment it includes the blocked and the total number
+     * of channels, as in {@code ALIGNING 3/4}.
+     */
     String shownPhase() {
       return barriers == null
           ? phase
@@ -66,9 +77,11 @@ record Sight(JsonNode checkpoint, List<TaskSight> tasks, long bytesPerSecond, lo
   }
 
   /**
-   * The barriers that a task has: channels where they have come are blocked until all have.
+   * The state of a task's barrier alignment. A channel on which the barrier has arrived is blocked
+   * until the barrier has arrived on all channels.
    *
-   * @param awaited the first task that has not sent its own, as {@code OPERATOR/INSTANCE}
+   * @param awaited the first upstream task whose barrier has not arrived, as {@code
+   *     OPERATOR/INSTANCE}
    */
   record Barriers(int blocked, int channels, String awaited) {
     static Barriers of(JsonNode aligning) {
@@ -79,7 +92,10 @@ record Sight(JsonNode checkpoint, List<TaskSight> tasks, long bytesPerSecond, lo
     }
   }
 
-  /** Bytes per second since {@code fromMillis}, when {@code fromBytes} had been uploaded. */
+  /**
+   * An upload rate. The next rate is measured from the time {@code fromMillis}, at which {@code
+   * fromBytes} had been uploaded.
+   */
   record Rate(long fromMillis, long fromBytes, long bytesPerSecond) {
     Rate at(long millis, long bytes) {
       long passed = millis - fromMillis;
@@ -93,12 +109,12 @@ record Sight(JsonNode checkpoint, List<TaskSight> tasks, long bytesPerSecond, lo
     tasks = List.copyOf(tasks);
   }
 
-  /** Before the first answer. */
+  /** Returns the state before the first response. */
   static Sight none(long millis) {
     return new Sight(MissingNode.getInstance(), List.of(), 0, millis);
   }
 
-  /** After a further answer. */
+  /** Returns the state after one more response. */
   Sight next(JsonNode answer, long now) {
     Map<Integer, TaskSight> before = new HashMap<>();
     tasks.forEach(task -> before.put(task.task(), task));
@@ -131,7 +147,8 @@ record Sight(JsonNode checkpoint, List<TaskSight> tasks, long bytesPerSecond, lo
       sawIt = true;
     }
     if (row.path("since").isNumber()) {
-      // By the coordinator's clock: the watcher's may be another.
+      // Both times come from the coordinator's clock, which may differ from the clock of this
+      // process.
       long there = answer.path("requestedAt").asLong() + answer.path("durationMillis").asLong();
       inPhase = Math.max(0, there - row.path("since").asLong());
       sawIt = true;
@@ -157,7 +174,10 @@ record Sight(JsonNode checkpoint, List<TaskSight> tasks, long bytesPerSecond, lo
     return hasEnded(checkpoint);
   }
 
-  /** Whether it is decided, by an answer or a row of a list. */
+  /**
+   * Returns whether a checkpoint has completed or was aborted. The argument is a single checkpoint
+   * or a row of a list.
+   */
   static boolean hasEnded(JsonNode checkpoint) {
     return switch (checkpoint.path("state").asText()) {
       case "", "REQUESTING", "EXECUTING", "COMMITTING" -> false;
@@ -165,14 +185,20 @@ record Sight(JsonNode checkpoint, List<TaskSight> tasks, long bytesPerSecond, lo
     };
   }
 
-  /** What it is, or came to: once its files are gone, an aborted one is still an aborted one. */
+  /**
+   * Returns the checkpoint's state. An aborted checkpoint is reported as ABORTED even after its
+   * files are deleted.
+   */
   String state() {
     String state = checkpoint.path("state").asText();
     boolean aborted = hasEnded() && !checkpoint.path("reason").asText("").isEmpty();
     return aborted ? "ABORTED" : state;
   }
 
-  /** Whether it has ended, and is or was a COMPLETED one. */
+  /**
+   * Returns whether the checkpoint has completed. That includes a completed checkpoint that is no
+   * longer retained.
+   */
   boolean hasSucceeded() {
     return hasEnded()
         && !checkpoint.path("state").asText().equals("ABORTED")

@@ -10,7 +10,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn checkpoint watch}. */
+/**
+ * Implements {@code cairn checkpoint watch}, which shows the progress of a checkpoint until it
+ * ends.
+ */
 @Command(
     name = "watch",
     description = {

@@ -8,20 +8,23 @@ import io.cairn.cli.terminal.Words;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a watcher sees, as lines. Pure. */
+/** Renders the progress of a watched checkpoint as text. This class has no side effects. */
 final class WatchLines {
   private static final int BAR = 24;
   private static final int TASK_BAR = 9;
 
-  /** Steps of a task: PENDING, STARTED, LOCAL, ACKED. */
+  /** The index of a task's last phase. The phases are PENDING, STARTED, LOCAL and ACKED. */
   private static final int LAST_STEP = 3;
 
-  /** The table's head, what is left out, a trouble, and the cursor. */
+  /**
+   * Rows that are reserved for the table's header, the count of omitted tasks, a connection error
+   * and the cursor.
+   */
   private static final int OTHER_LINES = 4;
 
   private WatchLines() {}
 
-  /** For a screen: no more lines than it has. */
+  /** Renders the progress for a terminal, in no more lines than the terminal has. */
   static List<String> screen(String job, Sight sight, Look look) {
     JsonNode c = sight.checkpoint();
     List<String> lines = new ArrayList<>();
@@ -79,7 +82,7 @@ final class WatchLines {
     return table.lines(look);
   }
 
-  /** One line, for a log. */
+  /** Renders the progress as one line, for a pipe or a file. */
   static String line(Sight sight) {
     JsonNode c = sight.checkpoint();
     String state = c.path("id").asLong() + " " + sight.state() + "  " + counts(sight);
@@ -109,7 +112,7 @@ final class WatchLines {
         + " channels blocked";
   }
 
-  /** What it came to, for a person. */
+  /** Renders the outcome of a checkpoint that has ended. */
   static String end(String job, Sight sight) {
     JsonNode c = sight.checkpoint();
     String reason = c.path("reason").asText("");

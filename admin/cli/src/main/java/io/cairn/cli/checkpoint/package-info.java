@@ -1,9 +1,11 @@
 /**
- * {@code cairn checkpoint ...} of a cluster: listing, showing, triggering and watching.
+ * The subcommands of {@code cairn checkpoint} that list, show, trigger and watch the checkpoints of
+ * a running cluster.
  *
- * <p>Knows the admin API's answers about checkpoints. Judging what an answer means for a watcher
- * ({@code Sight}) and drawing ({@code CheckpointLines}, {@code WatchLines}) are pure; {@code
- * CheckpointWatch} is the loop. Begin reading at {@link io.cairn.cli.checkpoint.CheckpointCommand}.
+ * <p>This package knows the admin API's responses about checkpoints. {@code CheckpointWatch}
+ * contains the polling loop. {@code Sight} accumulates the responses, and {@code CheckpointLines}
+ * and {@code WatchLines} render them; these three have no side effects. Begin reading at {@link
+ * io.cairn.cli.checkpoint.CheckpointCommand}.
  */
 @NullMarked
 package io.cairn.cli.checkpoint;

@@ -8,15 +8,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the archive of classes beside a coordinator or agent that starts without one: for the next
- * start. The process does not wait for it, and when several start together, one makes it.
+ * Creates the {@link ClassArchive} in the background when a coordinator or an agent starts without
+ * one. The process does not wait for the archive, which speeds up only later starts. If several
+ * processes start together, only one of them creates it.
  */
 public final class ArchiveBeside {
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveBeside.class);
 
   private ArchiveBeside() {}
 
-  /** Begins, if {@code bin/cairn} has named a place and nothing is there. */
+  /**
+   * Starts creating the archive, if {@code bin/cairn} has named a path for it and the file does not
+   * exist.
+   */
   public static void begin() {
     String place = System.getProperty(JavaOptions.CLASS_ARCHIVE, "");
     if (!place.isEmpty()) {
@@ -27,7 +31,7 @@ public final class ArchiveBeside {
   private static void make(Path archive) {
     try {
       new ClassArchive(archive).makeIfMissing();
-    } catch (IOException e) { // an installation that belongs to somebody else, for example
+    } catch (IOException e) { // For example, the installation may belong to another user.
       LOG.debug("no archive of classes was made: {}", e.toString());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

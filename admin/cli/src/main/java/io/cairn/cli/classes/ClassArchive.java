@@ -13,36 +13,44 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The archive of parsed and verified classes that the JVM maps instead of reading jars: its class
- * data sharing. It fits one build of Java and one class path, this JVM's; any other Java ignores
- * it.
+ * Creates the archive for the JVM's class data sharing. The archive contains parsed and verified
+ * classes, which the JVM maps into memory instead of loading them from jars. It is valid only for
+ * this JVM's Java build and class path. Any other JVM ignores it.
  *
- * <p>Without it a coordinator that has just been elected for the first time loads some 800 classes
- * from jars, while everybody waits for it. Short commands start without it: to map 80 MB takes as
- * long as to load the few classes that they need. Java could write an archive by itself when it
- * ends, but only from version 19 on, and that takes seconds when a process should stop.
+ * <p>Without the archive, a coordinator that is elected for the first time loads about 800 classes
+ * from jars while the cluster waits. Short commands do not use the archive, because mapping 80 MB
+ * takes as long as loading the few classes that they need. Java 19 and later could write an archive
+ * on exit, but that would delay the shutdown by seconds.
  *
- * <p>Of the libraries it holds the classes in {@value ClassList#LIBRARIES}. With all of them it
- * would be half as large again, and failover no faster. To make that list anew, run {@code
- * bin/cairn dev} and {@code bin/bench coordinator --only FAILOVER --failovers 5} with {@code
- * JAVA_TOOL_OPTIONS=-XX:DumpLoadedClassList=DIRECTORY/%p.lst}, and then:
+ * <p>Of the libraries' classes, the archive contains only those listed in {@value
+ * ClassList#LIBRARIES}. With all of them it would be 50 % larger, and failover would be no faster.
+ * To regenerate the list, run {@code bin/cairn dev} and {@code bin/bench coordinator --only
+ * FAILOVER --failovers 5} with {@code JAVA_TOOL_OPTIONS=-XX:DumpLoadedClassList=DIRECTORY/%p.lst},
+ * and then run:
  *
  * <pre>{@code
  * grep -Lh datanode/DataNode DIRECTORY/*.lst | xargs cat | grep -v '^[#@]' | cut -d' ' -f1 \
  *   | grep -vE '^(java|javax|jdk|sun|com/sun|org/w3c|org/xml|io/cairn)/|Proxy[0-9]|Lambda|0x0' \
- *   | LC_ALL=C sort -u >cli/src/main/resources/io/cairn/cli/classes/libraries.txt
+ *   | LC_ALL=C sort -u >admin/cli/src/main/resources/io/cairn/cli/classes/libraries.txt
  * }</pre>
  */
 final class ClassArchive {
-  /** It may run beside processes that take all they can get. */
+  /**
+   * The timeout for creating the archive. It is generous, because other processes may be using all
+   * processors.
+   */
   private static final long BOUND_SECONDS = 1_800;
 
-  /** The process beside which it is made has precedence, unless somebody waits for it. */
+  /**
+   * The archive is created with low priority so that it does not slow down a coordinator or an
+   * agent. That does not apply when a user waits for {@code cairn prepare}.
+   */
   private static final Path NICE = Path.of("/usr/bin/nice");
 
   /**
-   * Puts the archive into its place. Done by the child, for whoever asked for it may be killed
-   * before it is ready, and then each start would begin anew.
+   * A shell script that creates the archive and then moves it into place. The child process does
+   * the move, because its parent may be killed before the archive is ready. Each start would then
+   * have to begin again.
    */
   private static final String FINISH =
       "part=$0 archive=$1; shift; PATH=$PATH:/usr/bin:/bin;"
@@ -50,7 +58,10 @@ final class ClassArchive {
 
   private final Path archive;
 
-  /** This process ends before the archive is there: no failure, the next start tries again. */
+  /**
+   * True if this process is shutting down before the archive is ready. That is not a failure, and
+   * the next start tries again.
+   */
   private volatile boolean interrupted;
 
   ClassArchive(Path archive) {
@@ -58,15 +69,15 @@ final class ClassArchive {
   }
 
   /**
-   * Makes it anew, unless another process does so just now: then it waits for that one. Deletes
-   * those of other versions beside it. After a failure an empty file stands there, which says that
-   * there is no use in trying again.
+   * Creates the archive, and deletes the archives of other versions in the same directory. If
+   * another process is already creating it, waits for that process instead. After a failure an
+   * empty file is left, which tells later starts not to try again.
    */
   void make() throws IOException, InterruptedException {
     make(true);
   }
 
-  /** Makes it if there is none, and no other process does so just now. */
+  /** Creates the archive if it does not exist and no other process is creating it. */
   void makeIfMissing() throws IOException, InterruptedException {
     if (!Files.exists(archive)) {
       make(false);
@@ -100,7 +111,10 @@ final class ClassArchive {
     }
   }
 
-  /** Whether a maker that was killed has left its child, which will finish. */
+  /**
+   * Returns whether the child process with this id is still running. The child finishes the archive
+   * even if its parent was killed.
+   */
   private static boolean isAlive(String pid) {
     return !pid.isEmpty()
         && ProcessHandle.of(Long.parseLong(pid))

@@ -12,18 +12,22 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
 /**
- * Which classes the archive holds: those that this Java names for itself, those of libraries that
- * coordinators, agents and commands were seen to load, and all of Cairn's own.
+ * Lists the classes that go into the {@link ClassArchive}. These are the JDK's default classes, all
+ * of Cairn's own classes, and the library classes that coordinators, agents and commands are known
+ * to load.
  */
 final class ClassList {
-  /** Names of classes with slashes; {@link ClassArchive} says how to make it anew. */
+  /**
+   * The resource that lists the library classes, with slashes in their names. {@link ClassArchive}
+   * explains how to regenerate it.
+   */
   static final String LIBRARIES = "libraries.txt";
 
   private static final String CLASS = ".class";
 
   private ClassList() {}
 
-  /** Lines in the format of the JVM's own list. */
+  /** Returns the classes, as lines in the format of the JVM's own class list. */
   static List<String> ofThisJvm() throws IOException {
     List<String> lines = new ArrayList<>();
     Path own = Path.of(System.getProperty("java.home"), "lib", "classlist");

@@ -13,7 +13,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Makes the archive of classes at the place where {@code bin/cairn} looks for it. */
+/**
+ * Implements {@code cairn prepare}, which creates the {@link ClassArchive} at the path where {@code
+ * bin/cairn} looks for it.
+ */
 @Command(
     name = "prepare",
     description = {
@@ -39,7 +42,7 @@ public final class PrepareCommand implements Callable<Integer> {
     }
     Path archive = Path.of(place);
     long begun = System.nanoTime();
-    RocksLibrary.load(); // which unpacks it for all that come after
+    RocksLibrary.load(); // This unpacks the native library for later processes.
     try {
       new ClassArchive(archive).make();
       spec.commandLine()

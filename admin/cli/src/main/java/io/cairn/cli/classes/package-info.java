@@ -1,5 +1,6 @@
 /**
- * {@code cairn prepare}: the archive of parsed classes from which Java starts Cairn faster.
+ * The command {@code cairn prepare} and the class data sharing archive, which lets Java start Cairn
+ * faster.
  *
  * <p>Begin reading at {@link io.cairn.cli.classes.ClassArchive}.
  */

@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn completion}. */
+/** Implements {@code cairn completion}, which prints a tab completion script for bash or zsh. */
 @Command(
     name = "completion",
     description = {
@@ -25,13 +25,13 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 public final class CompletionCommand implements Callable<Integer> {
-  /** Shells that can be told. */
+  /** The supported shells. */
   enum Shell {
     BASH,
     ZSH
   }
 
-  /** Zsh reads bash's script once these two are loaded. */
+  /** Zsh can run the bash script after it has loaded these two modules. */
   private static final String ZSH =
       """
       autoload -U +X compinit && compinit
@@ -52,7 +52,10 @@ public final class CompletionCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** Picocli offers an enum's constants as they are in the code; people type them small. */
+  /**
+   * Converts enum values in the script to lower case. Picocli offers them in upper case, but users
+   * type them in lower case.
+   */
   private static String lowerEnums(String script) {
     StringBuilder text = new StringBuilder();
     for (String line : script.split("\n", -1)) {

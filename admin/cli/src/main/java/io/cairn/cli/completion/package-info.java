@@ -1,5 +1,5 @@
 /**
- * {@code cairn completion}: what a shell needs to complete the command's words.
+ * The command {@code cairn completion}, which prints a tab completion script for a shell.
  *
  * <p>Begin reading at {@link io.cairn.cli.completion.CompletionCommand}.
  */

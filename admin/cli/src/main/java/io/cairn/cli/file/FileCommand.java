@@ -4,7 +4,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn file ...}. */
+/** Implements {@code cairn file}, which only groups its subcommands. */
 @Command(
     name = "file",
     description = "Look into the files that jobs read and write.",

@@ -34,7 +34,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn file show}. */
+/**
+ * Implements {@code cairn file show}, which prints a data file's columns, its first rows, and a
+ * Java record for reading it.
+ */
 @Command(
     name = "show",
     description = {
@@ -53,7 +56,7 @@ import picocli.CommandLine.Spec;
 public final class ShowFileCommand implements Callable<Integer> {
   private static final int MOST_ROWS = 1_000;
 
-  /** The directory in which a sink keeps what it has committed. */
+  /** The name of the directory in which a file sink keeps its committed files. */
   private static final String COMMITTED = "committed";
 
   @Mixin private OutputOptions output = new OutputOptions();
@@ -104,7 +107,10 @@ public final class ShowFileCommand implements Callable<Integer> {
     }
   }
 
-  /** As a job does, it takes the committed files of a sink, and finds no rows in an empty one. */
+  /**
+   * Returns the first data file in a directory, and prefers files that are not empty. In a sink's
+   * output directory it considers only the committed files, as a job would.
+   */
   private static String first(BlobStore directory) throws IOException {
     boolean ofSink =
         directory.list("").stream()
@@ -136,7 +142,10 @@ public final class ShowFileCommand implements Callable<Integer> {
     return json;
   }
 
-  /** A file may have more columns than a screen: so each has a line, and rows stand beside it. */
+  /**
+   * Renders the table transposed, with one line for each column of the file. A file may have more
+   * columns than fit side by side on a screen.
+   */
   private List<String> lines(JsonNode json, Look look) {
     JsonNode rows = json.path("rows");
     List<String> headings = new ArrayList<>(List.of("COLUMN", "TYPE"));

@@ -1,8 +1,8 @@
 /**
- * What looks into the files that jobs read: {@code cairn file show}.
+ * The command {@code cairn file show}, which shows the content of the data files that jobs read and
+ * write.
  *
- * <p>Knows files and the screen, and no cluster. Begin reading at {@link
- * io.cairn.cli.file.ShowFileCommand}.
+ * <p>This package needs no cluster. Begin reading at {@link io.cairn.cli.file.ShowFileCommand}.
  */
 @NullMarked
 package io.cairn.cli.file;

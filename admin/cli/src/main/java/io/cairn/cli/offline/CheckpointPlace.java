@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a checkpoint lies.
+ * The location of a checkpoint or savepoint in a blob store.
  *
- * @param root of the blob store
- * @param jobRoot below the root, what the paths of segments are relative to: {@code jobs/7}, or the
- *     directory of a savepoint, which has its own
- * @param directory of the checkpoint, below the root
+ * @param root the root of the blob store
+ * @param jobRoot the directory below the root that segment paths are relative to; for a checkpoint
+ *     that is the job's directory, such as {@code jobs/7}, and for a savepoint its own directory
+ * @param directory the checkpoint's directory below the root
  */
 record CheckpointPlace(URI root, String jobRoot, String directory) {
   private static final Pattern DIRECTORY =
@@ -23,12 +23,13 @@ record CheckpointPlace(URI root, String jobRoot, String directory) {
       Pattern.compile("(?:job-)?([0-9]{1,18})/([a-z0-9][a-z0-9-]{0,83})");
 
   /**
-   * Understands what a person typed.
+   * Parses a location that the user typed.
    *
-   * @param typed the URI or path of the directory of a checkpoint or savepoint, also of a copy, or
-   *     {@code JOB/ID} by numbers, or {@code JOB/NAME} of a savepoint
-   * @param root of the blob store, for {@code JOB/ID}
-   * @throws CliException that says what could be typed
+   * @param typed the URI or path of the directory of a checkpoint, a savepoint or a copied
+   *     savepoint; or {@code JOB/ID} or {@code JOB/NAME}, where JOB is the job's number and NAME is
+   *     a savepoint's name
+   * @param root the root of the blob store, which only the forms with JOB need
+   * @throws CliException if the text has none of these forms
    */
   static CheckpointPlace parse(String typed, @Nullable String root) {
     Matcher numbers = SHORT.matcher(typed);
@@ -59,7 +60,10 @@ record CheckpointPlace(URI root, String jobRoot, String directory) {
         TypedPlace.withPath(whole, parts.group("root")), selfContained ? inStore : job, inStore);
   }
 
-  /** A savepoint holds all its files, so it may be anywhere. */
+  /**
+   * Returns the location of a copied savepoint. A savepoint contains all its files, so its
+   * directory can be anywhere.
+   */
   private static CheckpointPlace copied(String typed, URI whole) {
     String path = whole.getPath().replaceFirst("/+$", "");
     String name = path.substring(path.lastIndexOf('/') + 1);
@@ -69,7 +73,10 @@ record CheckpointPlace(URI root, String jobRoot, String directory) {
     return new CheckpointPlace(TypedPlace.withPath(whole, parentOf(path)), name, name);
   }
 
-  /** Of what is no checkpoint, what could be typed. */
+  /**
+   * Returns the error message for a text that names no checkpoint. The message lists the valid
+   * forms.
+   */
   static String unknown(String typed) {
     return "'"
         + typed

@@ -26,7 +26,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn checkpoint inspect}. */
+/**
+ * Implements {@code cairn checkpoint inspect}, which reads a checkpoint from the blob store and
+ * shows its tasks, states and keys.
+ */
 @Command(
     name = "inspect",
     description = {

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What both commands take: which checkpoint, and how to reach its blob store. */
+/**
+ * The arguments that {@code checkpoint inspect} and {@code checkpoint verify} share. They select a
+ * checkpoint and say how to reach its blob store.
+ */
 final class OfflineOptions {
   @Parameters(
       paramLabel = "CHECKPOINT",
@@ -35,16 +38,16 @@ final class OfflineOptions {
       description = "A Hadoop property; may be repeated.")
   private Map<String, String> hadoop = new LinkedHashMap<>();
 
-  /** Reads a checkpoint with its store open. */
+  /** The work that a command does on a checkpoint while the blob store is open. */
   @FunctionalInterface
   interface Work {
     int with(BlobStore store, StoredCheckpoint checkpoint) throws IOException;
   }
 
   /**
-   * Opens the store, finds the checkpoint, reads its metadata and does the work.
+   * Opens the blob store, finds the checkpoint, reads its metadata and runs the work.
    *
-   * @throws CliException with one line, if anything is damaged or cannot be read
+   * @throws CliException if a file is damaged or cannot be read
    */
   int run(Work work) {
     CheckpointPlace typed = CheckpointPlace.parse(checkpoint, root);
@@ -53,7 +56,8 @@ final class OfflineOptions {
       try {
         return work.with(store, StoredCheckpoint.read(store, place.jobRoot(), place.directory()));
       } catch (IOException e) {
-        if (!store.exists(place.directory())) { // a cluster that lives has retired it since
+        // A running cluster has deleted the checkpoint in the meantime.
+        if (!store.exists(place.directory())) {
           throw StoredPlaces.gone(store, place);
         }
         throw e;

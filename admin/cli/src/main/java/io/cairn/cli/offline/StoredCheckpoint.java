@@ -17,22 +17,25 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A checkpoint as its metadata file tells it, without a cluster. Immutable.
+ * A checkpoint as its metadata file describes it. Reading it needs no cluster. This record is
+ * immutable.
  *
- * @param jobRoot to which the segments' paths are relative; of a savepoint its directory
- * @param directory of the checkpoint
+ * @param jobRoot the directory that segment paths are relative to; for a savepoint, its own
+ *     directory
+ * @param directory the checkpoint's directory
  */
 public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata metadata) {
   private static final long MAX_METADATA_BYTES = 256L << 20;
 
-  /** One task: its name, such as {@code count/3}, and where its snapshot lies. */
+  /** A task's name, such as {@code count/3}, and the location of its snapshot. */
   public record Task(String name, StoredSnapshot snapshot) {}
 
   /**
    * Reads the metadata of a published checkpoint.
    *
-   * @throws CorruptSnapshotException naming the file, if it is missing, damaged or of another place
-   * @throws IOException if the store cannot be read now
+   * @throws CorruptSnapshotException if the metadata file is missing or damaged; the message names
+   *     the file
+   * @throws IOException if the store cannot be read right now
    */
   public static StoredCheckpoint read(BlobStore store, String jobRoot, String directory)
       throws IOException {
@@ -58,7 +61,7 @@ public record StoredCheckpoint(String jobRoot, String directory, StoredMetadata 
     }
   }
 
-  /** The tasks in their order. */
+  /** Returns the tasks in the order of the job's graph. */
   public List<Task> tasks() throws CorruptSnapshotException {
     JobGraph graph = metadata.spec().graph();
     List<Task> tasks = new ArrayList<>();

@@ -12,23 +12,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which checkpoint of a store is meant, and why one is not there: a cluster deletes those that it
- * retains no longer, and that is no damage. By the names of directories alone.
+ * Finds the checkpoint that the user means in a blob store, or explains why it is not there. A
+ * missing checkpoint is usually not damage, because a cluster deletes the checkpoints that it no
+ * longer retains. This class looks only at the names of directories.
  */
 final class StoredPlaces {
   private static final Pattern IN_JOB =
       Pattern.compile("(?<job>jobs/[0-9]+)/(?<kind>checkpoints|savepoints)/(?<name>[^/]+)");
   private static final Pattern SAVEPOINT = Pattern.compile("(?<name>.+)-(?<id>[0-9]{1,18})");
 
-  /** Of the checkpoints that are there, as many are named. */
+  /** The most checkpoints, and the most savepoints, that an error message lists. */
   private static final int MOST_NAMED = 5;
 
   private StoredPlaces() {}
 
   /**
-   * The place itself if something is there; else the savepoint of that id or name.
+   * Returns the given location if it exists, or else the location of the savepoint with that id or
+   * name.
    *
-   * @throws CliException that says what became of it
+   * @throws CliException if neither exists; the message says what probably happened to the
+   *     checkpoint
    */
   static CheckpointPlace find(BlobStore store, CheckpointPlace place) throws IOException {
     if (store.exists(place.directory())) {
@@ -53,7 +56,9 @@ final class StoredPlaces {
         && (parts.group("id").equals(wanted) || parts.group("name").equals(wanted));
   }
 
-  /** Also for one that was deleted while it was read. */
+  /**
+   * Returns the error for a checkpoint that does not exist, or was deleted while it was being read.
+   */
   static CliException gone(BlobStore store, CheckpointPlace place) throws IOException {
     Matcher typed = IN_JOB.matcher(place.directory());
     return typed.matches()
@@ -116,7 +121,7 @@ final class StoredPlaces {
     return String.join(", ", names) + (all ? "" : ", …");
   }
 
-  /** Newest first. */
+  /** Returns the ids of the job's checkpoints in the store, the newest first. */
   private static List<Long> checkpoints(BlobStore store, String job) throws IOException {
     return store.list(job + "/checkpoints").stream()
         .map(checkpoint -> idOf("-" + checkpoint.name()))
@@ -125,7 +130,7 @@ final class StoredPlaces {
         .toList();
   }
 
-  /** The number at the end of a directory's name; -1: there is none. */
+  /** Returns the number at the end of a directory's name, or -1 if there is none. */
   private static long idOf(String directory) {
     Matcher parts = Pattern.compile(".*-([0-9]{1,18})").matcher(directory);
     return parts.matches() ? Long.parseLong(parts.group(1)) : -1;

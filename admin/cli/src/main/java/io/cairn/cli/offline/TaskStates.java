@@ -14,7 +14,10 @@ import java.util.HexFormat;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches a task's files into a temporary directory and shows its states. Of one thread. */
+/**
+ * Downloads a task's snapshot into a temporary directory, and prints its states or keys. Only one
+ * thread may use an instance.
+ */
 final class TaskStates {
   private final BlobStore store;
   private final String jobRoot;
@@ -26,7 +29,7 @@ final class TaskStates {
     this.out = out;
   }
 
-  /** Shows the states, or the first keys of one of them. */
+  /** Prints the task's states or, if {@code keysOf} names a state, the first keys of that state. */
   void show(StoredCheckpoint.Task task, @Nullable String keysOf, int limit) throws IOException {
     Path directory = Files.createTempDirectory("cairn-inspect");
     try {
@@ -72,7 +75,7 @@ final class TaskStates {
     }
   }
 
-  /** as text when it is plain ASCII, else in hexadecimal. */
+  /** Formats a key as text if it is printable ASCII, and in hexadecimal otherwise. */
   private static String readable(byte[] key) {
     StringBuilder text = new StringBuilder();
     for (byte b : key) {

@@ -21,7 +21,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn checkpoint verify}. */
+/**
+ * Implements {@code cairn checkpoint verify}, which checks that a checkpoint's files are complete
+ * and undamaged.
+ */
 @Command(
     name = "verify",
     description = {
@@ -77,7 +80,7 @@ public final class VerifyCommand implements Callable<Integer> {
         });
   }
 
-  /** Filled task by task. */
+  /** Collects the results of verifying one task after another. */
   private static final class Found {
     private final List<String> damage = new ArrayList<>();
     private int damagedTasks;

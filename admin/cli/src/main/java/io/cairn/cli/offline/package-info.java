@@ -1,8 +1,10 @@
 /**
- * What looks into checkpoints in a blob store without a cluster: {@code cairn checkpoint verify}
- * and {@code cairn checkpoint inspect}.
+ * The commands {@code cairn checkpoint verify} and {@code cairn checkpoint inspect}, which read
+ * checkpoints directly from a blob store. They work without a cluster if they are given the
+ * checkpoint's location.
  *
- * <p>Reads only. Begin reading at {@link io.cairn.cli.offline.StoredCheckpoint}.
+ * <p>This package never writes to the store. Begin reading at {@link
+ * io.cairn.cli.offline.StoredCheckpoint}.
  */
 @NullMarked
 package io.cairn.cli.offline;

@@ -30,7 +30,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn cluster backup}. */
+/**
+ * Implements {@code cairn cluster backup}, which takes a savepoint of each running job and copies
+ * it to another store.
+ */
 @Command(
     name = "backup",
     description = {
@@ -52,7 +55,7 @@ public final class BackupCommand implements Callable<Integer> {
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
   private static final long POLL_MILLIS = 500;
 
-  /** Ended by a person, or by themselves. */
+  /** The states of jobs that need no backup, because they have finished or were cancelled. */
   private static final Set<String> OVER = Set.of("FINISHED", "CANCELLED");
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -131,7 +134,7 @@ public final class BackupCommand implements Callable<Integer> {
     return lines;
   }
 
-  /** Where the copy is, below the target. */
+  /** Backs up one job, and returns the directory of the copy below the target. */
   private String backup(JobBackup backup, JsonNode job) throws IOException, InterruptedException {
     String path = "jobs/id:" + job.path("id").asLong() + "/savepoints";
     String name = JobBackup.PREFIX + STAMP.format(Instant.now());

@@ -4,7 +4,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn cluster ...}. */
+/** Implements {@code cairn cluster}, which only groups its subcommands. */
 @Command(
     name = "cluster",
     description = "Make the files of a new cluster, restart one, or back it up.",

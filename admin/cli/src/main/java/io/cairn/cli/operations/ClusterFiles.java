@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Writes what the machines of a new cluster need; coordinators are c1, c2, ..., agents a1. */
+/**
+ * Writes the configuration files, certificates, tokens and secrets for the machines of a new
+ * cluster. The coordinators get the ids c1, c2 and so on, and the agents a1, a2 and so on.
+ */
 final class ClusterFiles {
   private static final int RAFT = 7101;
   private static final int SESSION = 7201;
@@ -30,7 +33,9 @@ final class ClusterFiles {
   private static final int DATA = 7401;
   private static final int METRICS = 7501;
 
-  /** Clocks of other machines may be behind. */
+  /**
+   * Certificates are backdated by this much, because the clocks of other machines may be behind.
+   */
   private static final Duration EARLIER = Duration.ofHours(1);
 
   private static final Duration AUTHORITY = Duration.ofDays(3_650);
@@ -63,7 +68,8 @@ final class ClusterFiles {
     String token = Token.create();
     StoredToken admin =
         StoredToken.made("admin", Role.ADMIN, token, Instant.now(), Optional.empty());
-    // A job can read a token that is sent to its agent, so agents accept only a viewer's.
+    // A job can read any token that is sent to its agent. So agents accept only a token with the
+    // viewer role.
     String metricsToken = Token.create();
     StoredToken metrics =
         StoredToken.made("metrics", Role.VIEWER, metricsToken, Instant.now(), Optional.empty());
@@ -90,7 +96,7 @@ final class ClusterFiles {
     }
   }
 
-  /** Name of the file with the tokens that this kind of process accepts. */
+  /** Returns the name of the file with the tokens that this kind of process accepts. */
   private static String tokens(String kind) {
     return kind.equals(PeerName.AGENT) ? "agent.tokens" : "tokens";
   }
@@ -99,7 +105,7 @@ final class ClusterFiles {
     String of(String id, String host);
   }
 
-  /** Adds a process to its machine. */
+  /** Writes the files of one process into the directory of its machine. */
   private void process(String kind, String id, String host, Text yaml) throws IOException {
     Path kept = directory.resolve("authority");
     Path machine = Files.createDirectories(directory.resolve("machines").resolve(host));
@@ -163,7 +169,10 @@ final class ClusterFiles {
     return '"' + HostPort.text(host, port) + '"';
   }
 
-  /** A machine's own name often leads to an address that no other reaches. */
+  /**
+   * Returns the address that listens on all interfaces. Binding to the host name would be wrong,
+   * because a machine's own name often resolves to an address that other machines cannot reach.
+   */
   private static String everywhere(String host, int port) {
     return quoted(host.indexOf(':') >= 0 ? "::" : "0.0.0.0", port);
   }

@@ -11,11 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Copies savepoints with their code to another store, under the same names: there it looks like the
- * store of a cluster that is lost. Of one thread.
+ * Copies savepoints and their jobs' jars to a backup store. The paths stay the same, so a job is
+ * restored from the backup as from the store of a lost cluster. Only one thread may use an
+ * instance.
  */
 final class JobBackup {
-  /** Of the savepoints that it may delete. */
+  /**
+   * The prefix of the names of backup savepoints. This class never deletes a savepoint with another
+   * name.
+   */
   static final String PREFIX = "backup-";
 
   private static final int PIECE = 1 << 20;
@@ -32,10 +36,10 @@ final class JobBackup {
   }
 
   /**
-   * Copies one, reads the copy, and deletes the oldest.
+   * Copies a savepoint, verifies the copy, and deletes the oldest backups of the job.
    *
-   * @param directory {@code jobs/7/savepoints/NAME-ID}
-   * @throws IOException when the copy is not whole; then the others stay
+   * @param directory the savepoint's directory, such as {@code jobs/7/savepoints/NAME-ID}
+   * @throws IOException if the copy is incomplete or damaged; the older backups are then kept
    */
   void copy(String directory) throws IOException {
     StoredCheckpoint savepoint = StoredCheckpoint.read(from, directory, directory);
@@ -51,13 +55,16 @@ final class JobBackup {
       copyFile(directory + "/" + METADATA, directory + "/" + METADATA);
       verify(StoredCheckpoint.read(to, directory, directory));
     } catch (IOException e) {
-      to.deleteTree(directory); // a restore would take the newest
+      to.deleteTree(directory); // A restore would otherwise pick this broken copy.
       throw e;
     }
     prune(directory.substring(0, directory.lastIndexOf('/')));
   }
 
-  /** Without the metadata: only what is whole has them. */
+  /**
+   * Copies a directory except for its metadata file. The metadata is copied last, so that only a
+   * complete copy has it.
+   */
   private void copyTree(String directory) throws IOException {
     for (BlobInfo info : from.list(directory)) {
       if (info.directory()) {

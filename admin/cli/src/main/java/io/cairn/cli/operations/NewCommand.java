@@ -17,7 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn cluster new}. */
+/**
+ * Implements {@code cairn cluster new}, which generates the files for the machines of a new
+ * cluster.
+ */
 @Command(
     name = "new",
     description = {

@@ -18,8 +18,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code cairn cluster paths}. The script {@code deploy/systemd/permissions} learns from it which
- * files belong to which process, so that YAML and its variables are read in one way only.
+ * Implements {@code cairn cluster paths}, which lists the local paths in a configuration file. The
+ * script {@code deploy/systemd/permissions} uses it to find the files of each process, so that the
+ * script needs no YAML parser of its own.
  */
 @Command(
     name = "paths",

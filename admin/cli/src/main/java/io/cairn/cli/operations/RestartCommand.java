@@ -17,7 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn cluster restart}. */
+/**
+ * Implements {@code cairn cluster restart}, which restarts all coordinators and agents one by one
+ * with a shell command of the user.
+ */
 @Command(
     name = "restart",
     description = {
@@ -68,7 +71,8 @@ public final class RestartCommand implements Callable<Integer> {
   }
 
   private void run(String kind, String id, String host) throws InterruptedException {
-    // What it says is no part of the answer.
+    // The shell command's output goes to standard error, so that standard output contains only this
+    // command's result.
     ProcessBuilder command = new ProcessBuilder("sh", "-c", "exec >&2\n" + shell).inheritIO();
     command.environment().put("KIND", kind);
     command.environment().put("ID", id);

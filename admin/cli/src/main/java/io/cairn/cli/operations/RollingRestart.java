@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** One process after the other; the leader comes last. Of one thread. */
+/**
+ * Restarts the processes of a cluster one by one, and waits after each until the cluster is
+ * healthy. The agents come first, and the leader comes last. Only one thread may use an instance.
+ */
 final class RollingRestart {
   private static final long POLL_MILLIS = 250;
 
@@ -21,17 +24,21 @@ final class RollingRestart {
   private final Restart restart;
   private final Consumer<String> progress;
 
-  /** Returns when the old process has ended. */
+  /** Restarts one process, and returns when the old process has ended. */
   interface Restart {
     void of(String kind, String id, String host) throws InterruptedException;
   }
 
-  /** Whether it has come so far. */
+  /** A condition that the rolling restart waits for. */
   private interface Condition {
     boolean holds() throws InterruptedException;
   }
 
-  /** {@code progress}: is told the id of each that is well again. */
+  /**
+   * Creates a rolling restart.
+   *
+   * @param progress receives the id of each process once it is restarted and the cluster is healthy
+   */
   RollingRestart(AdminOptions admin, int seconds, Restart restart, Consumer<String> progress) {
     this.admin = admin;
     this.seconds = seconds;
@@ -94,13 +101,17 @@ final class RollingRestart {
 
   private void coordinator(JsonNode member) throws InterruptedException {
     String id = member.path("id").asText();
-    // A handover is refused while another one goes on.
+    // The request is repeated, because a leadership transfer is refused while another one is in
+    // progress.
     await(() -> leadsNoMore(id), id + " still leads, and was not restarted; see 'cairn status'");
     restart.of("coordinator", id, HostPort.parse(member.path("admin").asText()).host());
     awaitWell(id);
   }
 
-  /** Asks it to hand over, if it leads. */
+  /**
+   * Returns whether another coordinator is the leader. If the given coordinator is the leader, asks
+   * it to transfer leadership.
+   */
   private boolean leadsNoMore(String id) throws InterruptedException {
     String leader = admin.ask(client -> client.get("cluster")).path("leader").path("id").asText();
     if (leader.equals(id)) {
@@ -119,7 +130,7 @@ final class RollingRestart {
     progress.accept(restarted);
   }
 
-  /** All members agree, and users lose nothing. */
+  /** Returns whether all coordinators agree and no alarm is critical. */
   private boolean isWell() throws InterruptedException {
     JsonNode health = admin.ask(client -> client.get("health"));
     return health.path("status").asText().equals("ok")
@@ -136,7 +147,10 @@ final class RollingRestart {
     }
   }
 
-  /** While a leader is elected nobody answers. */
+  /**
+   * Evaluates the condition. A failed request counts as false, because no coordinator responds
+   * during an election.
+   */
   private static boolean holds(Condition condition) throws InterruptedException {
     try {
       return condition.holds();

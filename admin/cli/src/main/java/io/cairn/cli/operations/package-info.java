@@ -1,7 +1,9 @@
 /**
- * {@code cairn cluster}: planned work on all machines of a cluster: their files, a rolling restart,
- * and a backup. It knows the admin API and the blob store, and starts no process of Cairn. Begin
- * with {@link io.cairn.cli.operations.ClusterCommand}.
+ * The subcommands of {@code cairn cluster}, for planned work on a whole cluster: generating its
+ * files, a rolling restart, and a backup.
+ *
+ * <p>This package knows the admin API and the blob store. It does not start coordinators or agents
+ * itself. Begin reading at {@link io.cairn.cli.operations.ClusterCommand}.
  */
 @NullMarked
 package io.cairn.cli.operations;

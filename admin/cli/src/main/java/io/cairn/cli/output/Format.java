@@ -1,17 +1,17 @@
 package io.cairn.cli.output;
 
-/** How an answer is printed. */
+/** The output formats that the option {@code -o} offers. */
 public enum Format {
-  /** For people, as wide as the screen; 80 columns where there is none. */
+  /** Text for people. On a terminal, it is wrapped to the terminal's width. */
   TABLE,
-  /** For people, with further columns and absolute times, however long a line gets. */
+  /** Text for people with additional columns and absolute times. It is never wrapped. */
   WIDE,
-  /** For programs. */
+  /** JSON for programs. */
   JSON,
-  /** For programs and people: the same as JSON. */
+  /** YAML with the same content as the JSON. */
   YAML;
 
-  /** True when a program reads it. */
+  /** Returns whether this format is meant to be parsed by a program. */
   public boolean isForPrograms() {
     return this == JSON || this == YAML;
   }

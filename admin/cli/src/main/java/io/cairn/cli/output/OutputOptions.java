@@ -7,7 +7,10 @@ import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** The mixin of every command that prints an answer. */
+/**
+ * The option {@code -o}, which selects the output format. Every command that prints a result
+ * includes this picocli mixin.
+ */
 public final class OutputOptions {
   @Option(
       names = {"-o", "--output"},
@@ -16,19 +19,19 @@ public final class OutputOptions {
       description = "table, wide, json or yaml (default ${DEFAULT-VALUE}).")
   private Format format = Format.TABLE;
 
-  /** How an answer becomes lines for a person. */
+  /** Renders a command's result as text for people. */
   @FunctionalInterface
   public interface Drawing {
-    /** The lines, without line ends. */
+    /** Returns the lines of the text, without line terminators. */
     Iterable<String> lines(JsonNode answer, Look look);
   }
 
-  /** The format that was asked for. */
+  /** Returns the format that the user selected. */
   public Format format() {
     return format;
   }
 
-  /** Prints the answer to the command's standard output. */
+  /** Prints the result to the command's standard output, in the selected format. */
   public void show(CommandSpec spec, JsonNode answer, Drawing drawing) {
     PrintWriter out = spec.commandLine().getOut();
     switch (format) {
@@ -39,7 +42,7 @@ public final class OutputOptions {
     out.flush();
   }
 
-  /** How lines for a person are drawn now. */
+  /** Returns the settings for rendering text at this moment. */
   public Look look() {
     return Look.ofThisProcess(format == Format.WIDE);
   }

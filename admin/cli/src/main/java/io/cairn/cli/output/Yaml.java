@@ -10,11 +10,11 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 
-/** A JSON tree as YAML, keys in the same order. */
+/** Converts a JSON tree to YAML, and keeps the order of its keys. */
 final class Yaml {
   private static final ObjectMapper PLAIN = new ObjectMapper();
 
-  /** JSON can hold half a character, YAML can not. */
+  /** Matches an unpaired surrogate. JSON can represent one, but YAML cannot. */
   private static final Pattern HALF = Pattern.compile("\\p{Cs}");
 
   private Yaml() {}
@@ -30,7 +30,10 @@ final class Yaml {
     return VisibleText.yaml(yaml);
   }
 
-  /** What is hidden in a text can stand there by its code between double quotes only. */
+  /**
+   * Puts a string in double quotes if it contains invisible characters, because YAML allows escape
+   * codes only there.
+   */
   private static final class Texts extends Representer {
     private Texts(DumperOptions options) {
       super(options);

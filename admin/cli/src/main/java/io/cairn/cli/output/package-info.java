@@ -1,8 +1,10 @@
 /**
- * The option {@code -o}: one answer, as a table for a person or as JSON or YAML for a program.
+ * The option {@code -o}, which prints a command's result as text for people, or as JSON or YAML for
+ * programs.
  *
- * <p>Knows JSON trees, nothing of what they tell. A command draws the table, the rest comes with
- * it. Begin reading at {@link io.cairn.cli.output.OutputOptions}.
+ * <p>This package handles JSON trees without knowing what they mean. A command only has to render
+ * the text; JSON and YAML need no code in the command. Begin reading at {@link
+ * io.cairn.cli.output.OutputOptions}.
  */
 @NullMarked
 package io.cairn.cli.output;

@@ -10,14 +10,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What is known of a cluster at one moment, as the admin API tells it.
+ * The state of a cluster at one moment, as the admin API reports it.
  *
- * @param cluster answer of {@code GET cluster}
- * @param members those of {@code GET health}; empty when nobody could compare them
- * @param alarms the worst first
- * @param jobs those of {@code GET jobs}
- * @param recent of jobs that have not ended
- * @param problems why it is not all, or may be old; empty: it is all, and confirmed by a majority
+ * @param cluster the response of {@code GET cluster}
+ * @param members the members in the response of {@code GET health}; empty if no coordinator could
+ *     compare them
+ * @param alarms the alarms, the most severe first
+ * @param jobs the jobs in the response of {@code GET jobs}
+ * @param recent the recent checkpoints of jobs that have not ended
+ * @param problems the reasons why this status is incomplete or may be out of date; empty if it is
+ *     complete and a majority has confirmed it
  */
 record Picture(
     JsonNode cluster,
@@ -28,18 +30,18 @@ record Picture(
     List<String> problems) {
 
   /**
-   * A job's checkpoints of late.
+   * The recent checkpoints of one job.
    *
-   * @param list answer of {@code GET jobs/JOB/checkpoints}
+   * @param list the response of {@code GET jobs/JOB/checkpoints}
    */
   record JobCheckpoints(JsonNode job, JsonNode list) {
-    /** The oldest in progress, or a missing node. */
+    /** Returns the oldest checkpoint that is in progress, or a missing node if there is none. */
     JsonNode running() {
       long id = job.path("running").path(0).asLong(0);
       return id == 0 ? MissingNode.getInstance() : find(id);
     }
 
-    /** The newest that is COMPLETED, or a missing node. */
+    /** Returns the newest COMPLETED checkpoint, or a missing node if there is none. */
     JsonNode lastCompleted() {
       return find(job.path("lastCompleted").asLong());
     }
@@ -60,12 +62,12 @@ record Picture(
     problems = List.copyOf(problems);
   }
 
-  /** True when a majority has confirmed all of it. */
+  /** Returns whether the status is complete and a majority of the coordinators has confirmed it. */
   boolean isComplete() {
     return problems.isEmpty();
   }
 
-  /** For programs; its keys are documented in docs/cli.md. */
+  /** Returns the status as JSON for programs. The keys are documented in docs/cli.md. */
   ObjectNode json() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("complete", isComplete());

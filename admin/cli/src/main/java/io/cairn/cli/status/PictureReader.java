@@ -16,12 +16,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Asks for the picture of a cluster twice at once: what a majority confirms, and what whoever
- * answers knows by itself. So that without a majority the second is there as soon as the first is
- * known to fail.
+ * Reads the status of a cluster from the admin API.
+ *
+ * <p>Each request is sent twice at the same time: as a read that a majority must confirm, and as a
+ * stale read that one coordinator answers alone. If there is no majority, the stale response is
+ * ready as soon as the confirmed read has failed.
  */
 final class PictureReader implements AutoCloseable {
-  /** The last checkpoints of so many jobs are read: one screen would not show more. */
+  /** The number of jobs whose recent checkpoints are read. One screen has no room for more. */
   static final int MAX_DETAILED = 8;
 
   private static final int LATELY = 20;
@@ -35,16 +37,16 @@ final class PictureReader implements AutoCloseable {
     this.client = client;
   }
 
-  /** The three answers that make a picture, on their way. */
+  /** The three pending requests whose responses make up a status. */
   private record Asked(Future<JsonNode> cluster, Future<JsonNode> jobs, Future<JsonNode> health) {}
 
-  /** The same answers. */
+  /** The responses to the three requests. */
   private record Answers(JsonNode cluster, JsonNode jobs, JsonNode health) {}
 
   /**
-   * What is known; its problems say what is not.
+   * Returns as much of the status as can be read. {@link Picture#problems} says what is missing.
    *
-   * @throws AdminException when nobody answers at all
+   * @throws AdminException if no coordinator responds at all
    */
   Picture read() throws InterruptedException {
     Asked confirmed = ask("");
@@ -83,7 +85,10 @@ final class PictureReader implements AutoCloseable {
         problems);
   }
 
-  /** What one coordinator knows; what it says of the majority is worth more than why that fails. */
+  /**
+   * Returns the responses to the stale reads. If those failed too, throws the error of the
+   * confirmed read, because that error is more informative.
+   */
   private static Answers alone(Asked known, AdminException noMajority) throws InterruptedException {
     try {
       return answers(known);
@@ -97,13 +102,18 @@ final class PictureReader implements AutoCloseable {
         get("cluster" + consistency), get("jobs" + consistency), get("health" + consistency));
   }
 
-  /** That of the health comes first: it fails at once where the others go on trying. */
+  /**
+   * Waits for the responses. The health request is awaited first, because it fails at once in cases
+   * where the other requests keep retrying.
+   */
   private static Answers answers(Asked asked) throws InterruptedException {
     JsonNode health = result(asked.health());
     return new Answers(result(asked.cluster()), result(asked.jobs()), health);
   }
 
-  /** Those that need attention first, then others that have not ended. */
+  /**
+   * Reads the recent checkpoints of the jobs that have not ended. Jobs with an alarm come first.
+   */
   private List<Picture.JobCheckpoints> recent(
       JsonNode jobs, List<ReportedAlarm> alarms, String consistency, List<String> problems)
       throws InterruptedException {

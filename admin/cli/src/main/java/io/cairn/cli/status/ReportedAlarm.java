@@ -7,25 +7,31 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Something that needs a person's attention, as the coordinators judge it: the same for every
- * command, the dashboard and the metrics.
+ * An alarm that the coordinators have raised. The commands, the dashboard and the metrics all show
+ * the same alarms.
  *
- * @param told an element of {@code alarms} in the answer of {@code GET health}
+ * @param told an element of {@code alarms} in the response of {@code GET health}
  */
 record ReportedAlarm(JsonNode told) {
-  /** All of an answer, the worst first. */
+  /** Returns all alarms in a response of {@code GET health}, the most severe first. */
   static List<ReportedAlarm> of(JsonNode health) {
     List<ReportedAlarm> alarms = new ArrayList<>();
     health.path("alarms").forEach(alarm -> alarms.add(new ReportedAlarm(alarm)));
     return alarms;
   }
 
-  /** What only the one who asks can know: nothing is confirmed. */
+  /**
+   * Returns the alarm that no majority responds. The client creates this alarm, because only the
+   * client knows that its read was not confirmed.
+   */
   static ReportedAlarm noMajority() {
     return ofCluster("critical", "no-leader", "no majority answers");
   }
 
-  /** The same, though a leader and a majority are up. */
+  /**
+   * Returns the alarm that a leader and a majority are running, but did not confirm the read in
+   * time.
+   */
   static ReportedAlarm busy() {
     return ofCluster("warning", "coordinator", "the coordinators are too busy to answer in time");
   }
@@ -38,7 +44,7 @@ record ReportedAlarm(JsonNode told) {
     return new ReportedAlarm(told.put("next", "cairn member list"));
   }
 
-  /** Whether users lose something now. */
+  /** Returns whether the problem affects users now. */
   boolean isCritical() {
     return text("severity").equals("critical");
   }
@@ -47,17 +53,20 @@ record ReportedAlarm(JsonNode told) {
     return text("subject");
   }
 
-  /** What is wrong and why, in one line. */
+  /** Returns the problem and its cause in one line. */
   String what() {
     return text("why").isEmpty() ? text("what") : text("what") + ": " + text("why");
   }
 
-  /** Whether its cause is a server's error, which matters more than its age and its next step. */
+  /**
+   * Returns whether the cause is an error of an external server. Such a cause gets a line of its
+   * own.
+   */
   boolean isAboutServer() {
     return text("kind").equals("output-waits") || text("kind").equals("input-unreachable");
   }
 
-  /** What is wrong, without the cause. */
+  /** Returns the problem without its cause. */
   String headline() {
     return text("what");
   }
@@ -66,7 +75,10 @@ record ReportedAlarm(JsonNode told) {
     return text("why");
   }
 
-  /** All that is known of the cause; empty when it is in {@link #what}. */
+  /**
+   * Returns further details of the cause, or an empty string if {@link #what} already says
+   * everything.
+   */
   String detail() {
     return text("detail");
   }
@@ -75,12 +87,14 @@ record ReportedAlarm(JsonNode told) {
     return text("next");
   }
 
-  /** Milliseconds since 1970; 0: the cluster does not know. */
+  /**
+   * Returns when the problem began, in milliseconds since 1970, or 0 if the cluster does not know.
+   */
   long since() {
     return told.path("since").asLong(0);
   }
 
-  /** Whether it is about this job, agent or coordinator. */
+  /** Returns whether the alarm is about the job, agent or coordinator with this name. */
   boolean concerns(String name) {
     for (JsonNode subject : told.path("subjects")) {
       if (subject.asText().equals(name)) {
@@ -94,7 +108,7 @@ record ReportedAlarm(JsonNode told) {
     return told.path(field).asText("");
   }
 
-  /** For programs; its keys are documented in docs/cli.md. */
+  /** Returns the alarm as JSON for programs. The keys are documented in docs/cli.md. */
   ObjectNode json() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("severity", isCritical() ? "bad" : "warning");

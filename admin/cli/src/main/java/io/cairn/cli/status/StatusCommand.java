@@ -13,7 +13,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn status}. */
+/**
+ * Implements {@code cairn status}, which shows alarms, coordinators, agents and jobs on one screen.
+ */
 @Command(
     name = "status",
     description = {
@@ -78,7 +80,8 @@ public final class StatusCommand implements Callable<Integer> {
               ? "nothing needs attention"
               : alarms.get(0).subject() + ": " + alarms.get(0).what() + more);
     } catch (AdminException e) {
-      // A cluster that refuses may be well; one where nobody answers completes no checkpoint.
+      // A cluster that refuses the request may still be healthy. A cluster in which no coordinator
+      // responds cannot complete checkpoints, which is critical.
       return say(
           e.isRefusal() ? StatusVerdict.UNKNOWN : StatusVerdict.CRITICAL,
           String.valueOf(e.getMessage()));

@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A picture of a cluster on one screen. Pure. */
+/**
+ * Renders the status of a cluster as text that fits on one screen. This class has no side effects.
+ */
 final class StatusLines {
   private static final int SHORT_ID = 8;
 
@@ -57,14 +59,20 @@ final class StatusLines {
             + Words.clock(look.now().toEpochMilli()));
   }
 
-  /** Said while some member or agent holds it back, and nothing newer is written. */
+  /**
+   * Returns a note on the format level while an older coordinator or agent keeps the cluster from
+   * using the newest level. Otherwise returns an empty string.
+   */
   private static String format(JsonNode cluster) {
     int level = cluster.path("formatLevel").asInt();
     int newest = cluster.path("newestFormatLevel").asInt();
     return level < newest ? "  format " + level + " of " + newest : "";
   }
 
-  /** A cluster's id is long, and its beginning tells it from others. */
+  /**
+   * Shortens a cluster id, unless the output is wide. The first characters are enough to tell
+   * clusters apart.
+   */
   private String name(String clusterId) {
     boolean cut = !look.wide() && clusterId.length() > SHORT_ID;
     return cut ? clusterId.substring(0, SHORT_ID) : clusterId;

@@ -2,12 +2,18 @@ package io.cairn.cli.status;
 
 import java.util.List;
 
-/** The worst of all alarms, with the exit codes that Nagios and its like understand. */
+/**
+ * The severity of the cluster's worst alarm, with the exit code that Nagios and similar monitors
+ * expect for it.
+ */
 enum StatusVerdict {
   OK(0),
   WARNING(1),
   CRITICAL(2),
-  /** It is not known: the command line is wrong, or the cluster refuses to answer. */
+  /**
+   * The state of the cluster is unknown, because the command line is wrong or the cluster refused
+   * the request.
+   */
   UNKNOWN(3);
 
   private final int exitCode;

@@ -1,9 +1,11 @@
 /**
- * {@code cairn status}: the whole cluster on one screen, what needs attention first.
+ * The command {@code cairn status}, which shows the whole cluster on one screen, with the alarms
+ * first.
  *
- * <p>Knows the admin API's paths and fields. It judges nothing: the coordinators do, for everybody
- * alike. Reading ({@code PictureReader}) and drawing ({@code StatusLines}, pure) are apart. Begin
- * reading at {@link io.cairn.cli.status.StatusCommand}.
+ * <p>This package knows the paths and fields of the admin API. It does not decide what is an alarm.
+ * The coordinators do that, so that all clients show the same alarms. {@code PictureReader} reads
+ * the status, and {@code StatusLines} renders it without side effects. Begin reading at {@link
+ * io.cairn.cli.status.StatusCommand}.
  */
 @NullMarked
 package io.cairn.cli.status;

@@ -2,17 +2,20 @@ package io.cairn.cli.terminal;
 
 import picocli.CommandLine.Help.Ansi;
 
-/** Colours and cursor moves, on a terminal only; {@code NO_COLOR} switches colours off. */
+/**
+ * The colours of the CLI's output. They are used only on a terminal, and the variable {@code
+ * NO_COLOR} switches them off.
+ */
 public enum Colours {
-  /** Something good. */
+  /** Marks something that is healthy. */
   GREEN("32"),
-  /** Something lost or wrong. */
+  /** Marks something that is lost or has failed. */
   RED("31"),
-  /** Something under way. */
+  /** Marks a warning, or something that is in progress. */
   YELLOW("33"),
-  /** Something to find at a glance. */
+  /** Marks something that the reader should find at a glance. */
   BOLD("1"),
-  /** Something of less importance. */
+  /** Marks something that is less important. */
   FAINT("2");
 
   private final String code;
@@ -21,31 +24,37 @@ public enum Colours {
     this.code = code;
   }
 
-  /** The text in this colour, or as it is when {@code on} is false; for a {@link Screen}. */
+  /**
+   * Returns the text in this colour, or unchanged if {@code on} is false. Coloured text must be
+   * printed through a {@link Screen}.
+   */
   public String paint(String text, boolean on) {
     return on ? Sequence.of(code + "m") + text + Sequence.of("0m") : text;
   }
 
   /**
-   * True when standard output is a terminal that understands cursor moves. Java 17 cannot tell, so
-   * {@code bin/cairn} does, by the property {@code cairn.terminal}.
+   * Returns whether standard output is a terminal that understands cursor movements. Java 17 cannot
+   * find that out, so {@code bin/cairn} sets the system property {@code cairn.terminal}.
    */
   public static boolean terminal() {
     return Boolean.getBoolean("cairn.terminal");
   }
 
-  /** True when colours are wanted. */
+  /** Returns whether output should be coloured. */
   public static boolean wanted() {
     String noColor = System.getenv("NO_COLOR");
     return terminal() && (noColor == null || noColor.isEmpty());
   }
 
-  /** The same for picocli's help. */
+  /** Returns picocli's colour setting that matches {@link #wanted}. */
   public static Ansi helpAnsi() {
     return wanted() ? Ansi.ON : Ansi.OFF;
   }
 
-  /** What picocli has coloured, for a {@link Screen}. */
+  /**
+   * Marks the colour codes in picocli's help as Cairn's own, so that a {@link Screen} lets them
+   * through.
+   */
   public static String ofHelp(String text) {
     return text.replace("\u001b[", Sequence.of(""));
   }

@@ -3,11 +3,12 @@ package io.cairn.cli.terminal;
 import io.cairn.process.VisibleText;
 import java.util.Arrays;
 
-/** How much room a text takes on a screen, as people see it there. Pure. */
+/** Measures how many columns a text takes on a terminal. This class has no side effects. */
 public final class Columns {
   /**
-   * Characters of two columns, which are those of East Asia and most emoji: from the first number
-   * of a pair to before the second (Unicode's EastAsianWidth.txt, W and F).
+   * The ranges of characters that take two columns: East Asian characters and most emoji. Each pair
+   * of numbers is a range, with an inclusive start and an exclusive end. The source is Unicode's
+   * EastAsianWidth.txt, classes W and F.
    */
   private static final int[] TWO = {
     0x1100, 0x1160, 0x231a, 0x231c, 0x2329, 0x232b, 0x23e9, 0x23ed, 0x23f0, 0x23f1, 0x23f3, 0x23f4,
@@ -29,12 +30,15 @@ public final class Columns {
 
   private Columns() {}
 
-  /** Columns that the text takes; what only colours it takes none. */
+  /** Returns the number of columns that the text takes. Colour codes take none. */
   public static int of(String text) {
     return Sequence.without(VisibleText.of(text)).codePoints().map(Columns::of).sum();
   }
 
-  /** The longest head of a visible text that takes at most so many columns. */
+  /**
+   * Returns the longest prefix of the text that fits into the given number of columns. Control
+   * characters in the text must already have been made visible.
+   */
   static String head(String text, int columns) {
     int taken = 0;
     int end = 0;

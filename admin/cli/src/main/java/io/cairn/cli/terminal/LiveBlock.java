@@ -3,7 +3,10 @@ package io.cairn.cli.terminal;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** Lines at the bottom of a terminal that are drawn over and over. Used by one thread. */
+/**
+ * A block of lines at the bottom of a terminal that is redrawn in place. Only one thread may use an
+ * instance.
+ */
 public final class LiveBlock {
   private static final String CLEAR_LINE = Sequence.of("2K");
   private static final String CLEAR_REST = Sequence.of("J");
@@ -13,16 +16,16 @@ public final class LiveBlock {
   private int drawn;
 
   /**
-   * Nothing is drawn yet.
+   * Creates the block without drawing anything.
    *
-   * @param look says how many lines fit; one is left for the cursor
+   * @param look the size of the terminal; one row stays free for the cursor
    */
   public LiveBlock(PrintWriter out, Look look) {
     this.out = out;
     this.maxLines = look.rows() - 1;
   }
 
-  /** Draws these lines, none wider than the screen, in the place of those before. */
+  /** Replaces the lines that were drawn before with these lines. Long lines are wrapped. */
   public void draw(List<String> lines) {
     StringBuilder text = new StringBuilder();
     if (drawn > 0) {
@@ -30,7 +33,8 @@ public final class LiveBlock {
     }
     List<String> shown = lines.subList(0, Math.min(lines.size(), maxLines));
     for (String line : shown) {
-      // Cleared first: at a full line's end the cursor still stands on its last character.
+      // The line is cleared before it is written. After a line of full width the cursor still
+      // stands on the last character, so clearing afterwards would erase that character.
       text.append(CLEAR_LINE).append(line).append('\n');
     }
     text.append(CLEAR_REST);

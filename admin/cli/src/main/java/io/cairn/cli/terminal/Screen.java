@@ -5,9 +5,15 @@ import java.io.PrintWriter;
 import java.io.Writer;
 
 /**
- * Where each command prints, so that no output can forget it: of people's text nothing reaches the
- * terminal but what one sees. {@code println} prints one line, whatever it is given; {@code print}
- * keeps the lines of a text. JSON and YAML have nothing hidden any more when they come here.
+ * The writer through which every command prints. It keeps text from users and jobs from controlling
+ * the terminal, by replacing control characters with visible codes.
+ *
+ * <p>{@code println} treats its argument as one line, and shows a line break in it as {@code \n}.
+ * On a terminal it wraps a line that is too long. For a pipe or a file it never wraps, so scripts
+ * get whole lines.
+ *
+ * <p>{@code print} keeps line breaks and never wraps. JSON and YAML pass through it unchanged,
+ * because their control characters are already escaped.
  */
 public final class Screen extends PrintWriter {
   private final boolean terminal;

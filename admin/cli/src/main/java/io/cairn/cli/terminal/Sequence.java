@@ -5,11 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a terminal is to obey: colours and moves of the cursor.
+ * Creates the escape sequences that colour text and move the cursor.
  *
- * <p>Strings do not remember who wrote which part of them. So ours begin with a word that nobody
- * can foresee in place of the escape character, and {@link Screen} puts that there at the end,
- * after it has made all control characters in people's text visible.
+ * <p>A string does not record which of its characters came from Cairn and which from a user. So
+ * Cairn's own sequences begin with an unpredictable marker instead of the escape character. {@link
+ * Screen} first makes all control characters visible, and then replaces each marker with the escape
+ * character.
  */
 public final class Sequence {
   private static final String MARK =
@@ -18,8 +19,8 @@ public final class Sequence {
   private static final Pattern WHOLE = Pattern.compile(MARK + "(\\[[?0-9;]*[A-Za-z]|\\|)");
 
   /**
-   * Behind a cell with Hebrew or Arabic: else a terminal draws the number in the next cell before
-   * it, as if both were one text.
+   * Follows a table cell that contains Hebrew or Arabic. Without it, a terminal would treat the
+   * cell and a number in the next cell as one text, and draw the number first.
    */
   static final String EDGE = MARK + "|";
 
@@ -27,19 +28,27 @@ public final class Sequence {
 
   private Sequence() {}
 
-  /** For example {@code 31m}, which makes text red. */
+  /**
+   * Returns the marked escape sequence with this code. For example, the code {@code 31m} makes text
+   * red.
+   */
   public static String of(String code) {
     return MARK + "[" + code;
   }
 
-  /** What is to be sent to a terminal, or to a file. */
+  /**
+   * Returns the text as it is sent to a terminal or a file, with the markers replaced by real
+   * control characters.
+   */
   static String sent(String text, boolean terminal) {
     return text.contains(MARK)
         ? text.replace(EDGE, terminal ? LEFT_TO_RIGHT : "").replace(MARK, "\u001b")
         : text;
   }
 
-  /** How many characters of the text at this place are one of ours; 0: none. */
+  /**
+   * Returns the length of the marked sequence that starts at this index, or 0 if none starts there.
+   */
   static int lengthAt(String text, int place) {
     if (!text.startsWith(MARK, place)) {
       return 0;
@@ -48,7 +57,7 @@ public final class Sequence {
     return ours.lookingAt() ? ours.end() - place : 0;
   }
 
-  /** What of a text one sees. */
+  /** Returns the text without its marked sequences. */
   static String without(String text) {
     return text.contains(MARK) ? WHOLE.matcher(text).replaceAll("") : text;
   }

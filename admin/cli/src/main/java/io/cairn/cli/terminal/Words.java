@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Sizes and times as people read them. */
+/** Formats sizes, durations, times and counts for people to read. */
 public final class Words {
   private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
 
@@ -15,7 +15,7 @@ public final class Words {
 
   private Words() {}
 
-  /** {@code 1536} as {@code 1.5 KiB}. */
+  /** Formats a size, for example {@code 1536} as {@code 1.5 KiB}. */
   public static String bytes(long bytes) {
     double value = bytes;
     int unit = 0;
@@ -26,7 +26,10 @@ public final class Words {
     return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", value, UNITS[unit]);
   }
 
-  /** {@code 812} as {@code 812 ms}, {@code 12345} as {@code 12.3 s}, then as {@link #span}. */
+  /**
+   * Formats a duration, for example {@code 812} as {@code 812 ms} and {@code 12345} as {@code 12.3
+   * s}. From two minutes on, the result is that of {@link #span}.
+   */
   public static String millis(long millis) {
     if (millis >= SPAN_FROM_MILLIS) {
       return span(millis);
@@ -34,7 +37,10 @@ public final class Words {
     return millis < 10_000 ? millis + " ms" : String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
   }
 
-  /** For what is long or need not be exact: {@code 45 s}, {@code 12 min 05 s}, {@code 3 d 04 h}. */
+  /**
+   * Formats a duration with at most two units, for example {@code 45 s}, {@code 12 min 05 s} or
+   * {@code 3 d 04 h}.
+   */
   public static String span(long millis) {
     long seconds = millis / 1_000;
     if (seconds < 60) {
@@ -49,17 +55,20 @@ public final class Words {
     return String.format(Locale.ROOT, "%d d %02d h", seconds / 86_400, seconds / 3_600 % 24);
   }
 
-  /** Milliseconds since 1970 as {@code 2026-11-23T08:01:22Z}. */
+  /** Formats milliseconds since 1970 as a time in UTC, for example {@code 2026-11-23T08:01:22Z}. */
   public static String clock(long epochMillis) {
     return Instant.ofEpochMilli(epochMillis).truncatedTo(ChronoUnit.SECONDS).toString();
   }
 
-  /** {@code (1, "ack")} as {@code 1 ack}, {@code (2, "ack")} as {@code 2 acks}. */
+  /** Formats a count with its noun, for example {@code 1 ack} or {@code 2 acks}. */
   public static String count(long n, String word) {
     return String.format(Locale.ROOT, "%,d %s%s", n, word, n == 1 ? "" : "s");
   }
 
-  /** The text in lines of at most {@code width} columns, broken at blanks where there are any. */
+  /**
+   * Breaks the text into lines of at most {@code width} columns. Lines are broken at spaces where
+   * possible, and inside a word that is too long. {@link LineWrap} keeps such words whole.
+   */
   public static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
     String rest = VisibleText.of(text).stripTrailing();
@@ -75,7 +84,10 @@ public final class Words {
     return lines;
   }
 
-  /** A bar of {@code width} characters, filled by the share {@code part / whole}. */
+  /**
+   * Returns a progress bar of {@code width} characters that is filled to the fraction {@code part /
+   * whole}.
+   */
   public static String bar(long part, long whole, int width) {
     int filled = whole <= 0 ? 0 : (int) Math.min(width, width * part / whole);
     return "#".repeat(filled) + ".".repeat(width - filled);

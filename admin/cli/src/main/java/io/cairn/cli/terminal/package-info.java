@@ -1,7 +1,8 @@
 /**
- * Text for people: colours, tables, sizes and times in words. Knows nothing of Cairn.
+ * Formats text for people: colours, tables, wrapped lines, sizes and times. This package knows
+ * nothing about clusters or jobs.
  *
- * <p>Begin reading at {@link io.cairn.cli.terminal.Table}.
+ * <p>Begin reading at {@link io.cairn.cli.terminal.Screen}.
  */
 @NullMarked
 package io.cairn.cli.terminal;

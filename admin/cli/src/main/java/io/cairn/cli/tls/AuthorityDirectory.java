@@ -8,7 +8,10 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The files of an authority. Keys may be read by their owner only. */
+/**
+ * The directory with the certificate and the private key of a certificate authority. Only the owner
+ * may read the key file.
+ */
 final class AuthorityDirectory {
   private final Path directory;
 
@@ -29,9 +32,9 @@ final class AuthorityDirectory {
   }
 
   /**
-   * Writes a new one.
+   * Writes the files of a new authority.
    *
-   * @throws IOException when there is one already: it is not replaced
+   * @throws IOException if the directory already contains an authority, which is never replaced
    */
   void create(CertificateAuthority authority) throws IOException {
     if (Files.exists(authorities()) || Files.exists(authorityKey())) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn tls ...}. */
+/** Implements {@code cairn tls}, which creates a certificate authority and issues certificates. */
 @Command(
     name = "tls",
     description = "Make an authority, and certificates for the processes of a cluster.",
@@ -30,19 +30,21 @@ import picocli.CommandLine.Spec;
 public final class TlsCommand implements Runnable {
   private static final int LONGEST_DAYS = 36_500;
 
-  /** Clocks of other machines may be behind. */
+  /**
+   * Certificates are backdated by this much, because the clocks of other machines may be behind.
+   */
   private static final Duration EARLIER = Duration.ofHours(1);
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  /** What somebody with a certificate is. */
+  /** The kinds of certificate holders. */
   enum Kind {
     COORDINATOR,
     AGENT,
     PERSON
   }
 
-  /** Where an authority lies. */
+  /** The argument that names the authority's directory. */
   static final class Place {
     @Parameters(index = "0", paramLabel = "DIR", description = "Directory of the authority.")
     private Path directory = Path.of("");

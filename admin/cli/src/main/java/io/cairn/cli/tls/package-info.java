@@ -1,7 +1,9 @@
 /**
- * {@code cairn tls}: an authority for a cluster in a directory, and the certificates that it
- * issues. It needs no cluster. What a certificate says is the business of {@code
- * io.cairn.process.tls}; here are the files. Begin with {@link io.cairn.cli.tls.TlsCommand}.
+ * The command {@code cairn tls}, which creates a certificate authority in a directory and issues
+ * certificates from it. It needs no cluster.
+ *
+ * <p>This package handles only the files. {@code io.cairn.process.tls} decides what a certificate
+ * contains. Begin reading at {@link io.cairn.cli.tls.TlsCommand}.
  */
 @NullMarked
 package io.cairn.cli.tls;

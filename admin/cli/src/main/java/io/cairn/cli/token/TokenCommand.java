@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn token ...}. */
+/** Implements {@code cairn token}, which manages the token file and creates shared secrets. */
 @Command(
     name = "token",
     description = "Make, list and revoke tokens of people and scripts.",
@@ -34,7 +34,7 @@ public final class TokenCommand implements Runnable {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  /** Which file a command is about. */
+  /** The option that names the token file. */
   static final class TokenFile {
     @Option(names = "--file", required = true, paramLabel = "FILE", description = "The token file.")
     private Path path = Path.of("");

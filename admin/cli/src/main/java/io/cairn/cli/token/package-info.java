@@ -1,6 +1,6 @@
 /**
- * {@code cairn token}: the file with the tokens of people and scripts, and secrets for processes.
- * It works on files only, and asks no cluster.
+ * The command {@code cairn token}, which manages the tokens of users and scripts, and creates the
+ * shared secrets of processes. It works only on files, and needs no cluster.
  *
  * <p>Begin reading at {@link io.cairn.cli.token.TokenCommand}.
  */
