@@ -1,137 +1,108 @@
-// A job as its graph: how busy each operator is, what flows between them, and where it is held up.
+// Draws a job's graph: how busy each operator is, how many records flow along each edge, and where there is backpressure.
 import { html, svg } from '../vendor/lit-html.js';
-import { layout } from './layers.js';
+import { MIN_ZOOM, carriesDeadLetters, geometryOf, sideName } from './geometry.js';
 import { AHEAD_MILLIS, compact, duration } from './format.js';
 
-const USUAL = { width: 188, height: 64, gap: 104, side: 22, bend: 18 };
-const SMALL = { width: 146, height: 42, gap: 52, side: 14, bend: 12 };
-const PHONE = { width: 152, height: 60, gap: 92, side: 14, bend: 14 };
-const PHONE_WIDTH = 480;
-/** More are drawn smaller. */
-const MANY = 20;
-/** Smaller than this nobody reads it; what does not fit then is scrolled. */
-const LEAST_ZOOM = 0.72;
 const THICKEST = 9;
-const HELD_UP_PERCENT = 20;
+const BACKPRESSURE_PERCENT = 20;
 const QUEUED_PERCENT = 50;
 
-/** The same graph lies as it lay, whatever flows in it. */
-let laid = { key: '', shape: null };
+/** The width of the page's content is at most this, as in app.css. */
+const WIDEST = 1400;
+const PHONE = 640;
+/** The margins and paddings of the page on both sides of the graph. */
+const MARGIN = 86;
+const PHONE_MARGIN = 50;
 
-/** From left to right where that fits, else downwards: a page is scrolled that way anyhow. */
-const shapeOf = (operators, edges, available) => {
-  const ids = operators.map(({ id }) => id);
-  const size = ids.length > MANY ? SMALL : available < PHONE_WIDTH ? PHONE : USUAL;
-  const key = JSON.stringify([ids, edges.map(({ from, to }) => [from, to]), available]);
-  if (laid.key === key) return laid.shape;
-  const lying = layout(ids, edges, (bend) => (bend ? size.bend : size.height + size.side));
-  const long = lying.depth * (size.width + size.gap) - size.gap;
-  const down = long * LEAST_ZOOM > available;
-  const plan = down ? layout(ids, edges, (bend) => (bend ? size.bend : size.width + size.side)) : lying;
-  const [along, across] = down ? [size.height, size.width] : [size.width, size.height];
-  const gap = down ? size.gap * 0.7 : size.gap;
-  const start = ({ layer }) => layer * (along + gap);
-  const point = (a, b) => (down ? `${b.toFixed(1)} ${a.toFixed(1)}` : `${a.toFixed(1)} ${b.toFixed(1)}`);
-  const path = (way) => {
-    let d = `M${point(start(way[0]) + along, way[0].at)}`;
-    for (let i = 1; i < way.length; i++) {
-      const from = start(way[i - 1]) + along;
-      const to = start(way[i]);
-      d += ` C${point((from + to) / 2, way[i - 1].at)} ${point((from + to) / 2, way[i].at)} ${point(to, way[i].at)}`;
-      if (i < way.length - 1) d += ` L${point(to + along, way[i].at)}`;
-    }
-    return d;
-  };
-  // Where edges meet or part, their labels stand at the other end.
-  const label = (way, edge) => {
-    const parts = edges.filter(({ from }) => from === edge.from).length > 1;
-    const meets = edges.filter(({ to }) => to === edge.to).length > 1;
-    const t = parts === meets ? 0.5 : parts ? 0.68 : 0.32;
-    return [start(way[0]) + along + gap * (1.5 * t - 1.5 * t * t + t ** 3), way[0].at + (way[1].at - way[0].at) * t * t * (3 - 2 * t)];
-  };
-  const length = plan.depth * (along + gap) - gap;
-  const shape = {
-    size,
-    down,
-    width: down ? plan.breadth : length,
-    height: down ? length : plan.breadth,
-    nodes: new Map(ids.map((id) => {
-      const place = plan.places.get(id);
-      const [a, b] = [start(place), place.at - across / 2];
-      return [id, down ? { x: b, y: a } : { x: a, y: b }];
-    })),
-    ways: plan.ways.map((way, i) => ({ d: path(way), label: down ? label(way, edges[i]).reverse() : label(way, edges[i]) })),
-  };
-  laid = { key, shape };
-  return shape;
-};
-
-const behind = (millis) => {
-  if (millis === undefined) return '';
+/** Says how far a watermark is behind the current time, or ahead of it. */
+const watermarkLag = (millis) => {
   const lag = Date.now() - millis;
   return lag < -AHEAD_MILLIS ? `${duration(-lag)} ahead` : `${duration(Math.max(0, lag))} behind`;
 };
 
-const thickness = (rate, most) => (rate ? 1.5 + ((THICKEST - 1.5) * Math.log10(1 + rate)) / Math.log10(1 + most) : 1.5);
+const thickness = (rate, maxRate) => (rate ? 1.5 + ((THICKEST - 1.5) * Math.log10(1 + rate)) / Math.log10(1 + maxRate) : 1.5);
 
-/** Records wait on an edge where its end has no time left, or waits itself. */
-const isQueued = (from, to, slow) =>
-  (to?.queuePercent ?? 0) >= QUEUED_PERCENT || ((from?.blockedPercent ?? 0) >= HELD_UP_PERCENT && (to?.id === slow || (to?.blockedPercent ?? 0) >= HELD_UP_PERCENT));
+/**
+ * Returns whether records queue up on an edge. They do if the receiver's buffers are filling up. They also do if the sender
+ * is under backpressure, and the receiver is either the bottleneck or under backpressure itself.
+ */
+const isQueued = (from, to, bottleneck) =>
+  (to?.queuePercent ?? 0) >= QUEUED_PERCENT || ((from?.blockedPercent ?? 0) >= BACKPRESSURE_PERCENT && (to?.id === bottleneck || (to?.blockedPercent ?? 0) >= BACKPRESSURE_PERCENT));
 
-const edgeView = (way, edge, { from, to, rate, most, small, slow }) => {
-  const queued = isQueued(from, to, slow);
-  const speed = rate ? Math.ceil((3 * Math.log10(1 + rate)) / Math.log10(1 + most)) : 0;
-  const wide = thickness(rate, most).toFixed(1);
-  return svg`<g class="edge ${queued ? 'queued' : ''}">
-    <title>${edge.from} → ${edge.to}${rate === undefined ? '' : `: ${compact(rate)} records/s`}${to ? `; ${to.queuePercent} % of the buffers before ${edge.to} are full` : ''}</title>
-    <path class="pipe" d=${way.d} stroke-width=${wide}></path>
-    ${speed ? svg`<path class="dots speed-${speed}" d=${way.d} stroke-width=${Math.max(2, wide * 0.45).toFixed(1)}></path>` : ''}
-    ${small ? '' : svg`<text x=${way.label[0]} y=${way.label[1] - thickness(rate, most) / 2 - 5}>${rate === undefined ? '' : `${compact(rate)}/s`}</text>
-      <text class="time" x=${way.label[0]} y=${way.label[1] + thickness(rate, most) / 2 + 14}>${(to?.queuePercent ?? 0) >= QUEUED_PERCENT ? `queue ${to.queuePercent} %` : behind(from?.timeMillis)}</text>`}
+const edgeView = ({ edge, shape, from, to, rate }, maxRate, bottleneck) => {
+  const speed = rate ? Math.ceil((3 * Math.log10(1 + rate)) / Math.log10(1 + maxRate)) : 0;
+  const width = thickness(rate, maxRate).toFixed(1);
+  return svg`<g class="edge ${isQueued(from, to, bottleneck) ? 'queued' : ''} ${carriesDeadLetters(edge) ? 'dead-letters' : ''}">
+    <title>${edge.from} → ${edge.to}${edge.side ? ` (${sideName(edge)})` : ''}${rate === undefined ? '' : `: ${compact(rate)} records/s`}${to ? `; ${to.queuePercent} % of the buffers before ${edge.to} are full` : ''}</title>
+    <path class="pipe" d=${shape.d} stroke-width=${width}></path>
+    ${speed ? svg`<path class="dots speed-${speed}" d=${shape.d} stroke-width=${Math.max(2, width * 0.45).toFixed(1)}></path>` : ''}
   </g>`;
+};
+
+/** Draws an edge's label. geometry.js reserves room for exactly these lines, so a new line must be added there too. */
+const labelView = ({ edge, shape, to, rate }, small) => {
+  const queued = !small && !carriesDeadLetters(edge) && (to?.queuePercent ?? 0) >= QUEUED_PERCENT;
+  const lines = [
+    ['side', sideName(edge)],
+    ['rate', small || rate === undefined ? '' : `${compact(rate)}/s`],
+    ['queue', queued ? `queue ${to.queuePercent} %` : ''],
+  ].filter(([, text]) => text !== '');
+  return lines.length === 0 ? '' : html`<span class="edge-label" .style=${`left:${shape.label.x}px;top:${shape.label.y}px`}>${lines.map(([kind, text]) => html`<span class=${kind}>${text}</span>`)}</span>`;
 };
 
 const bars = (pace) => html`<span class="bars" aria-hidden="true">${pace.busy.length > 1 ? pace.busy.map((percent) => html`<i .style=${`height:${Math.max(6, percent)}%`}></i>`) : ''}</span>`;
 
-const nodeView = (job, operator, place, { pace, sink, trouble, slow, selected, shape }) => {
-  // A sink shows what its store has taken; the edge before it shows what it was given.
+const nodeView = (job, operator, box, { pace, sink, trouble, isBottleneck, selected, small }) => {
+  // A sink shows the rate at which its store accepts records. The edge before it shows the rate at which it receives them.
   const delivered = sink?.deliveredPerSecond !== undefined;
   const rate = delivered ? sink.deliveredPerSecond : pace ? pace.readPerSecond || pace.emittedPerSecond : 0;
-  const tone = trouble ? 'stuck' : slow ? 'slow' : (pace?.busyPercent ?? 0) >= 80 ? 'full' : '';
-  const measured = pace ? `busy ${pace.busyPercent} %, ${compact(rate)} records/s${delivered ? ' delivered' : ''}` : 'nothing is known of it';
-  const told = trouble ? `${measured}; ${trouble.what}` : measured;
+  const tone = trouble ? 'stuck' : isBottleneck ? 'slow' : (pace?.busyPercent ?? 0) >= 80 ? 'full' : '';
+  const lag = pace?.timeMillis === undefined ? '' : watermarkLag(pace.timeMillis);
+  const tooltip = [
+    pace ? `busy ${pace.busyPercent} %, ${compact(rate)} records/s${delivered ? ' delivered' : ''}` : 'no metrics yet',
+    lag && `watermark ${lag}`,
+    trouble?.what,
+    isBottleneck && 'the other operators wait for it',
+  ].filter(Boolean).join('; ');
   const link = job.id === undefined ? '#/submit' : selected ? `#/jobs/${job.id}` : `#/jobs/${job.id}/operators/${operator.id}`;
-  return html`<a class="operator ${tone} ${operator.kind.toLowerCase()} ${shape.size === SMALL ? 'small' : ''}" href=${link} aria-current=${selected ? 'true' : 'false'} title="${operator.id}: ${told}${slow ? '; the others wait for it' : ''}" .style=${`left:${place.x}px;top:${place.y}px;width:${shape.size.width}px;height:${shape.size.height}px`}>
+  return html`<a class="operator ${tone} ${operator.kind.toLowerCase()} ${small ? 'small' : ''}" href=${link} aria-current=${selected ? 'true' : 'false'} title="${operator.id}: ${tooltip}" .style=${`left:${box.x}px;top:${box.y}px;width:${box.width}px;height:${box.height}px`}>
     <span class="fill" .style=${`width:${pace?.busyPercent ?? 0}%`}></span>
     <span class="name">${operator.id}</span>
     <span class="share">${pace ? `${pace.busyPercent} %` : ''}</span>
-    <span class="rate">${pace ? `${compact(rate)}/s${delivered ? ' delivered' : ''}` : ''} <span class="tasks">×${operator.parallelism}</span></span>
-    ${pace ? bars(pace) : ''}
+    <span class="load"><span class="rate">${pace ? `${compact(rate)}/s${delivered ? ' delivered' : ''}` : ''} <span class="tasks">×${operator.parallelism}</span></span>${pace ? bars(pace) : ''}</span>
+    ${lag ? html`<span class="watermark">${lag}</span>` : ''}
   </a>`;
 };
 
-/** The operator of a task that is called `operator/instance`. */
+/** Returns the operator's id from a task's name, which has the form `operator/instance`. */
 const operatorOf = (task) => (task ?? '').replace(/\/\d+$/, '');
 
 /**
- * @param selected the operator whose tasks are shown, if any
- * @param available how wide the page is, in pixels
+ * Draws the graph of a job.
+ *
+ * @param movement the response of `GET jobs/JOB/movement`, or null if there is none
+ * @param selected the id of the operator whose tasks are shown, or an empty string
  */
-export const graph = (job, movement, selected, available) => {
-  const edges = job.edges ?? [];
-  const shape = shapeOf(job.operators, edges, available);
+export const graph = (job, movement, selected) => {
+  const available = Math.min(document.documentElement.clientWidth, WIDEST) - (innerWidth <= PHONE ? PHONE_MARGIN : MARGIN);
   const paces = new Map((movement?.flow?.operators ?? []).map((pace) => [pace.id, pace]));
-  const rates = new Map((movement?.flow?.edges ?? []).map((edge) => [`${edge.from} ${edge.to}`, edge.recordsPerSecond]));
-  const most = Math.max(10, ...[...rates.values()].filter((rate) => rate !== undefined));
-  const slow = operatorOf(movement?.slowest);
+  const withWatermarks = [...paces.values()].some(({ timeMillis }) => timeMillis !== undefined);
+  const geometry = geometryOf(job.operators, job.edges ?? [], withWatermarks, available);
+  // Two edges can join the same operators. So rates are matched by position, as both lists are in the order of the graph.
+  const edges = (job.edges ?? []).map((edge, i) => ({ edge, shape: geometry.edges[i], from: paces.get(edge.from), to: paces.get(edge.to), rate: movement?.flow?.edges?.[i]?.recordsPerSecond }));
+  const maxRate = Math.max(10, ...edges.map(({ rate }) => rate ?? 0));
+  const bottleneck = operatorOf(movement?.slowest);
   const sinks = new Map((movement?.health?.sinks ?? []).map((sink) => [sink.operator, sink]));
   const troubles = new Map((movement?.troubles ?? []).filter(({ severity }) => severity === 'critical').map((trouble) => [trouble.operator, trouble]));
-  const zoom = Math.max(LEAST_ZOOM, Math.min(1, available / shape.width));
-  const small = shape.size === SMALL;
-  return html`<div class="graph" role="group" aria-label="The operators of ${job.name}; the table below has the same numbers" .style=${`height:${Math.ceil(shape.height * zoom) + 24}px`}>
-    <div class="sheet" .style=${`width:${shape.width}px;height:${shape.height}px;transform:scale(${zoom});margin-left:${Math.max(0, (available - shape.width * zoom) / 2)}px`}>
-      <svg width=${shape.width} height=${shape.height}>${edges.map((edge, i) => edgeView(shape.ways[i], edge, { from: paces.get(edge.from), to: paces.get(edge.to), rate: rates.get(`${edge.from} ${edge.to}`), most, small, slow }))}</svg>
-      ${job.operators.map((operator) => nodeView(job, operator, shape.nodes.get(operator.id), { pace: paces.get(operator.id), sink: sinks.get(operator.id), trouble: troubles.get(operator.id), slow: operator.id === slow, selected: operator.id === selected, shape }))}
+  const { width, height, small } = geometry;
+  const zoom = Math.max(MIN_ZOOM, Math.min(1, available / width));
+  // The negative margin takes back the width that scaling has freed. Otherwise a graph that fits would get a scroll bar.
+  const sheet = `width:${width}px;height:${height}px;transform:scale(${zoom});margin-left:${Math.max(0, (available - width * zoom) / 2)}px;margin-right:${width * (zoom - 1)}px`;
+  return html`<div class="graph" role="group" aria-label="The operators of ${job.name}; the table below has the same numbers" .style=${`height:${Math.ceil(height * zoom) + 24}px`}>
+    <div class="sheet" .style=${sheet}>
+      <svg width=${width} height=${height}>${edges.map((edge) => edgeView(edge, maxRate, bottleneck))}</svg>
+      ${edges.map((edge) => labelView(edge, small))}
+      ${job.operators.map((operator) => nodeView(job, operator, geometry.nodes.get(operator.id), { pace: paces.get(operator.id), sink: sinks.get(operator.id), trouble: troubles.get(operator.id), isBottleneck: operator.id === bottleneck, selected: operator.id === selected, small }))}
     </div>
   </div>`;
 };

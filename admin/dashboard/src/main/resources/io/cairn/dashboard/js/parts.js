@@ -6,7 +6,10 @@ import { ago, bytes, clock, dateTime, duration, tone } from './format.js';
 /** What a screen reader says when it changes; texts that grow older each second would be said each second. */
 export const announce = (text) => html`<p class="hidden" role="status">${text}</p>`;
 
-export const badge = (state) => html`<span class="badge ${tone(state)}">${state}</span>`;
+/** These are the states of a checkpoint that completed and was replaced later. Their names would read like failures. */
+const NOT_RETAINED = ['SUBSUMED', 'DISCARDED'];
+
+export const badge = (state) => html`<span class="badge ${tone(state)}">${NOT_RETAINED.includes(state) ? 'COMPLETED, not retained' : state}</span>`;
 
 export const when = (wallMillis) =>
   wallMillis ? html`<time datetime=${new Date(wallMillis).toISOString()} title=${dateTime(wallMillis)}>${ago(wallMillis)}</time>` : '';

@@ -66,7 +66,7 @@ export const view = ({ job, checkpoint }) => {
         ['duration', duration(checkpoint.durationMillis)],
         ['uploaded', bytes(checkpoint.uploadedBytes)],
         ['state', bytes(checkpoint.stateBytes)],
-        ...(checkpoint.overtakenBytes > 0 ? [['overtaken by barriers', bytes(checkpoint.overtakenBytes)]] : []),
+        ...(checkpoint.overtakenBytes > 0 ? [['in-flight records', bytes(checkpoint.overtakenBytes)]] : []),
         ['kind', checkpoint.kind.toLowerCase()],
         ['attempt', checkpoint.attempt],
         ['base', checkpoint.base ? html`<a href="#/jobs/${job.id}/checkpoints/${checkpoint.base}">#${checkpoint.base}</a>` : 'none: full'],

@@ -19,11 +19,6 @@ const PACE_MILLIS = 2000;
 const BUSY_MILLIS = 1000;
 const QUIET_MILLIS = 5000;
 const ENDED = ['FINISHED', 'FAILED', 'CANCELLED'];
-/** What is beside the graph: margins and paddings of the page. */
-const MARGIN = 86;
-const PHONE_MARGIN = 50;
-const PHONE = 640;
-const WIDEST = 1400;
 
 export const title = (data) => data?.job?.name ?? 'Job';
 
@@ -62,11 +57,11 @@ const paceColumns = (paces) => {
   const of = (show) => (t) => (paces.has(t.task) ? show(paces.get(t.task)) : '');
   return [
     ['busy', of((pace) => html`<span class="meter ${pace.busyPercent >= 80 ? 'full' : ''}"><i .style=${`width:${pace.busyPercent}%`}></i></span> ${pace.busyPercent} %`)],
-    ['held up', of((pace) => `${pace.blockedPercent} %`), 'number'],
+    ['backpressure', of((pace) => `${pace.blockedPercent} %`), 'number'],
     ['records/s', of((pace) => compact(pace.readPerSecond || pace.emittedPerSecond)), 'number'],
     ['queue', of((pace) => (pace.queuePercent === undefined ? '' : `${pace.queuePercent} %`)), 'number wide-only'],
     ['input read', of((pace) => inputRead(pace.input)), 'number'],
-    ...([...paces.values()].some((pace) => pace.timeMillis) ? [['time', of((pace) => streamTime(pace.timeMillis))]] : []),
+    ...([...paces.values()].some((pace) => pace.timeMillis) ? [['watermark', of((pace) => streamTime(pace.timeMillis))]] : []),
   ];
 };
 
@@ -108,9 +103,9 @@ const figures = (job, movement, list) => html`<dl class="figures">
 const story = (job, movement) => html`
   ${movement?.told ? html`<p class="lead">${movement.told}</p>` : ''}
   ${troubles(movement)}
-  ${movement?.time ? html`<p><strong>Time:</strong> ${movement.time}</p>` : ''}
+  ${movement?.time ? html`<p><strong>Watermark:</strong> ${movement.time}</p>` : ''}
   ${job.waitsFor ? html`<p class="trouble"><strong>Waits:</strong> ${job.waitsFor}</p>` : ''}
-  ${job.reason ? html`<p class=${job.state === 'RUNNING' ? '' : 'trouble'}><strong>Last failure:</strong> ${job.reason}</p>` : ''}`;
+  ${job.reason ? html`<p class=${job.state === 'RUNNING' ? '' : 'trouble'}><strong>Last failure${job.reasonAt ? `, ${ago(job.reasonAt)}` : ''}:</strong> ${job.reason}</p>` : ''}`;
 
 const plots = (job) => {
   const points = curves.of(job.id);
@@ -135,13 +130,12 @@ const hear = (job, movement) => {
 export const view = ({ job, list, movement }, { operator }) => {
   hear(job, movement);
   const chosen = job.operators.find(({ id }) => id === operator);
-  const available = Math.min(document.documentElement.clientWidth, WIDEST) - (innerWidth <= PHONE ? PHONE_MARGIN : MARGIN);
   return html`
     ${crumbs(html`<a href="#/">Jobs</a> / ${job.name}`)}
     <h1>${job.name} ${badge(job.state)} <span class="since quiet">${job.since ? html`for ${duration(Math.max(1000, Math.floor((Date.now() - job.since) / 1000) * 1000))}` : ''}</span><span class="spacer"></span> ${actions(job)}</h1>
     ${story(job, movement)}
     ${figures(job, movement, list)}
-    <section class="card flow">${graph(job, movement, operator, available)}</section>
+    <section class="card flow">${graph(job, movement, operator)}</section>
     ${chosen ? tasksView(job, movement, chosen) : ''}
     ${delivery(movement)}
     <section class="card">

@@ -9,8 +9,6 @@ import { crumbs } from '../parts.js';
 /** An agent fetches the jar and runs the definition. */
 const PLAN_MILLIS = 25_000;
 const PAUSE_MILLIS = 500;
-const MARGIN = 86;
-const WIDEST = 1400;
 const EMPTY = { jar: '', sha256: '', uploaded: 0, classes: [], plan: null, failure: '', busy: '', values: {} };
 
 let form = EMPTY;
@@ -139,5 +137,5 @@ export const view = () => html`
     ${form.failure ? html`<p role="alert" class="refusal">${form.failure}</p>` : ''}
     ${form.classes.length ? html`${lineView(line())}<div class="actions"><button class="primary" ?disabled=${!form.plan || form.busy !== ''}>Submit it</button></div>` : ''}
   </form>
-  ${form.plan ? html`<section class="card flow"><h2>What it will do</h2>${graph({ name: form.values.name, ...wanted() }, null, '', Math.min(document.documentElement.clientWidth, WIDEST) - MARGIN)}</section>` : ''}`
+  ${form.plan ? html`<section class="card flow"><h2>What it will do</h2>${graph({ name: form.values.name, ...wanted() }, null, '')}</section>` : ''}`
     : html`<p>Your role does not allow it; an operator may.</p>`}`;
