@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "agent",
-    description = "Run a task agent until it is stopped (SIGTERM); list and drain agents.",
+    description = "Run an agent until it is stopped (SIGTERM), or manage a cluster's agents.",
     footer = {"", "Example:  cairn agent --config agent.yaml"},
     subcommands = {
       AgentListCommand.class,
@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true)
 final class AgentCommand implements Callable<Integer> {
-  @Option(names = "--config", paramLabel = "FILE", description = "Its configuration, in YAML.")
+  @Option(names = "--config", paramLabel = "FILE", description = "The configuration file, in YAML.")
   private @Nullable Path config;
 
   @Spec private CommandSpec spec = CommandSpec.create();

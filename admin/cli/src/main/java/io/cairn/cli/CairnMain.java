@@ -1,7 +1,9 @@
 package io.cairn.cli;
 
 import io.cairn.cli.terminal.Colours;
+import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Screen;
+import io.cairn.cli.terminal.Table;
 import io.cairn.process.CommonPool;
 import io.cairn.process.ExitCode;
 import io.cairn.process.LastLine;
@@ -28,8 +30,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cairn",
     description = {
-      "Coordinates checkpoints of distributed stateful jobs, and survives the loss",
-      "of any one process in the middle of one.",
+      "Coordinates the checkpoints of distributed stateful jobs. A checkpoint survives the"
+          + " loss of any one process.",
       ""
     },
     mixinStandardHelpOptions = true,
@@ -43,10 +45,13 @@ public final class CairnMain implements Runnable {
    */
   private static final int CHECK_UNKNOWN = 3;
 
+  /** Picocli cannot lay out its help in fewer columns. */
+  private static final int NARROWEST_HELP = 55;
+
   @Option(
       names = "--stacktrace",
       scope = CommandLine.ScopeType.INHERIT,
-      description = "Show where in the code an error comes from.")
+      description = "Print the stack trace of an error.")
   private boolean stacktrace;
 
   @Spec private CommandSpec spec;
@@ -74,13 +79,14 @@ public final class CairnMain implements Runnable {
     CairnMain main = new CairnMain();
     CommandLine line = new CommandLine(main);
     Subcommands.addFor(firstWord, line);
-    line.setUsageHelpWidth(80);
+    int columns = Look.ofThisProcess(false).columns();
+    line.setUsageHelpWidth(Math.max(NARROWEST_HELP, Math.min(Table.WIDTH, columns)));
     line.setColorScheme(CommandLine.Help.defaultColorScheme(Colours.helpAnsi()));
     Map<String, IHelpSectionRenderer> help = new HashMap<>(line.getHelpSectionMap());
     help.replaceAll((key, section) -> shown -> Colours.ofHelp(section.render(shown)));
     line.setHelpSectionMap(help);
-    line.setOut(new Screen(line.getOut(), Colours.terminal()));
-    line.setErr(new Screen(line.getErr(), Colours.terminal()));
+    line.setOut(new Screen(line.getOut(), Colours.terminal(), columns));
+    line.setErr(new Screen(line.getErr(), Colours.errorsGoToTerminal(), columns));
     line.setCaseInsensitiveEnumValuesAllowed(true);
     line.setExecutionExceptionHandler(main::explain);
     line.setParameterExceptionHandler(CairnMain::explainUsage);
@@ -123,7 +129,7 @@ public final class CairnMain implements Runnable {
       err.flush();
       return code;
     }
-    err.print("cairn: " + line + "\n");
+    Screen.printWrapped(err, "cairn: " + line + "\n");
     if (stacktrace) {
       err.print(VisibleText.trace(e));
     }

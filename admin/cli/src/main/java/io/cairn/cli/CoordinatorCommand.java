@@ -22,7 +22,7 @@ final class CoordinatorCommand implements Callable<Integer> {
       names = "--config",
       required = true,
       paramLabel = "FILE",
-      description = "Its configuration, in YAML.")
+      description = "The configuration file, in YAML.")
   private Path config = Path.of("");
 
   @Override

@@ -26,11 +26,9 @@ public final class AdminOptions {
       names = "--coordinators",
       paramLabel = "ADDRESSES",
       defaultValue = "${env:CAIRN_COORDINATORS}",
-      description = {
-        "Admin addresses of the coordinators: HOST:PORT,...",
-        "(or set CAIRN_COORDINATORS, or write them into",
-        "~/.config/cairn/config.yaml)."
-      })
+      description =
+          "The admin addresses of the coordinators: HOST:PORT,... (or set"
+              + " CAIRN_COORDINATORS, or list them in ~/.config/cairn/config.yaml).")
   private @Nullable String coordinators;
 
   @Mixin private TlsOptions tls = new TlsOptions();

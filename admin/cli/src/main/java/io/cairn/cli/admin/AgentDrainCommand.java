@@ -18,10 +18,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "drain",
     description = {
-      "Move all tasks off an agent, without loss and without a record twice.",
+      "Move all tasks off an agent, without losing or repeating a record.",
       "",
-      "It gets no new ones until that is undone, over restarts too. A job moves when",
-      "all of its tasks have room on the other agents; until then it runs on."
+      "The agent gets no new tasks until it is undrained, even if it restarts. A job moves"
+          + " once the other agents have enough free slots for it. Until then, it keeps running"
+          + " where it is."
     },
     footer = {"", "Example:  cairn agent drain a2 --wait", "          cairn agent drain a2 --undo"},
     mixinStandardHelpOptions = true)
@@ -32,13 +33,13 @@ public final class AgentDrainCommand implements Callable<Integer> {
   @Mixin private AdminOptions admin = new AdminOptions();
   @Mixin private WaitOption bound = new WaitOption();
 
-  @Parameters(paramLabel = "ID", description = "Of the agent, as 'agent list' shows it.")
+  @Parameters(paramLabel = "ID", description = "The agent's id, as 'agent list' shows it.")
   private String id = "";
 
-  @Option(names = "--undo", description = "It may get tasks again.")
+  @Option(names = "--undo", description = "Let the agent get tasks again.")
   private boolean undo;
 
-  @Option(names = "--wait", description = "Return when it has no tasks any more.")
+  @Option(names = "--wait", description = "Wait until the agent has no tasks left.")
   private boolean wait;
 
   @Override
@@ -52,7 +53,7 @@ public final class AgentDrainCommand implements Callable<Integer> {
   }
 
   private String line(String agent, JsonNode found) {
-    int tasks = found.path("usedSlots").asInt();
+    int tasks = tasks(found);
     if (undo) {
       return "agent " + agent + " may get tasks again";
     }
@@ -75,7 +76,7 @@ public final class AgentDrainCommand implements Callable<Integer> {
             "agent "
                 + agent
                 + " still has "
-                + found.path("usedSlots").asInt()
+                + tasks(found)
                 + " tasks after "
                 + bound.seconds()
                 + " s, and goes on draining; are there slots enough on other agents?");
@@ -84,6 +85,11 @@ public final class AgentDrainCommand implements Callable<Integer> {
       found = find(agent);
     }
     return found;
+  }
+
+  /** Returns an agent's number of tasks. Older coordinators report only slots, one per task. */
+  private static int tasks(JsonNode agent) {
+    return agent.path("tasks").asInt(agent.path("usedSlots").asInt());
   }
 
   private JsonNode find(String agent) throws InterruptedException {

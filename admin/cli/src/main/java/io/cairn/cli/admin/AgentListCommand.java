@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code cairn agent list}, which prints a table of the cluster's agents. */
 @Command(
     name = "list",
-    description = "List the agents: since when each is here or lost, its slots, and who drains it.",
+    description = "List the agents with their state, their slots, and who drained them.",
     footer = {"", "Example:  cairn agent list -o json"},
     mixinStandardHelpOptions = true)
 public final class AgentListCommand implements Callable<Integer> {

@@ -19,14 +19,14 @@ public final class AgentVerbs {
   /** Implements {@code cairn agent undrain}, which lets a drained agent get tasks again. */
   @Command(
       name = "undrain",
-      description = "An agent that was drained may get tasks again: agent drain --undo.",
+      description = "Let a drained agent get tasks again; the same as 'agent drain --undo'.",
       footer = {"", "Example:  cairn agent undrain a2"},
       mixinStandardHelpOptions = true)
   public static final class Undrain implements Callable<Integer> {
     @Mixin private AdminOptions admin = new AdminOptions();
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "ID", description = "Of the agent, as 'agent list' shows it.")
+    @Parameters(paramLabel = "ID", description = "The agent's id, as 'agent list' shows it.")
     private String id = "";
 
     @Override
@@ -39,9 +39,9 @@ public final class AgentVerbs {
   @Command(
       name = "remove",
       description = {
-        "Forget an agent that is lost and not expected back: its alarm ends.",
+        "Remove a lost agent that will not come back. This ends its alarm.",
         "",
-        "Should its process start again all the same, it is an agent like a new one."
+        "If the agent starts again after all, it joins like a new agent."
       },
       footer = {"", "Example:  cairn agent remove a2"},
       mixinStandardHelpOptions = true)
@@ -49,7 +49,7 @@ public final class AgentVerbs {
     @Mixin private AdminOptions admin = new AdminOptions();
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "ID", description = "Of the agent, as 'agent list' shows it.")
+    @Parameters(paramLabel = "ID", description = "The agent's id, as 'agent list' shows it.")
     private String id = "";
 
     @Override

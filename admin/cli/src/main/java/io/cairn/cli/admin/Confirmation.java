@@ -1,6 +1,7 @@
 package io.cairn.cli.admin;
 
 import io.cairn.cli.CliException;
+import io.cairn.cli.terminal.Screen;
 import io.cairn.process.ExitCode;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Option;
 public final class Confirmation {
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask.")
+      description = "Do not ask for confirmation.")
   private boolean yes;
 
   /** Returns whether the user has already confirmed with {@code --yes}. */
@@ -35,8 +36,8 @@ public final class Confirmation {
     if (yes) {
       return;
     }
-    spec.commandLine().getErr().print(what + " [y/N] ");
-    spec.commandLine().getErr().flush();
+    Screen.printWrapped(spec.commandLine().getErr(), what + " [y/N]");
+    spec.commandLine().getErr().append(' ').flush();
     String answer = line();
     if (answer == null) {
       spec.commandLine().getErr().println(); // This ends the line of the question.

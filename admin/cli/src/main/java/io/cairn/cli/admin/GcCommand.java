@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code cairn gc}, which finds and deletes orphaned files in the blob store. */
 @Command(
     name = "gc",
-    description = "Find and delete what is left over in the blob store.",
+    description = "Find and delete orphaned files in the blob store.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
 public final class GcCommand implements Runnable {
@@ -31,8 +31,10 @@ public final class GcCommand implements Runnable {
   @Command(
       name = "plan",
       description = {
-        "Show what would be deleted and why, what is left for a person, and how much",
-        "room each job's segments take beside its state. Deletes nothing."
+        "Show which files would be deleted and why. Nothing is deleted.",
+        "",
+        "The command also lists files that need a person's decision, and compares the size"
+            + " of each job's segments with the size of its state."
       },
       footer = {"", "Examples:", "  cairn gc plan", "  cairn gc plan -o wide"},
       mixinStandardHelpOptions = true)
@@ -44,8 +46,10 @@ public final class GcCommand implements Runnable {
   @Command(
       name = "run",
       description = {
-        "Make a new plan and follow it. Asks before, unless --yes is given. The leader",
-        "does the same by itself every few minutes."
+        "Delete the orphaned files now.",
+        "",
+        "The command shows the plan and asks for confirmation, unless --yes is given. The"
+            + " leader does the same clean-up by itself every few minutes."
       },
       footer = {"", "Examples:", "  cairn gc run", "  cairn gc run --yes -o json"},
       mixinStandardHelpOptions = true)

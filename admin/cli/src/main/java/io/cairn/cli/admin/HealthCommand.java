@@ -2,7 +2,6 @@ package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.terminal.Look;
-import io.cairn.cli.terminal.Words;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,11 +18,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "health",
     description = {
-      "Make a round of consensus and compare the replicas' states.",
+      "Run a round of consensus and compare the replicas' states.",
       "",
-      "Exit code 0 when all is well; 1 when a coordinator is silent, behind or",
-      "differs, when there is no majority, or when users lose something: the",
-      "verdict is then critical, and 'cairn status' says what."
+      "The exit code is 0 if the cluster is healthy. It is 1 if a coordinator does not"
+          + " respond, lags or has a different state, if there is no majority, or if an alarm is"
+          + " critical. 'cairn status' shows the alarms."
     },
     mixinStandardHelpOptions = true,
     footer = {"", "Example:  cairn health || page-someone"})
@@ -56,19 +55,17 @@ public final class HealthCommand implements Callable<Integer> {
     for (JsonNode alarm : answer.path("alarms")) {
       if (alarm.path("severity").asText().equals("critical")) {
         String why = alarm.path("why").asText();
-        lines.addAll(
-            Words.wrap(
-                "critical: "
-                    + alarm.path("subject").asText()
-                    + ": "
-                    + alarm.path("what").asText()
-                    + (why.isEmpty() ? "" : ": " + why),
-                look.wide() ? Integer.MAX_VALUE : look.columns()));
+        lines.add(
+            "critical: "
+                + alarm.path("subject").asText()
+                + ": "
+                + alarm.path("what").asText()
+                + (why.isEmpty() ? "" : ": " + why));
       }
     }
     String churn = answer.path("churn").path("what").asText("");
     if (!churn.isEmpty()) {
-      lines.addAll(Words.wrap(churn, look.columns()));
+      lines.add(churn);
     }
     lines.add("");
     lines.addAll(MemberCommand.lines(answer.path("members"), look));

@@ -46,7 +46,7 @@ final class JobBadRecordsCommand implements Callable<Integer> {
   @Mixin private Confirmation confirmation = new Confirmation();
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.")
+  @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
   private String job = "";
 
   @Parameters(

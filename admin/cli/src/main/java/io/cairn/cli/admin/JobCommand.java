@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.cli.CliException;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
-import io.cairn.cli.terminal.Words;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +23,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "job",
-    description = "Write, list, submit, rescale and stop jobs.",
+    description = "Create, list, submit, rescale and stop jobs.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
@@ -63,11 +62,11 @@ public final class JobCommand implements Runnable {
   @Command(
       name = "stop",
       description = {
-        "Stop a job, draining it unless told to cancel.",
+        "Stop a job. By default the job is drained first.",
         "",
-        "Draining ends the input, takes a final checkpoint and commits everything.",
-        "With a savepoint the sources stop where they are, everything is committed,",
-        "and another job can go on from there: job submit --from-savepoint JOB/NAME."
+        "Draining ends the input, takes a final checkpoint and commits all output. With"
+            + " --savepoint, the sources stop where they are and all output is committed. Another"
+            + " job can then continue from there with 'job submit --from-savepoint JOB/NAME'."
       },
       footer = {
         "",
@@ -84,9 +83,9 @@ public final class JobCommand implements Runnable {
               // job's name.
               arity = "0..1",
               hideParamSyntax = true,
-              description = "Its name, or its id.")
+              description = "The job's name or id.")
           @Nullable String typedJob,
-      @Option(names = "--cancel", description = "End at once, without a final checkpoint.")
+      @Option(names = "--cancel", description = "Stop at once, without a final checkpoint.")
           boolean cancel,
       @Option(
               names = "--savepoint",
@@ -97,7 +96,7 @@ public final class JobCommand implements Runnable {
           @Nullable String typedSavepoint,
       @Option(
               names = "--take-back",
-              description = "Go on after all, while the savepoint is not complete.")
+              description = "Withdraw a stop whose savepoint is not yet complete.")
           boolean takeBack,
       @Mixin Confirmation confirmation)
       throws InterruptedException {
@@ -172,7 +171,7 @@ public final class JobCommand implements Runnable {
           j.path("since").isNumber() ? look.since(j.path("since").asLong()) : "");
       String reason = j.path("reason").asText("");
       if (!reason.isEmpty()) {
-        reasons.addAll(Words.wrap("job-" + j.path("id").asLong() + ": " + reason, look.columns()));
+        reasons.add("job-" + j.path("id").asLong() + ": " + reason);
       }
     }
     List<String> lines = new ArrayList<>(table.lines(look));

@@ -1,7 +1,6 @@
 package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,25 +23,17 @@ final class JobHealthLines {
     List<String> lines = new ArrayList<>();
     JsonNode health = movement.path("health");
     for (JsonNode sink : health.path("sinks")) {
-      add(lines, "", sink(sink, hasAlarm(sink, movement)));
+      lines.add(sink(sink, hasAlarm(sink, movement)));
     }
     counts(lines, "late records dropped", health.path("lateRecords"));
     counts(lines, "timestamps far ahead of the clock", health.path("futureRecords"));
     counts(lines, "bad records left out", health.path("badRecords"));
     for (JsonNode trouble : movement.path("troubles")) {
       String mark = trouble.path("severity").asText().equals("critical") ? "!! " : " ! ";
-      add(lines, mark, trouble.path("what").asText() + ": " + trouble.path("why").asText());
-      add(lines, INDENT, trouble.path("next").asText());
+      lines.add(mark + trouble.path("what").asText() + ": " + trouble.path("why").asText());
+      lines.add(INDENT + trouble.path("next").asText());
     }
     return lines;
-  }
-
-  private static void add(List<String> lines, String mark, String text) {
-    String before = mark;
-    for (String line : Words.wrap(text, Table.WIDTH - INDENT.length())) {
-      lines.add(before + line);
-      before = INDENT;
-    }
   }
 
   private static boolean hasAlarm(JsonNode sink, JsonNode movement) {
@@ -88,9 +79,7 @@ final class JobHealthLines {
 
   private static void counts(List<String> lines, String what, JsonNode counts) {
     for (JsonNode count : counts) {
-      add(
-          lines,
-          "",
+      lines.add(
           String.format(
               Locale.ROOT,
               "%s: %,d at %s, now %s",

@@ -1,6 +1,8 @@
 package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.cli.terminal.Look;
 import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;
@@ -8,11 +10,15 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,9 +33,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "logs",
     description = {
-      "Show what a job has logged lately, and the agents about it.",
+      "Show a job's recent log lines, and the agents' lines about the job.",
       "",
-      "The leader keeps the last 500 lines; all are in the agents' own logs."
+      "The leader keeps the last 500 lines. The agents' own logs have all lines."
     },
     footer = {
       "",
@@ -41,42 +47,93 @@ import picocli.CommandLine.Spec;
 final class JobLogsCommand implements Callable<Integer> {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
 
+  /** The most lines that the API returns, which is more than the leader keeps. */
+  private static final int ALL_LINES = 1_000;
+
+  /** The levels of log lines, the least severe first. */
+  enum Level {
+    TRACE,
+    DEBUG,
+    INFO,
+    WARN,
+    ERROR
+  }
+
   @Mixin private AdminOptions admin = new AdminOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.")
+  @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
   private String job = "";
 
   @Option(
       names = "--limit",
       paramLabel = "N",
       defaultValue = "100",
-      description = "How many lines at most (default ${DEFAULT-VALUE}).")
+      description = "The most lines to show (default ${DEFAULT-VALUE}).")
   private int limit;
 
   @Option(
       names = {"-f", "--follow"},
-      description = "Go on with what comes, until interrupted.")
+      description = "Keep printing new lines until interrupted.")
   private boolean follow;
+
+  @Option(
+      names = "--level",
+      paramLabel = "LEVEL",
+      description = "Show only lines of this level or above: trace, debug, info, warn or error.")
+  private @Nullable Level level;
 
   @Override
   public Integer call() throws InterruptedException {
     LeaderFirst cluster = new LeaderFirst(admin.client());
-    String path = AdminOptions.ofJob(job, "/logs?limit=" + Math.max(1, limit));
+    int wanted = Math.max(1, limit);
+    // The API cannot filter by level. So all lines are read, and the limit is applied here.
+    String path = AdminOptions.ofJob(job, "/logs?limit=" + (level == null ? wanted : ALL_LINES));
     JsonNode answer = admin.ask(client -> cluster.get(path));
-    admin.show(spec, answer, (shown, look) -> lines(shown.path("lines"), look));
+    List<JsonNode> selected = select(answer, Set.of());
+    ObjectNode newest = JsonNodeFactory.instance.objectNode();
+    newest
+        .putArray("lines")
+        .addAll(selected.subList(Math.max(0, selected.size() - wanted), selected.size()));
+    admin.show(spec, newest, (shown, look) -> lines(shown.path("lines"), look));
     Set<JsonNode> known = known(answer);
     while (follow) {
       TimeUnit.SECONDS.sleep(1);
       JsonNode next = admin.ask(client -> cluster.get(path));
-      List<JsonNode> news = new ArrayList<>();
-      next.path("lines").forEach(news::add);
-      news.removeIf(known::contains);
+      for (JsonNode line : select(next, known)) {
+        admin.output().print(spec.commandLine().getOut(), text(line, admin.look()));
+      }
       known = known(next);
-      news.forEach(line -> text(line, admin.look()).forEach(spec.commandLine().getOut()::println));
-      spec.commandLine().getOut().flush();
     }
     return ExitCode.OK;
+  }
+
+  /**
+   * Returns the lines that are not yet known and have at least the wanted level. A line can carry
+   * the number of lines that its agent dropped before it. If such a line is filtered out, the
+   * number moves to that agent's next line, because the dropped lines may have been errors.
+   */
+  private List<JsonNode> select(JsonNode answer, Set<JsonNode> known) {
+    List<JsonNode> selected = new ArrayList<>();
+    Map<String, Long> dropped = new HashMap<>();
+    for (JsonNode line : answer.path("lines")) {
+      if (line instanceof ObjectNode fields && !known.contains(line)) {
+        String agent = line.path("agent").asText();
+        long leftOut = dropped.merge(agent, line.path("leftOut").asLong(), Long::sum);
+        if (!isBelowLevel(line.path("level").asText())) {
+          selected.add(leftOut == 0 ? line : fields.deepCopy().put("leftOut", leftOut));
+          dropped.remove(agent);
+        }
+      }
+    }
+    return selected;
+  }
+
+  private boolean isBelowLevel(String name) {
+    Level least = level;
+    return least != null
+        && Stream.of(Level.values())
+            .anyMatch(each -> each.name().equals(name) && each.compareTo(least) < 0);
   }
 
   private static Set<JsonNode> known(JsonNode answer) {
@@ -85,9 +142,12 @@ final class JobLogsCommand implements Callable<Integer> {
     return known;
   }
 
-  static List<String> lines(JsonNode logged, Look look) {
+  private List<String> lines(JsonNode logged, Look look) {
     if (logged.isEmpty()) {
-      return List.of("nothing was logged lately");
+      return List.of(
+          level == null
+              ? "nothing was logged recently"
+              : "nothing was logged recently at level " + level + " or above");
     }
     List<String> lines = new ArrayList<>();
     logged.forEach(line -> lines.addAll(text(line, look)));

@@ -20,9 +20,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "new",
     description = {
-      "Write a project with a job that runs, its tests, and a README.",
+      "Create a project with a working job, its tests and a README.",
       "",
-      "It needs Maven. What it has of Cairn comes with this installation."
+      "The project needs Maven. Cairn's libraries come with this installation."
     },
     footer = {"", "Example:  cairn job new word-count --package com.example.words"},
     mixinStandardHelpOptions = true)
@@ -32,20 +32,20 @@ final class JobNewCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "NAME", description = "Of the project, such as word-count.")
+  @Parameters(paramLabel = "NAME", description = "The project's name, such as word-count.")
   private String name = "";
 
   @Option(
       names = "--package",
       paramLabel = "PACKAGE",
       defaultValue = "com.example",
-      description = "Of its classes (default ${DEFAULT-VALUE}).")
+      description = "The Java package of the project's classes (default ${DEFAULT-VALUE}).")
   private String packageName = "";
 
   @Option(
       names = "--directory",
       paramLabel = "DIRECTORY",
-      description = "A new one, for the project (default: its name).")
+      description = "A new directory for the project (default: the project's name).")
   private @Nullable Path directory;
 
   @Override

@@ -47,7 +47,7 @@ final class JobProgress {
     }
     boolean timed = paces.values().stream().anyMatch(pace -> pace.has("timeMillis"));
     String[] heads = {
-      "TASK", "AGENT", "PHASE", "BUSY", "HELD UP", "RECORDS/S", "INPUT READ", "TIME"
+      "TASK", "AGENT", "PHASE", "BUSY", "BACKPRESSURE", "RECORDS/S", "INPUT READ", "WATERMARK"
     };
     int columns = timed ? heads.length : heads.length - 1;
     return AdminOptions.table(

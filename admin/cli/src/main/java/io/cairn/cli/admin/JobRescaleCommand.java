@@ -3,8 +3,6 @@ package io.cairn.cli.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.cairn.cli.CliException;
-import io.cairn.cli.terminal.Table;
-import io.cairn.cli.terminal.Words;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +22,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "rescale",
     description = {
-      "Give a job another parallelism.",
+      "Change the parallelism of a job.",
       "",
-      "Its sources stop, a checkpoint is taken, and the job goes on from exactly",
-      "there. If a task cannot start, the job goes on as it was, and 'job show'",
-      "tells why."
+      "The sources stop, a checkpoint is taken, and the job continues from exactly that"
+          + " point. If a task cannot start, the job returns to its old parallelism, and 'job"
+          + " show' says why. A later 'job submit' takes the parallelism from the job's code and"
+          + " arguments again."
     },
     footer = {
       "",
@@ -44,22 +43,26 @@ final class JobRescaleCommand implements Callable<Integer> {
   @Mixin private WaitOption wait = new WaitOption();
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "JOB", description = "Its name, or its id.")
+  @Parameters(paramLabel = "JOB", description = "The job's name or id.")
   private String job = "";
 
   @Option(
       names = "--parallelism",
       paramLabel = "N",
-      description = "Of every operator that is not named, and that the job does not fix.")
+      description =
+          "The parallelism of every operator that --operator does not name, unless the job"
+              + " fixes it.")
   private @Nullable Integer parallelism;
 
   @Option(
       names = "--operator",
       paramLabel = "OPERATOR=N",
-      description = "Of this operator; may be repeated.")
+      description = "The parallelism of one operator; may be repeated.")
   private Map<String, Integer> operators = new TreeMap<>();
 
-  @Option(names = "--no-wait", description = "Return when it is accepted, not when it is done.")
+  @Option(
+      names = "--no-wait",
+      description = "Return once the request is accepted, without waiting for the rescale.")
   private boolean noWait;
 
   @Override
@@ -85,9 +88,9 @@ final class JobRescaleCommand implements Callable<Integer> {
   }
 
   private static List<String> lines(JsonNode job, boolean asWanted) {
-    List<String> lines = new ArrayList<>(Words.wrap(JobShowCommand.summary(job), Table.WIDTH));
+    List<String> lines = new ArrayList<>(List.of(JobShowCommand.summary(job)));
     if (!asWanted) {
-      lines.addAll(Words.wrap("reason: " + job.path("reason").asText(), Table.WIDTH));
+      lines.add("reason: " + job.path("reason").asText());
     }
     return lines;
   }

@@ -21,11 +21,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "restore",
     description = {
-      "Go on with a job of another cluster, which is gone, from what it left in the",
-      "blob store: its newest checkpoint, with the job's code and arguments.",
+      "Resume a job of a lost cluster from that cluster's blob store.",
       "",
-      "This cluster needs a blob store root of its own. The other's files are only",
-      "read, and needed until this job has its first completed checkpoint."
+      "The job starts from its newest checkpoint, with its old code and arguments. This"
+          + " cluster needs a blob store root of its own. The old cluster's files are only read."
+          + " They must be kept until the restored job has completed its first checkpoint."
     },
     footer = {
       "",
@@ -40,27 +40,27 @@ final class JobRestoreCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "DIRECTORY",
-      description = {
-        "URI of the job's directory, or of one of its checkpoints or savepoints; of a",
-        "savepoint that was copied elsewhere, of the copy."
-      })
+      description =
+          "The URI of the job's directory, of one of its checkpoints or savepoints, or of a"
+              + " copied savepoint.")
   private String directory = "";
 
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = "Unique among running jobs (default: the one it had).")
+      description = "The job's name, unique among running jobs (default: its old name).")
   private @Nullable String name;
 
   @Option(
       names = "--older",
-      description = {
-        "Restore the named checkpoint although a newer one is there: what sinks",
-        "committed since then is committed again."
-      })
+      description =
+          "Restore the named checkpoint although a newer one exists. Output that was"
+              + " committed since then is committed again.")
   private boolean older;
 
-  @Option(names = "--no-wait", description = "Return when it is submitted, whatever comes of it.")
+  @Option(
+      names = "--no-wait",
+      description = "Return once the job is submitted, without waiting for it to run.")
   private boolean noWait;
 
   @Override

@@ -23,9 +23,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "set",
     description = {
-      "Change settings of a job's checkpoints while it runs, or show them.",
+      "Show or change the checkpoint settings of a running job.",
       "",
-      "Without KEY=VALUE it shows what they are, and who changed them and when."
+      "Without KEY=VALUE, the command shows the settings and the history of their changes."
     },
     footer = {
       "",
@@ -38,14 +38,14 @@ final class JobSetCommand implements Callable<Integer> {
   @Mixin private AdminOptions admin = new AdminOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.")
+  @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
   private String job = "";
 
   @Parameters(
       index = "1..*",
       arity = "0..*",
       paramLabel = "KEY=VALUE",
-      description = "Whole numbers; all are changed, or none.")
+      description = "Settings with integer values. Either all of them are changed, or none.")
   private Map<String, Long> settings = new TreeMap<>();
 
   @Override

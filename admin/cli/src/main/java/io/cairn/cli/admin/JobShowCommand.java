@@ -2,8 +2,6 @@ package io.cairn.cli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.terminal.Look;
-import io.cairn.cli.terminal.Table;
-import io.cairn.cli.terminal.Words;
 import io.cairn.process.Advice;
 import io.cairn.process.ExitCode;
 import io.cairn.process.VisibleText;
@@ -22,10 +20,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "show",
     description = {
-      "Show a job: its state and why, its operators, where its tasks are and how fast.",
+      "Show a job's state, its operators, and the placement and progress of its tasks.",
       "",
-      "'pace' names the task that the others wait for, and says when the job will have caught up.",
-      "'sink' says what a store has taken and what waits for it; '!!' and '!' mark alarms."
+      "The line 'pace' names the task that causes backpressure, and says when the job will"
+          + " have caught up. A line 'sink' says how much output a store has accepted and how"
+          + " much waits for it. '!!' and '!' mark alarms."
     },
     footer = {"", "Example:  cairn job show word-count"},
     mixinStandardHelpOptions = true)
@@ -33,7 +32,7 @@ final class JobShowCommand implements Callable<Integer> {
   @Mixin private AdminOptions admin = new AdminOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "JOB", description = "Its name, or its id.")
+  @Parameters(paramLabel = "JOB", description = "The job's name or id.")
   private String job = "";
 
   @Override
@@ -65,14 +64,14 @@ final class JobShowCommand implements Callable<Integer> {
   }
 
   private static List<String> lines(JsonNode job, Look look) {
-    List<String> lines = new ArrayList<>(Words.wrap(summary(job), Table.WIDTH));
+    List<String> lines = new ArrayList<>(List.of(summary(job)));
     if (job.path("since").isNumber()) {
       lines.add(job.path("state").asText() + " since " + look.since(job.path("since").asLong()));
     }
-    lines.addAll(reason(job.path("reason").asText("")));
+    lines.addAll(reason(job, look));
     String lack = job.path("waitsFor").asText("");
     if (!lack.isEmpty()) {
-      lines.addAll(Words.wrap("waits: " + lack, Table.WIDTH));
+      lines.add("waits: " + lack);
     }
     JsonNode origin = job.path("origin");
     if (!origin.isMissingNode()) {
@@ -84,7 +83,7 @@ final class JobShowCommand implements Callable<Integer> {
     }
     JsonNode rescale = job.path("rescale");
     if (!rescale.isMissingNode()) {
-      lines.addAll(Words.wrap(rescale(rescale), Table.WIDTH));
+      lines.add(rescale(rescale));
     }
     JsonNode counts = job.path("counts");
     lines.add(
@@ -100,15 +99,15 @@ final class JobShowCommand implements Callable<Integer> {
             + job.path("checkpointing").asText());
     String pace = job.path("pace").path("reason").asText("");
     if (!pace.isEmpty()) {
-      lines.addAll(Words.wrap(pace, Table.WIDTH));
+      lines.add(pace);
     }
     String told = job.path("movement").path("told").asText("");
     if (!told.isEmpty()) {
-      lines.addAll(Words.wrap("pace: " + told, Table.WIDTH));
+      lines.add("pace: " + told);
     }
     String time = job.path("movement").path("time").asText("");
     if (!time.isEmpty()) {
-      lines.addAll(Words.wrap("time: " + time, Table.WIDTH));
+      lines.add("watermark: " + time);
     }
     lines.addAll(JobHealthLines.of(job.path("movement")));
     lines.add("");
@@ -125,13 +124,20 @@ final class JobShowCommand implements Callable<Integer> {
    * Renders the reason for the job's state. A command that the reason recommends gets its own line,
    * so that it can be copied.
    */
-  private static List<String> reason(String reason) {
+  private static List<String> reason(JsonNode job, Look look) {
+    String reason = job.path("reason").asText("");
     if (reason.isEmpty()) {
       return List.of();
     }
+    if (job.path("state").asText().equals("RUNNING")) {
+      // The cluster keeps the reason after the job has recovered, so it describes the past.
+      long at = job.path("reasonAt").asLong();
+      return List.of(
+          "earlier problem, " + (at > 0 ? look.since(at) : "time unknown") + ": " + reason);
+    }
     Optional<Advice> advice = Advice.in(reason);
     String failure = advice.map(Advice::failure).orElse(reason);
-    List<String> lines = new ArrayList<>(Words.wrap("reason: " + failure, Table.WIDTH));
+    List<String> lines = new ArrayList<>(List.of("reason: " + failure));
     advice.ifPresent(cure -> lines.add(VisibleText.of(cure.purpose() + ": " + cure.command())));
     return lines;
   }

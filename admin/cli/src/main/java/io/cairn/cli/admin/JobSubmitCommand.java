@@ -28,11 +28,13 @@ import picocli.CommandLine.Spec;
     description = {
       "Submit a job: upload its jar and start it.",
       "",
-      "If a job of that name has ended, this one continues from its newest",
-      "checkpoint, at another parallelism too, unless it is told otherwise.",
+      "If a job with the same name has ended, the new job continues from that job's newest"
+          + " checkpoint, unless --fresh or --from-savepoint is given. The parallelism comes from"
+          + " the submitted code and arguments, not from an earlier 'job rescale'. The command"
+          + " prints a note if the two differ.",
       "",
-      "Waits up to 10 s, and says whether it runs, waits for slots, or fails; the exit",
-      "code is 1 when it fails."
+      "The command waits up to 10 s, or 30 s if state is restored, and reports whether the"
+          + " job runs, waits for slots, or fails. The exit code is 1 if the job fails."
     },
     footer = {
       "",
@@ -51,27 +53,29 @@ final class JobSubmitCommand implements Callable<Integer> {
       arity = "1..*",
       hideParamSyntax = true,
       description =
-          "Holds the job's classes. Of several, those of sources and the like are left out.")
+          "The jar with the job's classes. If several jars are given, those with sources,"
+              + " Javadoc or tests are ignored.")
   private List<Path> jars = new ArrayList<>();
 
   @Option(
       names = "--class",
       required = true,
       paramLabel = "CLASS",
-      description = "Implements io.cairn.api.Job.")
+      description = "The class that implements io.cairn.api.Job.")
   private String entryClass = "";
 
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = "Unique among running jobs (default: from the class).")
+      description = "The job's name, unique among running jobs (default: derived from the class).")
   private @Nullable String name;
 
   @Option(
       names = "--parallelism",
       paramLabel = "N",
       description =
-          "The job's argument 'parallelism'; if it does not ask for that, of each operator.")
+          "Sets the job's argument 'parallelism'. If the job does not read that argument,"
+              + " sets the parallelism of each operator.")
   private @Nullable Integer parallelism;
 
   @Option(
@@ -84,25 +88,30 @@ final class JobSubmitCommand implements Callable<Integer> {
       names = "--interval",
       paramLabel = "MILLIS",
       defaultValue = "10000",
-      description = "Between checkpoints (default ${DEFAULT-VALUE}).")
+      description = "The checkpoint interval (default ${DEFAULT-VALUE}).")
   private long intervalMillis;
 
   @Option(
       names = "--from-savepoint",
       paramLabel = "SAVEPOINT",
-      description = "Begin from it: JOB/NAME, or the path that 'savepoint list' shows.")
+      description = "Start from this savepoint: JOB/NAME, or the path that 'savepoint list' shows.")
   private @Nullable String savepoint;
 
-  @Option(names = "--fresh", description = "Begin with no state, whatever jobs of that name left.")
+  @Option(
+      names = "--fresh",
+      description = "Start without state, even if an earlier job had the same name.")
   private boolean fresh;
 
   @Option(
       names = "--drop-state",
       paramLabel = "OPERATOR[/STATE]",
-      description = "Leave an operator's state behind, or one state of it; may be repeated.")
+      description =
+          "Do not restore this operator's state, or this one state of it; may be repeated.")
   private List<String> dropState = new ArrayList<>();
 
-  @Option(names = "--no-wait", description = "Return when it is submitted, whatever comes of it.")
+  @Option(
+      names = "--no-wait",
+      description = "Return once the job is submitted, without waiting for it to run.")
   private boolean noWait;
 
   @Override
@@ -127,10 +136,27 @@ final class JobSubmitCommand implements Callable<Integer> {
     String id = "job-" + answer.path("jobId").asLong();
     JsonNode job = admin.ask(client -> client.get("jobs/" + id));
     admin.show(spec, answer, a -> List.of(id + " " + submission.name() + " submitted" + from(job)));
+    if (!all.containsKey("parallelism")) {
+      noteChangedParallelism(job);
+    }
     return noWait
         ? ExitCode.OK
         : JobStart.follow(
             admin, spec, id, job.has("origin") ? JobStart.LONGEST_RESTORE : JobStart.PATIENCE);
+  }
+
+  /** Prints a note to standard error if the submission has undone a rescale of the earlier job. */
+  private void noteChangedParallelism(JsonNode job) throws InterruptedException {
+    JsonNode origin = job.path("origin");
+    if (!origin.isObject() || origin.has("store")) {
+      return;
+    }
+    try {
+      JsonNode earlier = admin.client().get("jobs/id:" + origin.path("jobId").asLong());
+      ParallelismChange.between(earlier, job).ifPresent(spec.commandLine().getErr()::println);
+    } catch (AdminException forgotten) {
+      // The job is submitted. A note that cannot be made is no reason to report a failure.
+    }
   }
 
   private JobSubmission.Restore restore() {

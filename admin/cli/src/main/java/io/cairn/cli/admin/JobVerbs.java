@@ -22,15 +22,15 @@ final class JobVerbs {
   @Command(
       name = "restart",
       description = {
-        "Begin again, at once, from the newest completed checkpoint.",
+        "Restart a job at once from its newest completed checkpoint.",
         "",
-        "What was processed since is processed again. One that has FAILED or was",
-        "cancelled runs again with the code and arguments that it had, under a new id;",
-        "for others: job submit, which continues by name.",
+        "The input since that checkpoint is processed again. A job that has FAILED or was"
+            + " cancelled runs again under a new id, with its old code and arguments. To run"
+            + " another job that has ended, use 'job submit' with the same name.",
         "",
-        "A job is HELD when its newest checkpoint is damaged. Repair that and restart",
-        "it; or, with --from, give the newer checkpoints up: what sinks have committed",
-        "since the older one is then committed again."
+        "A job is HELD if its newest checkpoint is damaged. Either repair the checkpoint"
+            + " and restart the job, or use --from to give up the newer checkpoints. With --from,"
+            + " output that was committed since the older checkpoint is committed again."
       },
       footer = {
         "",
@@ -44,13 +44,13 @@ final class JobVerbs {
     @Mixin private Confirmation confirmation = new Confirmation();
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "JOB", description = "Its name, or its id.")
+    @Parameters(paramLabel = "JOB", description = "The job's name or id.")
     private String job = "";
 
     @Option(
         names = "--from",
         paramLabel = "CHECKPOINT",
-        description = "Of a HELD job: an older checkpoint's id.")
+        description = "For a HELD job: the id of an older checkpoint to restart from.")
     private @Nullable Long from;
 
     @Override
@@ -90,10 +90,11 @@ final class JobVerbs {
   @Command(
       name = "cancel",
       description = {
-        "End a job at once, without a final checkpoint: the same as job stop --cancel.",
+        "End a job at once, without a final checkpoint; the same as 'job stop --cancel'.",
         "",
-        "Submitted again by the same name, it continues from its newest checkpoint.",
-        "Cancel a job that has FAILED to say that you have seen it: its alarm ends."
+        "A job that is submitted under the same name continues from the newest checkpoint."
+            + " It runs with the submitted parallelism, not with that of an earlier 'job"
+            + " rescale'. Cancelling a FAILED job ends its alarm."
       },
       footer = {"", "Example:  cairn job cancel word-count --yes"},
       mixinStandardHelpOptions = true)
@@ -102,7 +103,7 @@ final class JobVerbs {
     @Mixin private Confirmation confirmation = new Confirmation();
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "JOB", description = "Its name, or its id.")
+    @Parameters(paramLabel = "JOB", description = "The job's name or id.")
     private String job = "";
 
     @Override

@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code cairn leader}, which shows the leader or transfers leadership. */
 @Command(
     name = "leader",
-    description = "Show the leader, or hand leadership over.",
+    description = "Show the leader, or transfer leadership.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
 public final class LeaderCommand implements Runnable {
@@ -28,7 +28,7 @@ public final class LeaderCommand implements Runnable {
 
   @Command(
       name = "show",
-      description = "Show which coordinator leads, and in which term.",
+      description = "Show which coordinator is the leader, and its term.",
       footer = {"", "Example:  cairn leader show"},
       mixinStandardHelpOptions = true)
   int show(@Mixin AdminOptions admin) throws InterruptedException {
@@ -52,7 +52,7 @@ public final class LeaderCommand implements Runnable {
 
   @Command(
       name = "transfer",
-      description = "Hand leadership over to another coordinator.",
+      description = "Transfer leadership to another coordinator.",
       mixinStandardHelpOptions = true,
       footer = {"", "Example:  cairn leader transfer --to c2"})
   int transfer(
@@ -61,7 +61,8 @@ public final class LeaderCommand implements Runnable {
       @Option(
               names = "--to",
               paramLabel = "ID",
-              description = "To this one; without it, to the one whose log is nearest.")
+              description =
+                  "The new leader (default: the coordinator whose log is most up to date).")
           @Nullable String to)
       throws InterruptedException {
     ObjectNode body = NewMember.request();

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.CliException;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
-import io.cairn.cli.terminal.Words;
 import io.cairn.process.Daemons;
 import io.cairn.process.ExitCode;
 import java.util.ArrayList;
@@ -34,9 +33,9 @@ public final class MemberCommand implements Runnable {
   @Command(
       name = "list",
       description = {
-        "List the coordinators, each asked for its state.",
+        "List the coordinators and their states.",
         "",
-        "Without a leader it shows what one of them knows, and says so."
+        "Without a leader, the command shows what one coordinator knows, and says so."
       },
       mixinStandardHelpOptions = true,
       footer = {"", "Example:  cairn member list -o json"})
@@ -82,9 +81,11 @@ public final class MemberCommand implements Runnable {
   @Command(
       name = "add",
       description = {
-        "Add a coordinator, which runs already with an empty log and bootstrap: false.",
+        "Add a coordinator to the cluster.",
         "",
-        "It gets the log first and votes then. Said again, it corrects its addresses."
+        "The new coordinator must already be running, with an empty log and 'bootstrap:"
+            + " false'. It copies the log first, and then becomes a voter. Repeat the command to"
+            + " correct its addresses."
       },
       mixinStandardHelpOptions = true,
       footer = {
@@ -95,7 +96,8 @@ public final class MemberCommand implements Runnable {
       @Mixin AdminOptions admin,
       @Mixin WaitOption wait,
       @Mixin NewMember member,
-      @Parameters(paramLabel = "ID", description = "As in its configuration.") String id)
+      @Parameters(paramLabel = "ID", description = "The id from the process's configuration.")
+          String id)
       throws InterruptedException {
     String name = AdminOptions.segment("coordinator's id", id);
     JsonNode answer =
@@ -108,9 +110,10 @@ public final class MemberCommand implements Runnable {
   @Command(
       name = "remove",
       description = {
-        "Remove a coordinator, dead or alive; it must not be needed for a majority.",
+        "Remove a coordinator, whether it is running or not.",
         "",
-        "The leader hands leadership over first. The process of the removed one ends."
+        "The remaining coordinators must have a majority without it. A leader transfers"
+            + " leadership first. The process of the removed coordinator exits."
       },
       mixinStandardHelpOptions = true,
       footer = {"", "Example:  cairn member remove c2"})
@@ -118,7 +121,7 @@ public final class MemberCommand implements Runnable {
       @Mixin AdminOptions admin,
       @Mixin WaitOption wait,
       @Mixin Confirmation confirmation,
-      @Parameters(paramLabel = "ID", description = "Of the coordinator.") String id)
+      @Parameters(paramLabel = "ID", description = "The coordinator's id.") String id)
       throws InterruptedException {
     String name = AdminOptions.segment("coordinator's id", id);
     confirmation.require(spec, "Remove coordinator " + name + "?");
@@ -132,9 +135,10 @@ public final class MemberCommand implements Runnable {
   @Command(
       name = "replace",
       description = {
-        "Put a new coordinator in the place of one, dead or alive, in one step.",
+        "Replace a coordinator, running or not, with a new one in one step.",
         "",
-        "The new one runs already, with an empty log, bootstrap: false and its own id."
+        "The new coordinator must already be running, with an empty log, 'bootstrap: false'"
+            + " and an id of its own."
       },
       mixinStandardHelpOptions = true,
       footer = {
@@ -147,8 +151,16 @@ public final class MemberCommand implements Runnable {
       @Mixin WaitOption wait,
       @Mixin NewMember member,
       @Mixin Confirmation confirmation,
-      @Parameters(index = "0", paramLabel = "OLD", description = "The id that goes.") String old,
-      @Parameters(index = "1", paramLabel = "NEW", description = "The id that comes.") String id)
+      @Parameters(
+              index = "0",
+              paramLabel = "OLD",
+              description = "The id of the coordinator to remove.")
+          String old,
+      @Parameters(
+              index = "1",
+              paramLabel = "NEW",
+              description = "The id of the coordinator to add.")
+          String id)
       throws InterruptedException {
     String goes = AdminOptions.segment("coordinator's id", old);
     String comes = AdminOptions.segment("coordinator's id", id);
@@ -191,7 +203,7 @@ public final class MemberCommand implements Runnable {
           m.path("session").asText());
       String detail = m.path("detail").asText("");
       if (!detail.isEmpty()) {
-        details.addAll(Words.wrap(m.path("id").asText() + ": " + detail, look.columns()));
+        details.add(m.path("id").asText() + ": " + detail);
       }
     }
     List<String> lines = new ArrayList<>(table.lines(look));

@@ -9,21 +9,21 @@ final class NewMember {
       names = "--raft",
       required = true,
       paramLabel = "HOST:PORT",
-      description = "Where the other coordinators reach it.")
+      description = "The new coordinator's address for the other coordinators.")
   private String raft = "";
 
   @Option(
       names = "--session",
       required = true,
       paramLabel = "HOST:PORT",
-      description = "Where agents reach it.")
+      description = "The new coordinator's address for agents.")
   private String session = "";
 
   @Option(
       names = "--admin",
       required = true,
       paramLabel = "HOST:PORT",
-      description = "Where this command reaches it.")
+      description = "The new coordinator's address for the admin API.")
   private String admin = "";
 
   ObjectNode body(String id) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Take, list and delete savepoints.",
       "",
-      "A savepoint is a self-contained checkpoint, kept until a person deletes it."
+      "A savepoint is a self-contained checkpoint that is kept until you delete it."
     },
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
@@ -34,17 +34,20 @@ public final class SavepointCommand implements Runnable {
 
   @Command(
       name = "create",
-      description = "Ask for a savepoint of a running job, which goes on.",
+      description = "Take a savepoint of a running job. The job keeps running.",
       footer = {"", "Example:  cairn savepoint create word-count before-upgrade"},
       mixinStandardHelpOptions = true)
   int create(
       @Mixin AdminOptions admin,
-      @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.") String job,
+      @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
+          String job,
       @Parameters(
               index = "1",
               paramLabel = "NAME",
               arity = "0..1",
-              description = "Lower case letters, digits and '-' (default: savepoint-ID).")
+              description =
+                  "The savepoint's name: lower-case letters, digits and '-' (default:"
+                      + " savepoint-ID).")
           @Nullable String name)
       throws InterruptedException {
     ObjectNode body = RequestBodies.byPerson();
@@ -69,7 +72,7 @@ public final class SavepointCommand implements Runnable {
 
   @Command(
       name = "list",
-      description = "List a job's savepoints, newest first; ended jobs have theirs too.",
+      description = "List the savepoints of a running or ended job, newest first.",
       footer = {
         "",
         "Examples:",
@@ -79,7 +82,8 @@ public final class SavepointCommand implements Runnable {
       mixinStandardHelpOptions = true)
   int list(
       @Mixin AdminOptions admin,
-      @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.") String job)
+      @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
+          String job)
       throws InterruptedException {
     admin.show(
         spec,
@@ -93,13 +97,17 @@ public final class SavepointCommand implements Runnable {
 
   @Command(
       name = "delete",
-      description = "Delete a savepoint and its files, for good.",
+      description = "Delete a savepoint and its files permanently.",
       footer = {"", "Example:  cairn savepoint delete word-count before-upgrade --yes"},
       mixinStandardHelpOptions = true)
   int delete(
       @Mixin AdminOptions admin,
-      @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.") String job,
-      @Parameters(index = "1", paramLabel = "NAME", description = "As 'savepoint list' shows it.")
+      @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
+          String job,
+      @Parameters(
+              index = "1",
+              paramLabel = "NAME",
+              description = "The savepoint's name, as 'savepoint list' shows it.")
           String name,
       @Mixin Confirmation confirmation)
       throws InterruptedException {

@@ -19,14 +19,14 @@ final class TlsOptions {
       names = "--authorities",
       paramLabel = "FILE",
       defaultValue = "${env:CAIRN_AUTHORITIES}",
-      description = "Talk HTTPS with coordinators certified by these (PEM).")
+      description = "Use HTTPS, and trust these certificate authorities (PEM).")
   private @Nullable Path authorities;
 
   @Option(
       names = "--certificate",
       paramLabel = "FILE",
       defaultValue = "${env:CAIRN_CERTIFICATE}",
-      description = "Show this certificate (PEM), with --key.")
+      description = "The client certificate (PEM); needs --key.")
   private @Nullable Path certificate;
 
   @Option(

@@ -24,10 +24,9 @@ final class TokenOption {
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
-      description = {
-        "Holds your token (or set CAIRN_TOKEN_FILE, or CAIRN_TOKEN to the token",
-        "itself, or write 'tokenFile: FILE' into the configuration file)."
-      })
+      description =
+          "The file with your token (or set CAIRN_TOKEN_FILE, or set CAIRN_TOKEN to the"
+              + " token itself, or put 'tokenFile: FILE' into the configuration file).")
   private @Nullable Path file;
 
   /**

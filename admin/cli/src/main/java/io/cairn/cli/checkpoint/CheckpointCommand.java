@@ -52,12 +52,13 @@ public final class CheckpointCommand implements Runnable {
       mixinStandardHelpOptions = true)
   int list(
       @Mixin AdminOptions admin,
-      @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.") String job,
+      @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
+          String job,
       @Option(
               names = "--limit",
               paramLabel = "N",
               defaultValue = "20",
-              description = "How many at most (default ${DEFAULT-VALUE}).")
+              description = "The most checkpoints to list (default ${DEFAULT-VALUE}).")
           int limit)
       throws InterruptedException {
     String path = AdminOptions.ofJob(job, "/checkpoints?limit=" + limit);
@@ -68,10 +69,10 @@ public final class CheckpointCommand implements Runnable {
   @Command(
       name = "trigger",
       description = {
-        "Ask for a checkpoint now.",
+        "Trigger a checkpoint now.",
         "",
-        "With --wait it is watched until it ends; the exit code is then 1 if it was",
-        "aborted."
+        "With --wait, the command watches the checkpoint until it ends, and exits with 1 if"
+            + " it was aborted."
       },
       footer = {
         "",
@@ -82,10 +83,13 @@ public final class CheckpointCommand implements Runnable {
       mixinStandardHelpOptions = true)
   int trigger(
       @Mixin AdminOptions admin,
-      @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.") String job,
-      @Option(names = "--full", description = "Upload all state, not what is new since the last.")
+      @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
+          String job,
+      @Option(
+              names = "--full",
+              description = "Take a full checkpoint instead of an incremental one.")
           boolean full,
-      @Option(names = "--wait", description = "Watch it until it ends.") boolean wait)
+      @Option(names = "--wait", description = "Watch the checkpoint until it ends.") boolean wait)
       throws InterruptedException {
     ObjectNode body = RequestBodies.plain().put("mode", full ? "full" : "incremental");
     JsonNode answer = admin.ask(client -> client.post(path(job) + "/checkpoints", body));
@@ -99,14 +103,18 @@ public final class CheckpointCommand implements Runnable {
 
   @Command(
       name = "abort",
-      description = "Give a checkpoint up that is in progress.",
+      description = "Abort a checkpoint that is in progress.",
       footer = {"", "Example:  cairn checkpoint abort word-count 13 --reason 'disk is full'"},
       mixinStandardHelpOptions = true)
   int abort(
       @Mixin AdminOptions admin,
-      @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.") String job,
-      @Parameters(index = "1", paramLabel = "ID", description = "Of the checkpoint.") long id,
-      @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in its history.")
+      @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
+          String job,
+      @Parameters(index = "1", paramLabel = "ID", description = "The checkpoint's id.") long id,
+      @Option(
+              names = "--reason",
+              paramLabel = "TEXT",
+              description = "A reason to record in the checkpoint's history.")
           @Nullable String reason,
       @Mixin Confirmation confirmation)
       throws InterruptedException {
@@ -125,24 +133,26 @@ public final class CheckpointCommand implements Runnable {
 
   @Command(
       name = "pause",
-      description = "Take no periodic checkpoints of a job until they are resumed.",
+      description = "Pause the periodic checkpoints of a job.",
       footer = {"", "Example:  cairn checkpoint pause word-count"},
       mixinStandardHelpOptions = true)
   int pause(
       @Mixin AdminOptions admin,
-      @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.") String job)
+      @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
+          String job)
       throws InterruptedException {
     return checkpointing(admin, job, "pause");
   }
 
   @Command(
       name = "resume",
-      description = "Take periodic checkpoints of a job again.",
+      description = "Resume the periodic checkpoints of a job.",
       footer = {"", "Example:  cairn checkpoint resume word-count"},
       mixinStandardHelpOptions = true)
   int resume(
       @Mixin AdminOptions admin,
-      @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.") String job)
+      @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
+          String job)
       throws InterruptedException {
     return checkpointing(admin, job, "resume");
   }

@@ -10,13 +10,29 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Renders checkpoints as text for {@code cairn checkpoint list} and {@code show}. This class has no
  * side effects.
  */
 final class CheckpointLines {
+  /**
+   * The states of a checkpoint that completed, and that the cluster has since stopped retaining.
+   */
+  private static final Set<String> NOT_RETAINED = Set.of("SUBSUMED", "DISCARDED");
+
   private CheckpointLines() {}
+
+  /**
+   * Returns whether to show a checkpoint as completed although its state has another name. To a
+   * reader, DISCARDED looks like a failure. Pipes and wide output get the API's name of the state.
+   */
+  private static boolean showsAsCompleted(JsonNode checkpoint, Look look) {
+    return look.wraps()
+        && NOT_RETAINED.contains(checkpoint.path("state").asText())
+        && checkpoint.path("reason").asText("").isEmpty();
+  }
 
   /** Renders the response of {@code GET jobs/JOB/checkpoints}. */
   static List<String> list(JsonNode answer, Look look) {
@@ -43,12 +59,14 @@ final class CheckpointLines {
             "+ATTEMPT",
             "+REASON");
     List<String> reasons = new ArrayList<>();
+    boolean hasFootnote = false;
     for (JsonNode c : answer.path("checkpoints")) {
       String reason = c.path("reason").asText("");
+      hasFootnote |= showsAsCompleted(c, look);
       table.row(
           c.path("id").asLong(),
           c.path("kind").asText(),
-          c.path("state").asText(),
+          showsAsCompleted(c, look) ? "COMPLETED*" : c.path("state").asText(),
           look.ago(c.path("requestedAt").asLong()),
           c.path("acks").asInt() + "/" + c.path("taskCount").asInt(),
           Words.millis(c.path("durationMillis").asLong()),
@@ -58,11 +76,13 @@ final class CheckpointLines {
           c.path("attempt").asLong(),
           reason);
       if (!reason.isEmpty() && !look.wide()) {
-        reasons.addAll(
-            Words.wrap(c.path("id").asLong() + " was aborted: " + reason, look.columns()));
+        reasons.add(c.path("id").asLong() + " was aborted: " + reason);
       }
     }
     lines.addAll(table.lines(look));
+    if (hasFootnote) {
+      lines.add("* completed, but no longer retained, so it cannot be restored");
+    }
     if (!reasons.isEmpty()) {
       lines.add("");
       lines.addAll(reasons);
@@ -76,7 +96,7 @@ final class CheckpointLines {
    *
    * @param edges the edges of the job's graph, or a missing node if they are not known
    */
-  static List<String> detail(String job, JsonNode c, int limit, Look look) {
+  static List<String> detail(String job, JsonNode c, JsonNode edges, int limit, Look look) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "checkpoint "
@@ -84,13 +104,16 @@ final class CheckpointLines {
             + " of "
             + job
             + ": "
-            + look.state(c.path("state").asText())
+            + (showsAsCompleted(c, look)
+                ? look.state("COMPLETED") + " (no longer retained)"
+                : look.state(c.path("state").asText()))
             + ", "
             + c.path("kind").asText()
             + (c.path("savepoint").asText("").isEmpty() ? "" : " " + c.path("savepoint").asText())
             + ", attempt "
             + c.path("attempt").asLong()
             + (c.path("base").asLong() == 0 ? ", full" : ", base " + c.path("base").asLong()));
+    LateBarrier.describe(c, edges).ifPresent(late -> lines.add("late       " + late));
     lines.add("requested  " + look.since(c.path("requestedAt").asLong()));
     lines.add(
         "progress   "
@@ -106,18 +129,18 @@ final class CheckpointLines {
             + Words.bytes(c.path("stateBytes").asLong())
             + ", uploaded "
             + Words.bytes(c.path("uploadedBytes").asLong())
-            + overtaken(c.path("overtakenBytes").asLong()));
+            + inFlight(c.path("overtakenBytes").asLong()));
     String reason = c.path("reason").asText("");
     if (!reason.isEmpty()) {
-      lines.addAll(Words.wrap("aborted    " + reason + cause(c.path("cause")), look.columns()));
+      lines.add("aborted    " + reason + cause(c.path("cause")));
     }
     lines.add("");
     lines.addAll(tasks(c, limit, look));
     return lines;
   }
 
-  private static String overtaken(long bytes) {
-    return bytes == 0 ? "" : ", " + Words.bytes(bytes) + " of it records that barriers overtook";
+  private static String inFlight(long bytes) {
+    return bytes == 0 ? "" : ", " + Words.bytes(bytes) + " of it in-flight records";
   }
 
   private static String cause(JsonNode cause) {
@@ -134,7 +157,7 @@ final class CheckpointLines {
     Map<Integer, JsonNode> rows = new HashMap<>();
     checkpoint.path("tasks").forEach(row -> rows.put(row.path("task").asInt(), row));
     if (rows.isEmpty()) {
-      return List.of("no rows of tasks are kept of it");
+      return List.of("the details of its tasks are no longer kept");
     }
     List<TaskSight> slowest = Sight.none(0).next(checkpoint, 0).tasks();
     int shown = Math.min(look.wide() ? slowest.size() : limit, slowest.size());

@@ -79,8 +79,7 @@ final class CheckpointWatch {
       }
     }
     if (!output.format().isForPrograms()) {
-      Words.wrap(WatchLines.end(job, sight), output.look().columns()).forEach(out()::println);
-      out().flush();
+      output.print(out(), List.of(WatchLines.end(job, sight)));
     }
     return sight.hasSucceeded() ? ExitCode.OK : ExitCode.FAILED;
   }
@@ -152,7 +151,8 @@ final class CheckpointWatch {
       List<String> lines = new ArrayList<>(WatchLines.screen(job, sight, look));
       if (!answered) {
         String since = Words.span(now() - troubleSince);
-        lines.add(look.cut("!! no answer for " + since + ", asking again: " + trouble));
+        // The error comes first, so that it is not lost if the screen is full.
+        lines.add(0, "!! no answer for " + since + ", asking again: " + trouble);
       }
       block.draw(lines);
       return;
@@ -168,7 +168,7 @@ final class CheckpointWatch {
     if (!answered) {
       spec.commandLine().getErr().println("cairn: asking again: " + trouble);
     } else if (output.format() == Format.JSON) {
-      out().println(VisibleText.json(c.toString()));
+      out().print(VisibleText.json(c.toString()) + "\n");
     } else if (output.format() == Format.YAML) {
       out().println("---");
       output.show(spec, c, (tree, look) -> List.of());

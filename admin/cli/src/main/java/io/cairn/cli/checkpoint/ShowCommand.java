@@ -1,5 +1,8 @@
 package io.cairn.cli.checkpoint;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.admin.AdminOptions;
 import io.cairn.process.ExitCode;
 import java.util.concurrent.Callable;
@@ -17,9 +20,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "show",
     description = {
-      "Show one checkpoint: where each task is or was, the slowest first.",
+      "Show one checkpoint and its tasks, the slowest first.",
       "",
-      "Of an aborted one it says why, and which task on which machine."
+      "If barrier alignment took long, the line 'late' names the barrier that the tasks"
+          + " waited for. For an aborted checkpoint, the command shows the reason and the task"
+          + " that caused it."
     },
     footer = {
       "",
@@ -32,26 +37,39 @@ final class ShowCommand implements Callable<Integer> {
   @Mixin private AdminOptions admin = new AdminOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.")
+  @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
   private String job = "";
 
-  @Parameters(index = "1", paramLabel = "ID", description = "Of the checkpoint.")
+  @Parameters(index = "1", paramLabel = "ID", description = "The checkpoint's id.")
   private long id;
 
   @Option(
       names = "--limit",
       paramLabel = "N",
       defaultValue = "20",
-      description = "How many tasks at most; wide shows all (default ${DEFAULT-VALUE}).")
+      description = "The most tasks to list; -o wide lists all (default ${DEFAULT-VALUE}).")
   private int limit;
 
   @Override
   public Integer call() throws InterruptedException {
     String path = AdminOptions.ofJob(job, "/checkpoints/" + id);
+    JsonNode checkpoint = admin.ask(client -> client.get(path));
+    boolean needsEdges =
+        !admin.output().format().isForPrograms() && LateBarrier.needsEdges(checkpoint);
+    JsonNode edges = needsEdges ? readEdges() : MissingNode.getInstance();
     admin.show(
         spec,
-        admin.ask(client -> client.get(path)),
-        (answer, look) -> CheckpointLines.detail(job, answer, Math.max(1, limit), look));
+        checkpoint,
+        (answer, look) -> CheckpointLines.detail(job, answer, edges, Math.max(1, limit), look));
     return ExitCode.OK;
+  }
+
+  /** Reads the edges of the job's graph. If that fails, the checkpoint is shown without them. */
+  private JsonNode readEdges() throws InterruptedException {
+    try {
+      return admin.client().get(AdminOptions.ofJob(job, "")).path("edges");
+    } catch (AdminException unavailable) {
+      return MissingNode.getInstance();
+    }
   }
 }

@@ -19,11 +19,11 @@ import picocli.CommandLine.Spec;
     description = {
       "Watch a checkpoint until it ends: each task's phase, agent and bytes.",
       "",
-      "The slowest task comes first. Without an id it is the one in progress, or the",
-      "next. A '>' before a time means: since before the watch began. When standard",
-      "output is no terminal it prints a line when something has changed, with",
-      "-o json a JSON object in each. Goes on over a failover. The exit code is 0",
-      "when it was completed, 1 when it was aborted."
+      "The slowest task comes first. A '>' before a duration means that the phase began"
+          + " before the watch did. If standard output is not a terminal, the command prints a"
+          + " line after each change; with -o json, each line is a JSON object. The watch"
+          + " continues through a failover. The exit code is 0 if the checkpoint completed, and 1"
+          + " if it was aborted."
     },
     footer = {
       "",
@@ -36,21 +36,21 @@ final class WatchCommand implements Callable<Integer> {
   @Mixin private AdminOptions admin = new AdminOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(index = "0", paramLabel = "JOB", description = "Its name, or its id.")
+  @Parameters(index = "0", paramLabel = "JOB", description = "The job's name or id.")
   private String job = "";
 
   @Parameters(
       index = "1",
       paramLabel = "ID",
       arity = "0..1",
-      description = "Of the checkpoint (default: the one in progress, or the next).")
+      description = "The checkpoint's id (default: the one in progress, or else the next).")
   private @Nullable Long id;
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "60",
-      description = "How long to wait for the next to begin (default ${DEFAULT-VALUE}).")
+      description = "How long to wait for the next checkpoint to begin (default ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Override

@@ -28,8 +28,8 @@ final class WatchLines {
   static List<String> screen(String job, Sight sight, Look look) {
     JsonNode c = sight.checkpoint();
     List<String> lines = new ArrayList<>();
-    lines.add(
-        look.cut(
+    lines.addAll(
+        look.wrap(
             job
                 + " #"
                 + c.path("id").asLong()
@@ -39,8 +39,8 @@ final class WatchLines {
                 + look.state(sight.state())
                 + "  requested "
                 + look.since(c.path("requestedAt").asLong())));
-    lines.add(
-        look.cut(
+    lines.addAll(
+        look.wrap(
             "["
                 + Words.bar(c.path("acks").asLong(), c.path("taskCount").asLong(), BAR)
                 + "] "
@@ -50,14 +50,18 @@ final class WatchLines {
     }
     TaskSight slowest = sight.tasks().get(0);
     if (slowest.barriers() != null) {
-      lines.add(look.cut(slowest.name() + " " + awaits(slowest.barriers())));
+      lines.addAll(look.wrap(slowest.name() + " " + awaits(slowest.barriers())));
     }
     if (!slowest.trouble().isEmpty()) {
-      lines.add(look.cut(slowest.name() + " tries again: " + slowest.trouble()));
+      lines.addAll(look.wrap(slowest.name() + " tries again: " + slowest.trouble()));
     }
     lines.add("");
     int room = Math.max(1, look.rows() - lines.size() - OTHER_LINES);
     List<TaskSight> shown = sight.tasks().subList(0, Math.min(room, sight.tasks().size()));
+    // A row of the table takes more than one line if the terminal is too narrow for it.
+    while (shown.size() > 1 && table(shown, look).size() - 1 > room) {
+      shown = shown.subList(0, shown.size() - 1);
+    }
     lines.addAll(table(shown, look));
     if (shown.size() < sight.tasks().size()) {
       lines.add("and " + (sight.tasks().size() - shown.size()) + " tasks that are further");

@@ -20,11 +20,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "prepare",
     description = {
-      "Make the archive of classes from which Java starts faster.",
+      "Create the class archive that lets Java start faster.",
       "",
-      "It serves this Java and this version of Cairn. The first coordinator or agent",
-      "that is started makes it by itself where it may write to Cairn's directory;",
-      "this is for images, and for installations that belong to somebody else."
+      "The archive is valid for this Java and this version of Cairn. The first coordinator"
+          + " or agent creates it by itself if it may write to Cairn's directory. Use this"
+          + " command for container images, and for installations that belong to another user."
     },
     footer = {"", "Example:  sudo /opt/cairn/bin/cairn prepare"},
     mixinStandardHelpOptions = true)

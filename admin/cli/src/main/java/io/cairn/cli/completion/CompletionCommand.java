@@ -13,9 +13,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "completion",
     description = {
-      "Print a script by which bash or zsh completes this command's words.",
+      "Print a tab completion script for bash or zsh.",
       "",
-      "Source it in each new shell; it does not start Java when it completes."
+      "Source the script in each new shell. Completing a word does not start Java."
     },
     footer = {
       "",

@@ -7,7 +7,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code cairn file}, which only groups its subcommands. */
 @Command(
     name = "file",
-    description = "Look into the files that jobs read and write.",
+    description = "Inspect the files that jobs read and write.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = ShowFileCommand.class)

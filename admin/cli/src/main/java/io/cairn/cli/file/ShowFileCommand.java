@@ -43,8 +43,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Show a file's columns, its first rows, and the Java record that reads it.",
       "",
-      "It may be a table of text (CSV), JSON Lines, Avro or Parquet. Of a directory",
-      "it is the first file that a job would read."
+      "The file may be CSV, JSON Lines, Avro or Parquet. For a directory, the command shows"
+          + " the first file that a job would read."
     },
     footer = {
       "",
@@ -69,13 +69,13 @@ public final class ShowFileCommand implements Callable<Integer> {
       names = "--rows",
       paramLabel = "N",
       defaultValue = "3",
-      description = "How many rows, at most 1000 (default ${DEFAULT-VALUE}).")
+      description = "The number of rows to show, at most 1000 (default ${DEFAULT-VALUE}).")
   private int rows;
 
   @Option(
       names = "--encoding",
       paramLabel = "NAME",
-      description = "Of text that is not in UTF-8, such as windows-1252.")
+      description = "The encoding of a text file that is not UTF-8, such as windows-1252.")
   private @Nullable Charset encoding;
 
   @Option(

@@ -19,8 +19,12 @@ import org.jspecify.annotations.Nullable;
 record CheckpointPlace(URI root, String jobRoot, String directory) {
   private static final Pattern DIRECTORY =
       Pattern.compile("(?<root>.*?)/(?<job>jobs/[0-9]+)/(?<rest>(checkpoints|savepoints)/[^/]+)/?");
+
+  /** The pattern of a checkpoint's id or a savepoint's name. */
+  static final String ID_OR_NAME = "[a-z0-9][a-z0-9-]{0,83}";
+
   private static final Pattern SHORT =
-      Pattern.compile("(?:job-)?([0-9]{1,18})/([a-z0-9][a-z0-9-]{0,83})");
+      Pattern.compile("(?:job-)?([0-9]{1,18})/(" + ID_OR_NAME + ")");
 
   /**
    * Parses a location that the user typed.
@@ -81,7 +85,7 @@ record CheckpointPlace(URI root, String jobRoot, String directory) {
     return "'"
         + typed
         + "' is no checkpoint's directory; it should end in /jobs/JOB/checkpoints/ID or"
-        + " /jobs/JOB/savepoints/NAME-ID, or be JOB/ID with --root";
+        + " /jobs/JOB/savepoints/NAME-ID, or give JOB ID";
   }
 
   private static String parentOf(String path) {

@@ -33,42 +33,47 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "inspect",
     description = {
-      "Show what is in a checkpoint, without a cluster: job, tasks, sizes; with",
-      "--states or --keys also the states, for which the tasks' files are fetched."
+      "Show what a checkpoint contains: its job, its tasks and their sizes.",
+      "",
+      "The command reads the blob store directly. It needs a cluster only to look up a"
+          + " job's name or the store's root. With --states or --keys, it downloads the tasks'"
+          + " files."
     },
     footer = {
       "",
       "Examples:",
+      "  cairn checkpoint inspect word-count 13 --root hdfs://nn:8020/cairn",
       "  cairn checkpoint inspect hdfs://nn:8020/cairn/jobs/7/checkpoints/13",
-      "  cairn checkpoint inspect 7/13 --root file:///srv/cairn --task count/3 --states"
+      "  cairn checkpoint inspect 7 13 --root file:///srv/cairn --task count/3 --states"
     },
     mixinStandardHelpOptions = true)
 public final class InspectCommand implements Callable<Integer> {
   @Mixin private OfflineOptions offline = new OfflineOptions();
-  @Mixin private OutputOptions output = new OutputOptions();
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--task",
       paramLabel = "OPERATOR/N",
-      description = "Only this task, such as count/3.")
+      description = "Show only this task, such as count/3.")
   private @Nullable String task;
 
   @Option(names = "--states", description = "Show the states of each task and their sizes.")
   private boolean states;
 
-  @Option(names = "--keys", paramLabel = "STATE", description = "Show keys of this state.")
+  @Option(names = "--keys", paramLabel = "STATE", description = "Show the keys of this state.")
   private @Nullable String keys;
 
   @Option(
       names = "--limit",
       paramLabel = "N",
       defaultValue = "20",
-      description = "How many keys of a task at most (default ${DEFAULT-VALUE}).")
+      description = "The most keys to show for each task (default ${DEFAULT-VALUE}).")
   private int limit;
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
+    OutputOptions output = offline.output();
     PrintWriter out = spec.commandLine().getOut();
     boolean inside = states || keys != null;
     if (inside && output.format().isForPrograms()) {

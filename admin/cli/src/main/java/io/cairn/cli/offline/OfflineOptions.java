@@ -1,13 +1,20 @@
 package io.cairn.cli.offline;
 
 import io.cairn.cli.CliException;
+import io.cairn.cli.admin.AdminOptions;
+import io.cairn.cli.output.OutputOptions;
 import io.cairn.process.ExitCode;
 import io.cairn.storage.blob.BlobStore;
 import io.cairn.storage.blob.BlobStores;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -16,20 +23,36 @@ import picocli.CommandLine.Parameters;
  * checkpoint and say how to reach its blob store.
  */
 final class OfflineOptions {
+  /** Matches a job that is given by its number, which needs no cluster to look it up. */
+  private static final Pattern JOB_NUMBER = Pattern.compile("(?:job-|id:)?([0-9]{1,18})");
+
+  /** Matches {@code JOB/ID} with a job's name, which could also be a relative path. */
+  private static final Pattern NAME_AND_ID = Pattern.compile("([A-Za-z0-9_-]+)/([a-z0-9-]+)");
+
+  @Mixin private AdminOptions admin = new AdminOptions();
+
   @Parameters(
-      paramLabel = "CHECKPOINT",
-      description = {
-        "Its directory (hdfs://HOST:PORT/ROOT/jobs/JOB/checkpoints/ID, or a",
-        "local path), or that of a savepoint; with --root also JOB/ID by numbers,",
-        "or JOB/NAME of a savepoint."
-      })
-  private String checkpoint = "";
+      index = "0",
+      paramLabel = "JOB",
+      description =
+          "The job's name or id. Without ID: the directory of a checkpoint or savepoint, as"
+              + " a URI or a local path, or JOB/ID together with --root.")
+  private String jobOrDirectory = "";
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "ID",
+      description = "The checkpoint's id, or a savepoint's name.")
+  private @Nullable String id;
 
   @Option(
       names = "--root",
       paramLabel = "URI",
       defaultValue = "${env:CAIRN_BLOB_STORE}",
-      description = "Root of the blob store, for JOB/ID (or set CAIRN_BLOB_STORE).")
+      description =
+          "The root of the blob store (or set CAIRN_BLOB_STORE). Without it, the cluster is"
+              + " asked for the root.")
   private @Nullable String root;
 
   @Option(
@@ -49,8 +72,8 @@ final class OfflineOptions {
    *
    * @throws CliException if a file is damaged or cannot be read
    */
-  int run(Work work) {
-    CheckpointPlace typed = CheckpointPlace.parse(checkpoint, root);
+  int run(Work work) throws InterruptedException {
+    CheckpointPlace typed = place();
     try (BlobStore store = BlobStores.open(typed.root(), hadoop)) {
       CheckpointPlace place = StoredPlaces.find(store, typed);
       try {
@@ -69,5 +92,47 @@ final class OfflineOptions {
           line.lines().findFirst().orElse(e.toString()) + ", in " + typed.root(),
           e);
     }
+  }
+
+  /** Returns the option that selects the output format. */
+  OutputOptions output() {
+    return admin.output();
+  }
+
+  private CheckpointPlace place() throws InterruptedException {
+    if (id != null) {
+      return place(jobOrDirectory, id);
+    }
+    Matcher both = NAME_AND_ID.matcher(jobOrDirectory);
+    return both.matches() && hasRoot() && !Files.exists(Path.of(jobOrDirectory))
+        ? place(both.group(1), both.group(2))
+        : CheckpointPlace.parse(jobOrDirectory, root);
+  }
+
+  /** Locates a job's checkpoint. The cluster is asked only for a job's name or a missing root. */
+  private CheckpointPlace place(String job, String checkpoint) throws InterruptedException {
+    if (!checkpoint.matches(CheckpointPlace.ID_OR_NAME)) {
+      throw new CliException(
+          ExitCode.USAGE,
+          "'" + checkpoint + "' is neither a checkpoint's id nor a savepoint's name");
+    }
+    Matcher number = JOB_NUMBER.matcher(job);
+    String jobId =
+        number.matches() && hasRoot()
+            ? number.group(1)
+            : admin.ask(client -> client.get(AdminOptions.ofJob(job, ""))).path("id").asText();
+    String store =
+        hasRoot() ? root : admin.ask(client -> client.get("cluster")).path("blobStore").asText("");
+    if (store == null || store.isEmpty()) {
+      throw new CliException(
+          ExitCode.USAGE,
+          "the cluster does not report its blob store; give --root with the value of"
+              + " blobStore from the coordinators' configuration, or set CAIRN_BLOB_STORE");
+    }
+    return CheckpointPlace.parse(jobId + "/" + checkpoint, store);
+  }
+
+  private boolean hasRoot() {
+    return root != null && !root.isBlank();
   }
 }

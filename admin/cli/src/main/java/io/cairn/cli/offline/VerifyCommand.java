@@ -28,27 +28,32 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "verify",
     description = {
-      "Check that a checkpoint would restore, without a cluster: every block's",
-      "checksum, or presence and sizes only. Says all that is damaged; exit code 1",
-      "then."
+      "Check that a checkpoint can be restored.",
+      "",
+      "The command reads the blob store directly, and checks the checksum of every block."
+          + " It needs a cluster only to look up a job's name or the store's root. It lists all"
+          + " damage that it finds, and then exits with 1."
     },
     footer = {
       "",
       "Examples:",
       "  cairn checkpoint verify hdfs://nn:8020/cairn/jobs/7/checkpoints/13",
-      "  cairn checkpoint verify 7/13 --root file:///srv/cairn --sizes -o json"
+      "  cairn checkpoint verify 7 13 --root file:///srv/cairn --sizes -o json"
     },
     mixinStandardHelpOptions = true)
 public final class VerifyCommand implements Callable<Integer> {
   @Mixin private OfflineOptions offline = new OfflineOptions();
-  @Mixin private OutputOptions output = new OutputOptions();
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Option(names = "--sizes", description = "Do not read the blocks, only what says where they are.")
+  @Option(
+      names = "--sizes",
+      description = "Check only that the files exist and have the right sizes.")
   private boolean sizes;
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
+    OutputOptions output = offline.output();
     return offline.run(
         (store, checkpoint) -> {
           var verifier = new SnapshotVerifier(store, sizes ? Depth.SIZES : Depth.BLOCKS);

@@ -37,12 +37,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "backup",
     description = {
-      "Copy all that a new cluster needs to go on with the running jobs.",
+      "Back up everything that a new cluster needs to resume the running jobs.",
       "",
-      "Of each job a savepoint is taken, copied with its code to TARGET, and read",
-      "again there; only then older backups are deleted. 'cairn job restore' begins",
-      "the job anew from the directory that is printed. It goes on meanwhile. Exit",
-      "code 1 when one has no new backup."
+      "For each job, the command takes a savepoint, copies it and the job's jar to TARGET,"
+          + " and verifies the copy. Only then are older backups deleted. The jobs keep running."
+          + " To resume a job, pass the printed directory to 'cairn job restore'. The exit code"
+          + " is 1 if any job got no new backup."
     },
     footer = {
       "",
@@ -63,7 +63,7 @@ public final class BackupCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "TARGET",
-      description = "A directory that no store is in: a path, or a URI as for a store.")
+      description = "The backup directory, as a path or a URI. It must not contain a blob store.")
   private String target = "";
 
   @Option(
@@ -84,14 +84,14 @@ public final class BackupCommand implements Callable<Integer> {
       names = "--keep",
       paramLabel = "N",
       defaultValue = "7",
-      description = "So many backups of each job (${DEFAULT-VALUE}).")
+      description = "The number of backups to keep for each job (default ${DEFAULT-VALUE}).")
   private int keep;
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "600",
-      description = "How long a savepoint may take (${DEFAULT-VALUE}).")
+      description = "How long a savepoint may take (default ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Override
@@ -122,7 +122,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
     admin.show(spec, answer, all -> lines(backups));
     if (!failed.isEmpty()) {
-      throw new CliException(ExitCode.FAILED, String.join("\n", failed));
+      throw new CliException(ExitCode.FAILED, String.join("; ", failed));
     }
     return ExitCode.OK;
   }

@@ -7,7 +7,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code cairn cluster}, which only groups its subcommands. */
 @Command(
     name = "cluster",
-    description = "Make the files of a new cluster, restart one, or back it up.",
+    description = "Generate the files of a new cluster, restart a cluster, or back it up.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {NewCommand.class, RestartCommand.class, BackupCommand.class, PathsCommand.class})

@@ -24,12 +24,12 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "new",
     description = {
-      "Make configuration, certificates, tokens and secrets for a list of machines.",
+      "Generate configuration, certificates, tokens and secrets for a list of machines.",
       "",
-      "In DIR, 'machines/HOST' holds what belongs into /etc/cairn of each machine,",
-      "and 'client' what belongs into ~/.config/cairn of whoever looks after the",
-      "cluster, with an admin's token and a viewer's for Prometheus. Keep 'authority'",
-      "away from the machines: 'cairn tls issue' needs it for further ones."
+      "Copy DIR/machines/HOST to /etc/cairn on each machine. Copy DIR/client to"
+          + " ~/.config/cairn of the cluster's administrator; it contains an admin token, and a"
+          + " viewer token for Prometheus. Keep DIR/authority away from the machines. 'cairn tls"
+          + " issue' needs it to add machines later."
     },
     footer = {
       "",
@@ -43,7 +43,7 @@ public final class NewCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "DIR", description = "Where to write; must not be there yet.")
+  @Parameters(paramLabel = "DIR", description = "The output directory, which must not exist yet.")
   private Path directory = Path.of("");
 
   @Option(
@@ -51,7 +51,9 @@ public final class NewCommand implements Callable<Integer> {
       required = true,
       split = ",",
       paramLabel = "HOST",
-      description = "Names or addresses, by which all others reach them: 1, 3 or 5.")
+      description =
+          "The host names or addresses of the 1, 3 or 5 coordinators, as the other machines"
+              + " reach them.")
   private List<String> coordinators = List.of();
 
   @Option(
@@ -59,7 +61,8 @@ public final class NewCommand implements Callable<Integer> {
       required = true,
       split = ",",
       paramLabel = "HOST",
-      description = "Likewise; they may be the same machines.")
+      description =
+          "The host names or addresses of the agents. They may be the coordinators' machines.")
   private List<String> agents = List.of();
 
   @Option(

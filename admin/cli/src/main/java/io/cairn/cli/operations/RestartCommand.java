@@ -24,12 +24,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "restart",
     description = {
-      "Restart every process, one after the other, each when all is well again.",
+      "Restart all processes one by one, and wait for a healthy cluster after each.",
       "",
-      "Jobs go on: an agent's tasks move away before its turn, and the leader comes",
-      "last, after it has handed over. SHELL restarts one process, and returns when",
-      "the old one has ended; it finds KIND (coordinator or agent), ID and HOST in",
-      "its environment. What it installs before makes this an upgrade."
+      "Jobs keep running. Each agent is drained before its restart, and the leader is"
+          + " restarted last, after it has transferred leadership.",
+      "",
+      "SHELL must restart one process, and return when the old process has ended. It gets"
+          + " KIND (coordinator or agent), ID and HOST as environment variables. To upgrade the"
+          + " cluster, let SHELL install the new version first."
     },
     footer = {
       "",
@@ -41,14 +43,18 @@ public final class RestartCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private AdminOptions admin = new AdminOptions();
 
-  @Parameters(paramLabel = "SHELL", description = "Restarts a process; run by 'sh -c'.")
+  @Parameters(
+      paramLabel = "SHELL",
+      description = "The command that restarts one process. It is run with 'sh -c'.")
   private String shell = "";
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "300",
-      description = "How long all may take to be well after each (${DEFAULT-VALUE}).")
+      description =
+          "How long the cluster may take to be healthy after each restart (default"
+              + " ${DEFAULT-VALUE}).")
   private int seconds;
 
   @Override

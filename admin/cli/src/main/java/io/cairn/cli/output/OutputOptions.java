@@ -2,6 +2,7 @@ package io.cairn.cli.output;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.cairn.cli.terminal.Look;
+import io.cairn.cli.terminal.Screen;
 import io.cairn.process.VisibleText;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,7 +38,19 @@ public final class OutputOptions {
     switch (format) {
       case JSON -> out.print(VisibleText.json(answer.toPrettyString()) + "\n");
       case YAML -> out.print(Yaml.of(answer));
-      case TABLE, WIDE -> drawing.lines(answer, look()).forEach(out::println);
+      case TABLE, WIDE -> print(out, drawing.lines(answer, look()));
+    }
+    out.flush();
+  }
+
+  /** Prints lines of text. On a terminal they are wrapped, unless the format is wide. */
+  public void print(PrintWriter out, Iterable<String> lines) {
+    for (String line : lines) {
+      if (format == Format.TABLE) {
+        out.println(line);
+      } else {
+        Screen.printUnwrapped(out, line);
+      }
     }
     out.flush();
   }

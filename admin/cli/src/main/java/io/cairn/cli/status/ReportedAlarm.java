@@ -59,23 +59,6 @@ record ReportedAlarm(JsonNode told) {
   }
 
   /**
-   * Returns whether the cause is an error of an external server. Such a cause gets a line of its
-   * own.
-   */
-  boolean isAboutServer() {
-    return text("kind").equals("output-waits") || text("kind").equals("input-unreachable");
-  }
-
-  /** Returns the problem without its cause. */
-  String headline() {
-    return text("what");
-  }
-
-  String why() {
-    return text("why");
-  }
-
-  /**
    * Returns further details of the cause, or an empty string if {@link #what} already says
    * everything.
    */

@@ -19,11 +19,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "status",
     description = {
-      "Show the cluster on one screen, what needs attention first.",
+      "Show the cluster on one screen, with the alarms first.",
       "",
-      "'!!' marks what users lose now, '!' what they lose if one thing more fails.",
-      "Without a majority it shows what one coordinator knows by itself, says so,",
-      "and exits with 1."
+      "'!!' marks a critical alarm: users are affected now. '!' marks a warning, for"
+          + " example that one more failure would affect users. Without a majority, the command"
+          + " shows what one coordinator knows, says so, and exits with 1."
     },
     footer = {
       "",
@@ -37,10 +37,9 @@ import picocli.CommandLine.Spec;
 public final class StatusCommand implements Callable<Integer> {
   @Option(
       names = "--check",
-      description = {
-        "For Nagios and its like: print one line; the exit code is 0 when all is",
-        "well, 1 for a warning, 2 when users lose something, 3 when it is not known."
-      })
+      description =
+          "Print one line for Nagios or a similar monitor. The exit code is 0 for healthy,"
+              + " 1 for a warning, 2 for critical and 3 for unknown.")
   private boolean check;
 
   @Mixin private AdminOptions admin = new AdminOptions();

@@ -32,7 +32,7 @@ final class StatusLines {
   static List<String> of(Picture picture, Look look) {
     StatusLines drawn = new StatusLines(picture, look);
     drawn.head();
-    drawn.lines.addAll(AlarmLines.of(picture, drawn.rows, look));
+    drawn.lines.addAll(AlarmLines.of(picture, drawn.rows.alarms(), look));
     drawn.lines.add("");
     drawn.members();
     drawn.agents();
@@ -161,6 +161,15 @@ final class StatusLines {
         Comparator.comparing((JsonNode j) -> !PictureReader.isConcerned(j, picture.alarms()))
             .thenComparing(j -> !recent.containsKey(j.path("id").asLong())));
     int shown = Math.min(jobs.size(), rows.jobs());
+    Table table = jobTable(jobs.subList(0, shown), recent, true);
+    lines.addAll(
+        (table.fits(look) ? table : jobTable(jobs.subList(0, shown), recent, false)).lines(look));
+    more(jobs.subList(shown, jobs.size()), "cairn job list");
+  }
+
+  /** Builds the table of jobs. Leaving out the checkpoints' durations makes it narrower. */
+  private Table jobTable(
+      List<JsonNode> jobs, Map<Long, Picture.JobCheckpoints> recent, boolean withDurations) {
     Table table =
         new Table(
             "JOB",
@@ -175,14 +184,14 @@ final class StatusLines {
             "+COMPLETED",
             "+ABORTED",
             "+CHECKPOINTING");
-    for (JsonNode j : jobs.subList(0, shown)) {
+    for (JsonNode j : jobs) {
       Picture.JobCheckpoints of = recent.get(j.path("id").asLong());
       table.row(
           j.path("name").asText(),
           j.path("state").asText(),
           j.path("runningTasks").asInt() + "/" + j.path("tasks").asInt(),
           of == null ? "" : running(of.running()),
-          of == null ? last(j) : last(of.lastCompleted(), j),
+          of == null ? last(j) : last(of.lastCompleted(), j, withDurations),
           of == null ? "" : Words.bytes(of.lastCompleted().path("stateBytes").asLong()),
           "job-" + j.path("id").asLong(),
           j.path("attempt").asLong(),
@@ -191,8 +200,7 @@ final class StatusLines {
           j.path("counts").path("aborted").asLong(),
           j.path("checkpointing").asText());
     }
-    lines.addAll(table.lines(look));
-    more(jobs.subList(shown, jobs.size()), "cairn job list");
+    return table;
   }
 
   private static String last(JsonNode job) {
@@ -200,7 +208,7 @@ final class StatusLines {
     return id == 0 ? "none" : "#" + id;
   }
 
-  private String last(JsonNode checkpoint, JsonNode job) {
+  private String last(JsonNode checkpoint, JsonNode job, boolean withDuration) {
     if (checkpoint.isMissingNode()) {
       return last(job);
     }
@@ -209,8 +217,7 @@ final class StatusLines {
         + checkpoint.path("id").asLong()
         + " "
         + look.ago(checkpoint.path("requestedAt").asLong() + duration)
-        + ", took "
-        + Words.millis(duration);
+        + (withDuration ? ", took " + Words.millis(duration) : "");
   }
 
   private static String running(JsonNode checkpoint) {

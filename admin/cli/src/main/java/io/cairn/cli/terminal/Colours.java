@@ -1,5 +1,8 @@
 package io.cairn.cli.terminal;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import picocli.CommandLine.Help.Ansi;
 
 /**
@@ -38,6 +41,15 @@ public enum Colours {
    */
   public static boolean terminal() {
     return Boolean.getBoolean("cairn.terminal");
+  }
+
+  /** Returns whether standard error goes to the same terminal as standard output. */
+  public static boolean errorsGoToTerminal() {
+    try {
+      return terminal() && Files.isSameFile(Path.of("/dev/fd/1"), Path.of("/dev/fd/2"));
+    } catch (IOException unknown) {
+      return false;
+    }
   }
 
   /** Returns whether output should be coloured. */

@@ -58,16 +58,6 @@ public final class Columns {
     return text.substring(0, end);
   }
 
-  /** The visible text, or its head and an ellipsis, which take so many columns. */
-  public static String cut(String text, int columns) {
-    String visible = VisibleText.of(text);
-    if (of(visible) <= columns) {
-      return visible;
-    }
-    boolean coloured = !Sequence.without(visible).equals(visible);
-    return head(visible, columns - 1) + "…" + (coloured ? Sequence.of("0m") : "");
-  }
-
   private static int of(int character) {
     if (character < 0x300) {
       return 1;

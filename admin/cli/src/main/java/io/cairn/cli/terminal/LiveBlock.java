@@ -13,6 +13,7 @@ public final class LiveBlock {
 
   private final PrintWriter out;
   private final int maxLines;
+  private final int columns;
   private int drawn;
 
   /**
@@ -23,6 +24,7 @@ public final class LiveBlock {
   public LiveBlock(PrintWriter out, Look look) {
     this.out = out;
     this.maxLines = look.rows() - 1;
+    this.columns = look.columns();
   }
 
   /** Replaces the lines that were drawn before with these lines. Long lines are wrapped. */
@@ -31,7 +33,14 @@ public final class LiveBlock {
     if (drawn > 0) {
       text.append(Sequence.of(drawn + "A")).append(Sequence.of("G"));
     }
-    List<String> shown = lines.subList(0, Math.min(lines.size(), maxLines));
+    // Even a long word is broken here. If the terminal wrapped it, the count of rows would be
+    // wrong.
+    List<String> shown =
+        lines.stream()
+            .flatMap(line -> LineWrap.of(line, columns).stream())
+            .flatMap(line -> Words.wrap(line, columns).stream())
+            .limit(maxLines)
+            .toList();
     for (String line : shown) {
       // The line is cleared before it is written. After a line of full width the cursor still
       // stands on the last character, so clearing afterwards would erase that character.

@@ -1,19 +1,22 @@
 package io.cairn.cli.terminal;
 
-import io.cairn.process.VisibleText;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 
 /**
- * How text for a person is drawn. Pure.
+ * The settings for rendering text: the output format, the terminal's size, and the current time.
+ * This record is immutable.
  *
- * @param wide whether further columns and absolute times are wanted, however long a line gets
- * @param colours whether words may be coloured
- * @param columns of the screen
- * @param rows of the screen
- * @param now for "12 s ago"
+ * @param wide whether the user asked for additional columns and absolute times with {@code -o wide}
+ * @param colours whether text may be coloured
+ * @param terminal whether the output goes to a terminal, and not to a pipe or a file
+ * @param columns the terminal's width
+ * @param rows the terminal's height
+ * @param now the time from which ages such as "12 s ago" are computed
  */
-public record Look(boolean wide, boolean colours, int columns, int rows, Instant now) {
+public record Look(
+    boolean wide, boolean colours, boolean terminal, int columns, int rows, Instant now) {
   private static final int ROWS = 24;
   private static final int NARROWEST = 40;
   private static final int SHORTEST = 6;
@@ -22,6 +25,7 @@ public record Look(boolean wide, boolean colours, int columns, int rows, Instant
           Map.entry("OK", Colours.GREEN),
           Map.entry("RUNNING", Colours.GREEN),
           Map.entry("COMPLETED", Colours.GREEN),
+          Map.entry("COMPLETED*", Colours.FAINT),
           Map.entry("REGISTERED", Colours.GREEN),
           Map.entry("ACKED", Colours.GREEN),
           Map.entry("LEADER", Colours.BOLD),
@@ -47,10 +51,7 @@ public record Look(boolean wide, boolean colours, int columns, int rows, Instant
           Map.entry("SUBSUMED", Colours.FAINT),
           Map.entry("DISCARDED", Colours.FAINT));
 
-  /** No colours, 80 columns. */
-  public static final Look PLAIN = new Look(false, false, Table.WIDTH, ROWS, Instant.EPOCH);
-
-  /** That of this process' standard output, now. */
+  /** Returns the settings for the standard output of this process, at the current time. */
   public static Look ofThisProcess(boolean wide) {
     boolean terminal = Colours.terminal();
     int columns = terminal ? Integer.getInteger("cairn.columns", Table.WIDTH) : Table.WIDTH;
@@ -58,23 +59,27 @@ public record Look(boolean wide, boolean colours, int columns, int rows, Instant
     return new Look(
         wide,
         Colours.wanted(),
+        terminal,
         Math.max(NARROWEST, columns),
         Math.max(SHORTEST, rows),
         Instant.now());
   }
 
-  /** A word that names a state, in the colour of what it means; any other text as it is. */
+  /** Colours a word that names a state, such as RUNNING. Any other text is returned unchanged. */
   public String state(String word) {
     Colours colour = MEANING.get(word);
     return colour == null ? word : colour.paint(word, colours);
   }
 
-  /** The text in a colour, where colours are wanted. */
+  /** Returns the text in this colour, or unchanged if colours are switched off. */
   public String paint(Colours colour, String text) {
     return colour.paint(text, colours);
   }
 
-  /** {@code 12 s ago}, and before it the time itself when wide; empty for 0. */
+  /**
+   * Formats a time as an age, such as {@code 12 s ago}. Wide output also has the absolute time.
+   * Returns an empty string for 0, which stands for an unknown time.
+   */
   public String ago(long epochMillis) {
     if (epochMillis <= 0) {
       return "";
@@ -83,14 +88,19 @@ public record Look(boolean wide, boolean colours, int columns, int rows, Instant
     return wide ? Words.clock(epochMillis) + " (" + relative + ")" : relative;
   }
 
-  /** {@code 2026-11-23T08:01:22Z (12 s ago)}: for what must be found in a log too. */
+  /** Formats a time as {@code 2026-11-23T08:01:22Z (12 s ago)}, so that it can be found in logs. */
   public String since(long epochMillis) {
     String relative = Words.span(Math.max(0, now.toEpochMilli() - epochMillis)) + " ago";
     return Words.clock(epochMillis) + " (" + relative + ")";
   }
 
-  /** The line, or what of it fits on the screen; all of it when wide. */
-  public String cut(String line) {
-    return wide ? VisibleText.of(line) : Columns.cut(line, columns);
+  /** Returns whether long lines are wrapped. They are wrapped only on a terminal, unless wide. */
+  public boolean wraps() {
+    return terminal && !wide;
+  }
+
+  /** Returns the rows that a line takes on the screen. Views use this to count their rows. */
+  public List<String> wrap(String line) {
+    return wraps() ? LineWrap.of(line, columns) : List.of(line);
   }
 }

@@ -3,6 +3,8 @@ package io.cairn.cli.terminal;
 import io.cairn.process.VisibleText;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The writer through which every command prints. It keeps text from users and jobs from controlling
@@ -17,20 +19,49 @@ import java.io.Writer;
  */
 public final class Screen extends PrintWriter {
   private final boolean terminal;
+  private final int columns;
 
   /**
-   * Prints there, and flushes after each line.
+   * Creates a writer that never wraps lines. It flushes after each line.
    *
-   * @param terminal whether it is one, and no file
+   * @param terminal whether {@code out} is a terminal, and not a pipe or a file
    */
   public Screen(Writer out, boolean terminal) {
+    this(out, terminal, Integer.MAX_VALUE);
+  }
+
+  /** Creates a writer that wraps lines at this width if {@code out} is a terminal. */
+  public Screen(Writer out, boolean terminal, int columns) {
     super(out, true);
     this.terminal = terminal;
+    this.columns = columns;
+  }
+
+  /** Prints one line without wrapping it. This is for lines that must stay whole to be copied. */
+  public static void printUnwrapped(PrintWriter out, String line) {
+    out.print(VisibleText.of(line) + "\n");
+    out.flush();
+  }
+
+  /** Prints a text with its line breaks, and without adding one. A terminal gets it wrapped. */
+  public static void printWrapped(PrintWriter out, String text) {
+    List<String> rows = new ArrayList<>();
+    for (String line : text.split("\n", -1)) {
+      rows.addAll(out instanceof Screen screen ? screen.wrap(line) : List.of(line));
+    }
+    out.print(String.join("\n", rows));
+    out.flush();
+  }
+
+  private List<String> wrap(String line) {
+    return terminal ? LineWrap.of(line, columns) : List.of(line);
   }
 
   @Override
   public void println(String line) {
-    super.println(VisibleText.of(String.valueOf(line)));
+    for (String row : wrap(VisibleText.of(String.valueOf(line)))) {
+      super.println(row);
+    }
   }
 
   @Override

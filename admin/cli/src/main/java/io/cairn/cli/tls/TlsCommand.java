@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code cairn tls}, which creates a certificate authority and issues certificates. */
 @Command(
     name = "tls",
-    description = "Make an authority, and certificates for the processes of a cluster.",
+    description = "Create a certificate authority, and issue certificates for a cluster.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
 public final class TlsCommand implements Runnable {
@@ -46,7 +46,10 @@ public final class TlsCommand implements Runnable {
 
   /** The argument that names the authority's directory. */
   static final class Place {
-    @Parameters(index = "0", paramLabel = "DIR", description = "Directory of the authority.")
+    @Parameters(
+        index = "0",
+        paramLabel = "DIR",
+        description = "The directory of the certificate authority.")
     private Path directory = Path.of("");
 
     AuthorityDirectory open() {
@@ -62,10 +65,11 @@ public final class TlsCommand implements Runnable {
   @Command(
       name = "init",
       description = {
-        "Make an authority: authorities.pem for all, authority.key for nobody.",
+        "Create a certificate authority.",
         "",
-        "Whoever has authority.key can become any process of the cluster. Keep it",
-        "away from the machines on which the cluster runs."
+        "Give authorities.pem to every process and client, and keep authority.key secret."
+            + " Anyone who has the key can impersonate any process of the cluster, so keep it"
+            + " away from the cluster's machines."
       },
       mixinStandardHelpOptions = true,
       footer = {"", "Example:  cairn tls init ca"})
@@ -75,13 +79,15 @@ public final class TlsCommand implements Runnable {
               names = "--name",
               paramLabel = "TEXT",
               defaultValue = "cairn authority",
-              description = "Its name in certificates (${DEFAULT-VALUE}).")
+              description = "The authority's name in certificates (default '${DEFAULT-VALUE}').")
           String name,
       @Option(
               names = "--days",
               paramLabel = "N",
               defaultValue = "3650",
-              description = "How long it counts (${DEFAULT-VALUE}).")
+              description =
+                  "The number of days for which the certificate is valid (default"
+                      + " ${DEFAULT-VALUE}).")
           int days) {
     try {
       place.open().create(CertificateAuthority.create(name, validity(days)));
@@ -100,9 +106,9 @@ public final class TlsCommand implements Runnable {
       description = {
         "Issue a certificate to a coordinator, an agent or a person.",
         "",
-        "Writes ID.pem and ID.key; again, with a new key, when they are there. Hosts",
-        "are all names and addresses by which others connect to the process: those",
-        "of its addresses in the configuration, and what people call it by."
+        "The command writes ID.pem and ID.key. If they exist, it replaces them and uses a"
+            + " new key. List as HOST every name and address by which others connect to the"
+            + " process: those in the configuration, and those that people use."
       },
       mixinStandardHelpOptions = true,
       footer = {
@@ -116,21 +122,29 @@ public final class TlsCommand implements Runnable {
       @Mixin Place place,
       @Parameters(index = "1", paramLabel = "KIND", description = "coordinator, agent or person.")
           Kind kind,
-      @Parameters(index = "2", paramLabel = "ID", description = "As in its configuration.")
+      @Parameters(
+              index = "2",
+              paramLabel = "ID",
+              description = "The id from the process's configuration.")
           String id,
       @Parameters(
               index = "3..*",
               paramLabel = "HOST",
               arity = "0..*",
-              description = "Names and addresses; none for a person.")
+              description = "The host names and addresses of the process; none for a person.")
           List<String> hosts,
       @Option(
               names = "--days",
               paramLabel = "N",
               defaultValue = "365",
-              description = "How long it counts (${DEFAULT-VALUE}).")
+              description =
+                  "The number of days for which the certificate is valid (default"
+                      + " ${DEFAULT-VALUE}).")
           int days,
-      @Option(names = "--out", paramLabel = "DIR", description = "Write it there (DIR).")
+      @Option(
+              names = "--out",
+              paramLabel = "DIR",
+              description = "The directory for the new files (default: the authority's directory).")
           Path out) {
     List<String> names = hosts == null ? List.of() : hosts;
     if (kind != Kind.PERSON && names.isEmpty()) {

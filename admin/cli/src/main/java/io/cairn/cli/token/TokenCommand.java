@@ -1,6 +1,7 @@
 package io.cairn.cli.token;
 
 import io.cairn.cli.CliException;
+import io.cairn.cli.terminal.Screen;
 import io.cairn.process.ExitCode;
 import io.cairn.process.security.Role;
 import io.cairn.process.security.SharedSecret;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Spec;
 /** Implements {@code cairn token}, which manages the token file and creates shared secrets. */
 @Command(
     name = "token",
-    description = "Make, list and revoke tokens of people and scripts.",
+    description = "Create, list and revoke the tokens of people and scripts.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND")
 public final class TokenCommand implements Runnable {
@@ -52,10 +53,12 @@ public final class TokenCommand implements Runnable {
   @Command(
       name = "create",
       description = {
-        "Make a token. It is printed on standard output, this once; nobody can find it",
-        "out again. What coordinators need is a line with its hash, for the file that",
-        "'security.tokens' names: with --file it is added there, else printed on",
-        "standard error. Coordinators see a changed file within a second."
+        "Create a token.",
+        "",
+        "The token is printed once on standard output, and cannot be recovered later. The"
+            + " coordinators need a line with the token's hash in the file that 'security.tokens'"
+            + " names. With --file, that line is added to the file. Otherwise it is printed on"
+            + " standard error. Coordinators notice a changed file within a second."
       },
       footer = {
         "",
@@ -67,7 +70,7 @@ public final class TokenCommand implements Runnable {
   int create(
       @Parameters(
               paramLabel = "NAME",
-              description = "Whose it is: histories and the audit log show it.")
+              description = "The token's owner, as histories and the audit log will show it.")
           String name,
       @Option(
               names = "--role",
@@ -78,12 +81,12 @@ public final class TokenCommand implements Runnable {
       @Option(
               names = "--file",
               paramLabel = "FILE",
-              description = "The token file; made if it is not there.")
+              description = "The token file. It is created if it does not exist.")
           @Nullable Path file,
       @Option(
               names = "--days",
               paramLabel = "N",
-              description = "Expires after so many; else it is valid until it is revoked.")
+              description = "The token expires after N days (default: valid until it is revoked).")
           @Nullable Integer days) {
     if (days != null && (days < 1 || days > MAX_DAYS)) {
       throw new CliException(ExitCode.USAGE, "--days should be 1 to " + MAX_DAYS + ", is " + days);
@@ -100,7 +103,7 @@ public final class TokenCommand implements Runnable {
     PrintWriter err = spec.commandLine().getErr();
     if (file == null) {
       err.println("add this line to the token file of every coordinator:");
-      err.println(stored.line());
+      Screen.printUnwrapped(err, stored.line());
     } else {
       write(file, (Files.exists(file) ? read(file) : TokenList.EMPTY).with(stored));
       err.println("added to " + file + ": " + stored.line());
@@ -113,7 +116,7 @@ public final class TokenCommand implements Runnable {
 
   @Command(
       name = "list",
-      description = "Show whose tokens a file holds. The tokens themselves are in no file.",
+      description = "List the owners of the tokens in a file. The file holds only their hashes.",
       footer = {"", "Examples:", "  cairn token list --file /etc/cairn/tokens"},
       mixinStandardHelpOptions = true)
   int list(@Mixin TokenFile of) {
@@ -138,8 +141,10 @@ public final class TokenCommand implements Runnable {
   @Command(
       name = "revoke",
       description = {
-        "Take the tokens of a name out of a file. They are worth nothing within a",
-        "second, where this file is read. Do it on every coordinator."
+        "Remove an owner's tokens from a file.",
+        "",
+        "A coordinator that reads this file refuses the tokens within a second. Run the"
+            + " command for the token file of every coordinator."
       },
       footer = {
         "",
@@ -149,12 +154,12 @@ public final class TokenCommand implements Runnable {
       },
       mixinStandardHelpOptions = true)
   int revoke(
-      @Parameters(paramLabel = "NAME", description = "Whose they are.") String name,
+      @Parameters(paramLabel = "NAME", description = "The tokens' owner.") String name,
       @Option(
               names = "--id",
               paramLabel = "ID",
               defaultValue = "",
-              description = "Only the one that 'cairn token list' shows with this id.")
+              description = "Revoke only the token with this id, as 'cairn token list' shows it.")
           String id,
       @Mixin TokenFile of) {
     Path file = of.path();
@@ -179,13 +184,18 @@ public final class TokenCommand implements Runnable {
   @Command(
       name = "secret",
       description = {
-        "Write a new secret into a new file, readable by its owner only: for",
-        "'security.agentSecret' and 'security.coordinatorSecret'. Copy the file to",
-        "where it is needed."
+        "Write a new shared secret into a file that only its owner can read.",
+        "",
+        "Use such a file for 'security.agentSecret' and 'security.coordinatorSecret'. Copy"
+            + " it to every machine that needs it."
       },
       footer = {"", "Examples:", "  cairn token secret /etc/cairn/agent.secret"},
       mixinStandardHelpOptions = true)
-  int secret(@Parameters(paramLabel = "FILE", description = "Must not be there yet.") Path file) {
+  int secret(
+      @Parameters(
+              paramLabel = "FILE",
+              description = "The file to create, which must not exist yet.")
+          Path file) {
     try {
       SharedSecret.create(file);
     } catch (FileAlreadyExistsException e) {

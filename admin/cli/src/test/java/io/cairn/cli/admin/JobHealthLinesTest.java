@@ -17,11 +17,11 @@ class JobHealthLinesTest {
   }
 
   @Test
-  void sinksCountsAndAlarmsAreReadableAt80Columns() throws Exception {
+  void sinksCountsAndAlarmsGetALineEach() throws Exception {
     assertEquals(
         List.of(
-            "sink table to jdbc:postgresql://db:5432/shop: 1,204 records delivered, now",
-            "   0.0/s; 2.0 KiB wait, the oldest for 21.0 s",
+            "sink table to jdbc:postgresql://db:5432/shop: 1,204 records delivered, now"
+                + " 0.0/s; 2.0 KiB wait, the oldest for 21.0 s",
             "sink files: waiting for 900 ms; last error: safe mode",
             "late records dropped: 7 at daily, now 0.5/s",
             "timestamps far ahead of the clock: 1 at orders, now 0.0/s",

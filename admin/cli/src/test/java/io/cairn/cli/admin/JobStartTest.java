@@ -158,6 +158,33 @@ class JobStartTest {
     }
   }
 
+  @Test
+  void aSubmissionThatUndoesARescaleSaysSo(@TempDir Path directory) throws Exception {
+    Path jar = Files.write(directory.resolve("job.jar"), new byte[] {1});
+    String submitted =
+        json("RUNNING", 1, 0, "", "").replace("\"id\":7", "\"id\":8,\"origin\":{\"jobId\":7}");
+    try (RecordedApi api = new RecordedApi()) {
+      api.record("POST /api/v1/jars", 200, "{\"sha256\":\"00\"}")
+          .record("POST /api/v1/jobs", 200, "{\"jobId\":8}")
+          .record("GET /api/v1/jobs/id:7", 200, json("CANCELLED", 1, 0, "", ""))
+          .record("GET /api/v1/jobs/job-8", 200, submitted);
+      StringWriter err = new StringWriter();
+      List<String> words = new ArrayList<>(List.of("job", "submit", jar.toString(), "--no-wait"));
+      words.addAll(List.of("--class", "io.cairn.examples.wordcount.WordCount"));
+      words.addAll(List.of("--set", "input=file:///in", "--set", "output=file:///out"));
+      words.addAll(List.of("--coordinators", api.address()));
+      assertEquals(ExitCode.OK, run(words, new StringWriter(), err));
+      assertEquals("", err.toString(), "the parallelism is the same");
+
+      api.record("GET /api/v1/jobs/job-8", 200, submitted.replace(":4", ":2"));
+      assertEquals(ExitCode.OK, run(words, new StringWriter(), err));
+      assertEquals(
+          "note: the parallelism is that of the submitted code, not that of job-7: read 2"
+              + " (was 4); to change it back: cairn job rescale count --operator read=4\n",
+          err.toString());
+    }
+  }
+
   private static int run(List<String> words, StringWriter out, StringWriter err) {
     CommandLine line = CairnMain.commandLine();
     line.setOut(new PrintWriter(out, true));

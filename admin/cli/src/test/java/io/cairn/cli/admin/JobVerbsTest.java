@@ -101,6 +101,48 @@ class JobVerbsTest {
   }
 
   @Test
+  void aRunningJobsOldReasonIsDatedOrMarkedAsOld() {
+    api.record(
+        "GET " + PATH, 200, JOB.replace("REASON\"", "agent a1 was lost\",\"reasonAt\":60000"));
+    assertEquals(ExitCode.OK, run("job", "show", "count"));
+    api.record("GET " + PATH, 200, JOB.replace("REASON", "agent a1 was lost"));
+    assertEquals(ExitCode.OK, run("job", "show", "count"));
+    List<String> lines = out.toString().lines().filter(line -> line.contains("was lost")).toList();
+    assertTrue(lines.get(0).startsWith("earlier problem, 1970-01-01T00:01:00Z ("), lines.get(0));
+    assertEquals("earlier problem, time unknown: agent a1 was lost", lines.get(1));
+  }
+
+  @Test
+  void logsAreFilteredByLevelBeforeTheLimitIsApplied() {
+    api.record("GET /api/v1/cluster?consistency=stale", 200, "{}")
+        .record(
+            "GET " + PATH + "/logs?limit=1000",
+            200,
+            """
+        {"lines":[{"agent":"a1","level":"ERROR","text":"oldest"},
+                  {"agent":"a1","level":"WARN","text":"slow"},
+                  {"agent":"a1","level":"INFO","text":"chatter","leftOut":7},
+                  {"agent":"a1","level":"ERROR","text":"refused"},
+                  {"agent":"a1","level":"INFO","text":"chatter"}]}
+        """);
+    assertEquals(ExitCode.OK, run("job", "logs", "count", "--level", "warn", "--limit", "2"));
+    assertEquals(
+        "WARN   slow\n(7 lines of this agent are left out here)\nERROR  refused\n",
+        out.toString().replaceAll("(?m)^[0-9:.]+ ", ""));
+  }
+
+  @Test
+  void drainCountsTasksAndFallsBackToSlots() {
+    api.record("POST /api/v1/agents/a1/drain", 200, "{}");
+    api.record(
+        "GET /api/v1/agents", 200, "{\"agents\":[{\"id\":\"a1\",\"usedSlots\":2,\"tasks\":5}]}");
+    assertEquals(ExitCode.OK, run("agent", "drain", "a1"));
+    api.record("GET /api/v1/agents", 200, "{\"agents\":[{\"id\":\"a1\",\"usedSlots\":2}]}");
+    assertEquals(ExitCode.OK, run("agent", "drain", "a1"));
+    assertTrue(out.toString().matches("(?s).* 5 tasks .*\n.* 2 tasks .*"), out.toString());
+  }
+
+  @Test
   void showTellsWhatAJobWaitsFor() {
     String held = JOB.replace("\"RUNNING\",\"attempt\"", "\"HELD\",\"attempt\"");
     String reason = "REASON\",\"waitsFor\":\"repair it";

@@ -39,7 +39,7 @@ final class SightTest {
   }
 
   private static Look look(int rows) {
-    return new Look(false, false, 80, rows, Instant.ofEpochMilli(13_000));
+    return new Look(false, false, true, 80, rows, Instant.ofEpochMilli(13_000));
   }
 
   @Test

@@ -13,7 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StatusLinesTest {
-  private static final Look SCREEN = new Look(false, false, 80, 24, Instant.ofEpochMilli(90_000));
+  private static final Look SCREEN =
+      new Look(false, false, true, 80, 24, Instant.ofEpochMilli(90_000));
 
   private static ArrayNode rows(int count, String prefix) {
     ArrayNode rows = JsonNodeFactory.instance.arrayNode();
@@ -59,21 +60,26 @@ class StatusLinesTest {
   }
 
   @Test
-  void aServerAndItsErrorAreReadableAlsoWhereThereIsNoRoomForMore() {
-    ReportedAlarm waits = alarm("orders");
-    ((ObjectNode) waits.told())
-        .put("kind", "output-waits")
-        .put("what", "output waits for PostgreSQL at db.example.org:5432/shop")
-        .put("why", "cannot execute INSERT in a read-only transaction");
-    Picture full = picture(3, 3, 300, 2);
-    List<ReportedAlarm> alarms = new ArrayList<>(full.alarms());
-    alarms.add(1, waits);
-    List<String> lines =
-        StatusLines.of(
-            new Picture(full.cluster(), full.members(), alarms, full.jobs(), List.of(), List.of()),
-            SCREEN);
-    int at = lines.indexOf("!! orders: output waits for PostgreSQL at db.example.org:5432/shop");
-    assertEquals("   cannot execute INSERT in a read-only transaction", lines.get(at + 1));
+  void anAlarmIsShownCompletelyOrCountedAsLeftOut() {
+    List<String> lines = StatusLines.of(picture(3, 3, 300, 5), SCREEN);
+    String text = String.join(" ", lines).replaceAll(" +", " ");
+    long shown = lines.stream().filter(line -> line.startsWith("!! ")).count();
+    assertTrue(shown >= 1 && text.contains("and " + (5 - shown) + " more"), text);
+    for (int i = 1; i <= shown; i++) {
+      String name = "a-name-that-is-so-long-that-no-table-would-hold-it-" + i;
+      assertTrue(text.contains(name + ": " + alarm(name).what()), text);
+      assertTrue(text.contains("cairn job show " + name), text);
+    }
+  }
+
+  @Test
+  void aPipeGetsEachAlarmAsTwoWholeLines() {
+    Look pipe = new Look(false, false, false, 80, 24, SCREEN.now());
+    Picture picture = picture(5, 3, 300, 3);
+    List<String> lines = StatusLines.of(picture, pipe);
+    ReportedAlarm third = picture.alarms().get(2);
+    assertEquals("!! " + third.subject() + ": " + third.what(), lines.get(5));
+    assertTrue(lines.get(6).endsWith("; " + third.next()), lines.get(6));
   }
 
   @Test

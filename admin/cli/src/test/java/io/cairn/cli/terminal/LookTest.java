@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 final class LookTest {
   private static final Instant NOW = Instant.parse("2026-11-23T08:00:00Z");
-  private static final Look NARROW = new Look(false, false, 80, 24, NOW);
-  private static final Look WIDE = new Look(true, false, 80, 24, NOW);
-  private static final Look COLOURED = new Look(false, true, 80, 24, NOW);
+  private static final Look NARROW = new Look(false, false, true, 80, 24, NOW);
+  private static final Look WIDE = new Look(true, false, true, 80, 24, NOW);
+  private static final Look COLOURED = new Look(false, true, true, 80, 24, NOW);
 
   @Test
   void timesAreRelativeAndWhenWideAbsoluteToo() {
@@ -33,10 +33,9 @@ final class LookTest {
   }
 
   @Test
-  void aWideTableHasFurtherColumnsAndIsNotCut() {
+  void aWideTableHasFurtherColumnsAndIsNotWrapped() {
     Table table = new Table("A", "+B", "C").row("x", "only wide", "y".repeat(100));
-    assertEquals("A  C", table.lines(NARROW).get(0));
-    assertEquals(80, table.lines(NARROW).get(1).length());
+    assertEquals(List.of("A", "x", "    c:", "    " + "y".repeat(100)), table.lines(NARROW));
     assertEquals("A  B          C", table.lines(WIDE).get(0));
     assertEquals("x  only wide  " + "y".repeat(100), table.lines(WIDE).get(1));
   }
@@ -76,18 +75,32 @@ final class LookTest {
   }
 
   @Test
-  void aLineThatIsCutKeepsItsColours() {
-    StringWriter drawn = new StringWriter();
-    String line = COLOURED.paint(Colours.RED, "!!") + " " + "y".repeat(100);
-    new Screen(drawn, true).println(COLOURED.cut(line));
-    assertEquals("\u001b[31m!!\u001b[0m " + "y".repeat(76) + "…\u001b[0m\n", drawn.toString());
+  void aTableThatIsALittleTooWideGetsNarrowerGaps() {
+    Table table = new Table("A", "B", "C").row("a".repeat(26), "b".repeat(26), "c".repeat(26));
+    assertEquals(
+        "a".repeat(26) + " " + "b".repeat(26) + " " + "c".repeat(26), table.lines(NARROW).get(1));
   }
 
   @Test
-  void aLongCellLeavesRoomForTheOthers() {
+  void aLongCellMovesBelowItsRowOnATerminalAndStaysInItsRowInAPipe() {
+    String cause = "word ".repeat(20).strip();
+    Table table =
+        new Table("JOB", "CAUSE", "STATE").row("shop", cause, "HELD").row("bar", "", "OK");
+    assertEquals(
+        List.of(
+            "JOB   STATE",
+            "shop  HELD",
+            "    cause:" + " word".repeat(14),
+            "   " + " word".repeat(6),
+            "bar   OK"),
+        table.lines(NARROW));
+    Look pipe = new Look(false, false, false, 80, 24, NOW);
+    assertEquals("shop  " + cause + "  HELD", table.lines(pipe).get(1));
+  }
+
+  @Test
+  void wideCharactersCountAsTwoColumns() {
     String wide = "日".repeat(100);
-    List<String> lines = new Table("A", "B", "C").row(wide, "y".repeat(20), "end").lines(NARROW);
-    assertEquals("日".repeat(26) + "…  " + "y".repeat(20) + "  end", lines.get(1));
     assertEquals(List.of("日".repeat(40), "日".repeat(40), "日".repeat(20)), Words.wrap(wide, 80));
   }
 }

@@ -17,11 +17,4 @@ final class WordsTest {
     assertEquals("###.......", Words.bar(3, 10, 10));
     assertEquals("..........", Words.bar(0, 0, 10));
   }
-
-  @Test
-  void aTableIsCutAtItsWidth() {
-    Table table = new Table("A", "B").row("x", "y".repeat(100));
-    assertEquals("A  B", table.lines().get(0));
-    assertEquals(Table.WIDTH, table.lines().get(1).length());
-  }
 }

@@ -34,12 +34,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "chaos",
     description = {
-      "Prove that a job's output stays exact when processes die.",
+      "Check that a job's output stays exact when processes die.",
       "",
-      "Runs the job in peace, then with failures of its tasks in this process, then on",
-      "a local cluster whose processes are killed and stopped, and compares what is",
-      "committed. The input must have an end. Ends with code 0 only if all is exact;",
-      "else says what differs, since when, and which operator is likely to blame.",
+      "Runs the job without faults, then with task failures in this process, and then on a"
+          + " local cluster whose processes are killed and paused. The committed output of all"
+          + " runs is compared, so the input must be bounded. The exit code is 0 only if every"
+          + " run is exact. Otherwise the command says what differs, since when, and which"
+          + " operator is the likely cause.",
       ""
     },
     footer = {
@@ -58,14 +59,15 @@ public final class ChaosCommand implements Callable<Integer> {
       arity = "1..*",
       hideParamSyntax = true,
       description =
-          "Holds the job's classes. Of several, those of sources and the like are left out.")
+          "The jar with the job's classes. If several jars are given, those with sources,"
+              + " Javadoc or tests are ignored.")
   private List<Path> jars = new ArrayList<>();
 
   @Option(
       names = "--class",
       required = true,
       paramLabel = "CLASS",
-      description = "Implements io.cairn.api.Job.")
+      description = "The class that implements io.cairn.api.Job.")
   private String entryClass = "";
 
   @Option(
@@ -78,34 +80,37 @@ public final class ChaosCommand implements Callable<Integer> {
       names = "--output",
       paramLabel = "KEY[=NAME]",
       defaultValue = "output",
-      description = {
-        "The argument that says where the job writes its files (default ${DEFAULT-VALUE});",
-        "each run gets a directory of its own. With NAME it names a topic or a table: each run"
-            + " gets a new one like NAME."
-      })
+      description =
+          "The job's argument that names its output directory (default ${DEFAULT-VALUE})."
+              + " Each run gets a directory of its own. With NAME, the argument names a topic or"
+              + " a table, and each run gets a new one modelled on NAME.")
   private String output = "";
 
   @Option(
       names = "--ignore",
       paramLabel = "REGEX",
-      description = "What in a record may differ, such as a time.")
+      description =
+          "Ignore the text that matches REGEX when records are compared, such as a timestamp.")
   private @Nullable String ignored;
 
   @Option(
       names = "--minutes",
       paramLabel = "N",
       defaultValue = "5",
-      description = "How long the cluster is struck (default ${DEFAULT-VALUE}).")
+      description = "How long faults are injected into the cluster (default ${DEFAULT-VALUE}).")
   private double minutes;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Chooses what strikes the cluster (default ${DEFAULT-VALUE}).")
+      description = "The random seed that chooses the faults (default ${DEFAULT-VALUE}).")
   private long seed;
 
-  @Option(names = "--report", paramLabel = "FILE", description = "Write a page about it there.")
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description = "Write an HTML report to this file.")
   private @Nullable Path report;
 
   @Option(names = "--keep", description = "Keep the directory with logs and all output.")

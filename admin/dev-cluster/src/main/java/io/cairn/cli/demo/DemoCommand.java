@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Kill the leader and an agent in mid-checkpoint; check the result.",
       "",
-      "Runs a local cluster (HDFS, three coordinators, two agents) with the job",
-      "flight-delays. Ends with code 0 only if the output is exact.",
+      "Runs a local cluster (HDFS, three coordinators, two agents) with the job"
+          + " flight-delays. The exit code is 0 only if the output is exact.",
       ""
     },
     footer = {
@@ -56,7 +56,7 @@ public final class DemoCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "kafka",
-      description = "Another demo: from topic to topic. It needs a checkout.")
+      description = "Run the Kafka demo instead, from topic to topic. It needs a source checkout.")
   private @Nullable String other;
 
   @Option(
@@ -64,7 +64,8 @@ public final class DemoCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "65",
       description =
-          "About how long the run takes (default ${DEFAULT-VALUE}); less than 50 cannot be kept.")
+          "The approximate duration of the run (default ${DEFAULT-VALUE}). A run takes at"
+              + " least 50 s.")
   private int seconds;
 
   @Option(
@@ -96,10 +97,15 @@ public final class DemoCommand implements Callable<Integer> {
       names = "--on-broken-line",
       paramLabel = "POLICY",
       defaultValue = "fail",
-      description = "skip or fail (default ${DEFAULT-VALUE}).")
+      description =
+          "What to do with an input line that cannot be parsed: skip or fail (default"
+              + " ${DEFAULT-VALUE}).")
   private BrokenLines onBrokenLine = BrokenLines.FAIL;
 
-  @Option(names = "--json", paramLabel = "FILE", description = "Write every figure there.")
+  @Option(
+      names = "--json",
+      paramLabel = "FILE",
+      description = "Write all measurements to this file as JSON.")
   private @Nullable Path json;
 
   @Option(names = "--keep", description = "Keep the directory with logs, configurations and data.")
@@ -109,7 +115,8 @@ public final class DemoCommand implements Callable<Integer> {
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Chooses the moments of the kills (default ${DEFAULT-VALUE}).")
+      description =
+          "The random seed that chooses the moments of the kills (default ${DEFAULT-VALUE}).")
   private long seed;
 
   @Override

@@ -33,8 +33,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Run a local cluster with a job until Ctrl-C.",
       "",
-      "Starts HDFS, three coordinators, two agents and the job flight-delays. Kill",
-      "any of its processes and look what happens.",
+      "Starts HDFS, three coordinators, two agents and the job flight-delays. Kill any of"
+          + " the processes to see how the cluster recovers.",
       ""
     },
     footer = {"", "Examples:", "  cairn dev", "  cairn dev --store file --file cluster.json"},
@@ -43,6 +43,9 @@ import picocli.CommandLine.Spec;
 public final class DevCommand implements Callable<Integer> {
   /** Repeats the input for some weeks. */
   private static final int ENDLESS = 1_000_000;
+
+  /** The most slots that an agent accepts in its configuration. */
+  private static final int MAX_SLOTS = 1_024;
 
   private static final long LOOK_MILLIS = 200;
 
@@ -66,13 +69,22 @@ public final class DevCommand implements Callable<Integer> {
       description = "Flights per second (default ${DEFAULT-VALUE}).")
   private int rate;
 
+  @Option(
+      names = "--slots",
+      paramLabel = "N",
+      defaultValue = "8",
+      description =
+          "The slots of each of the two agents (default ${DEFAULT-VALUE}). A job survives"
+              + " the loss of an agent only if it fits on the other one.")
+  private int slots;
+
   @Option(names = "--no-job", description = "Start the cluster only.")
   private boolean noJob;
 
   @Option(
       names = "--file",
       paramLabel = "FILE",
-      description = "Write addresses and process ids there as JSON.")
+      description = "Write the addresses and process ids to this file as JSON.")
   private @Nullable Path file;
 
   @Option(names = "--keep", description = "Keep the directory with logs, configurations and data.")
@@ -86,6 +98,7 @@ public final class DevCommand implements Callable<Integer> {
     if (rate < 1) {
       throw new CliException(ExitCode.USAGE, "--rate should be at least 1, is " + rate);
     }
+    ClusterPlan plan = plan();
     Path csv = InputFile.find(input);
     try {
       var unused = FlightsCsv.check(csv, BrokenLines.FAIL);
@@ -93,10 +106,20 @@ public final class DevCommand implements Callable<Integer> {
       throw new CliException(ExitCode.USAGE, "--input: " + e.getMessage(), e);
     }
     PrintWriter out = spec.commandLine().getOut();
-    ClusterPlan plan = store.of(ClusterPlan.small("cairn-dev", store.made(), keep));
+
     try (LocalCluster cluster = LocalCluster.create(plan, out::println)) {
       return serve(cluster, csv, out);
     }
+  }
+
+  /** Returns the plan of the cluster that the options describe. */
+  ClusterPlan plan() {
+    if (slots < 1 || slots > MAX_SLOTS) {
+      throw new CliException(
+          ExitCode.USAGE, "--slots should be 1 to " + MAX_SLOTS + ", is " + slots);
+    }
+    ClusterPlan small = ClusterPlan.small("cairn-dev", store.made(), keep);
+    return store.of(small.withAgents(small.agents(), slots, small.agentJvm()));
   }
 
   private int serve(LocalCluster cluster, Path csv, PrintWriter out)

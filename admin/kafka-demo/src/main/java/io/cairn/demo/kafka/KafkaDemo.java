@@ -30,11 +30,12 @@ import picocli.CommandLine.Option;
 @Command(
     name = "cairn demo kafka",
     description = {
-      "From topic to topic, exactly once, while everything dies.",
+      "From topic to topic, exactly once, while processes are killed.",
       "",
-      "Starts a broker of Kafka and a local cluster. A job adds up what each customer",
-      "spends, from one topic to another, while the leader, an agent and the broker",
-      "are killed in turn. Ends with code 0 only if each total came once, in order.",
+      "Starts a Kafka broker and a local cluster. A job reads orders from one topic, and"
+          + " writes each customer's total to another. Meanwhile the leader, an agent and the"
+          + " broker are killed in turn. The exit code is 0 only if each total arrived once and"
+          + " in order.",
       ""
     },
     mixinStandardHelpOptions = true)
@@ -52,14 +53,15 @@ public final class KafkaDemo implements Callable<Integer> {
       names = "--kills",
       paramLabel = "N",
       defaultValue = "6",
-      description = "How many there are (default ${DEFAULT-VALUE}).")
+      description = "The number of kills (default ${DEFAULT-VALUE}).")
   private int kills;
 
   @Option(
       names = "--seed",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Chooses the agents and the moments (default ${DEFAULT-VALUE}).")
+      description =
+          "The random seed that chooses the agents and the moments (default ${DEFAULT-VALUE}).")
   private long seed;
 
   /** See {@code --help}. */

@@ -1,0 +1,48 @@
+package io.cairn.cli.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Tells the user when a submitted job has another parallelism than the job whose state it
+ * continues. A submission takes the parallelism from the job's code and arguments, so it undoes an
+ * earlier {@code cairn job rescale}. This class has no side effects.
+ */
+final class ParallelismChange {
+  private ParallelismChange() {}
+
+  /** Returns the note for the user, or an empty result if no operator's parallelism has changed. */
+  static Optional<String> between(JsonNode earlier, JsonNode submitted) {
+    Map<String, Integer> before = new HashMap<>();
+    for (JsonNode operator : earlier.path("operators")) {
+      before.put(operator.path("id").asText(), operator.path("parallelism").asInt());
+    }
+    List<String> changes = new ArrayList<>();
+    StringBuilder options = new StringBuilder();
+    boolean canRescale = true;
+    for (JsonNode operator : submitted.path("operators")) {
+      String id = operator.path("id").asText();
+      int now = operator.path("parallelism").asInt();
+      int was = before.getOrDefault(id, now);
+      if (was != now) {
+        changes.add(id + " " + now + " (was " + was + ")");
+        options.append(" --operator ").append(id).append('=').append(was);
+        canRescale &= !operator.path("fixed").asBoolean();
+      }
+    }
+    if (changes.isEmpty()) {
+      return Optional.empty();
+    }
+    String command = "cairn job rescale " + submitted.path("name").asText() + options;
+    return Optional.of(
+        "note: the parallelism is that of the submitted code, not that of job-"
+            + earlier.path("id").asLong()
+            + ": "
+            + String.join(", ", changes)
+            + (canRescale ? "; to change it back: " + command : ""));
+  }
+}

@@ -1,0 +1,131 @@
+package io.cairn.cli.checkpoint;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.cairn.cli.terminal.Words;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds out whose barrier delays a checkpoint. A task with a long alignment is only waiting, and
+ * the cause is upstream of it.
+ *
+ * <p>While a task is aligning, the leader reports the task that it waits for. After the alignment
+ * only its duration is known, so the late operator is inferred from the job's graph. This class has
+ * no side effects.
+ */
+final class LateBarrier {
+  /** A shorter alignment is normal, and needs no explanation. */
+  private static final long NOTABLE_MILLIS = 100;
+
+  private LateBarrier() {}
+
+  /** Returns whether {@link #describe} needs the job's edges for this checkpoint. */
+  static boolean needsEdges(JsonNode checkpoint) {
+    return longestAlignment(checkpoint).isPresent();
+  }
+
+  /**
+   * Returns a sentence that names the late barrier, or an empty result if no barrier was late.
+   *
+   * @param edges the edges of the job's graph, or a missing node if they are not known
+   */
+  static Optional<String> describe(JsonNode checkpoint, JsonNode edges) {
+    return awaitedNow(checkpoint)
+        .or(() -> longestAlignment(checkpoint).map(task -> inferred(task, checkpoint, edges)));
+  }
+
+  /** Names a task whose barrier is awaited, and that is not itself waiting for a barrier. */
+  private static Optional<String> awaitedNow(JsonNode checkpoint) {
+    Set<String> aligning = new HashSet<>();
+    for (JsonNode task : checkpoint.path("tasks")) {
+      if (task.path("aligning").isObject()) {
+        aligning.add(name(task));
+      }
+    }
+    for (JsonNode task : checkpoint.path("tasks")) {
+      String awaited = task.path("aligning").path("awaited").asText("");
+      if (!awaited.isEmpty() && !aligning.contains(awaited)) {
+        return Optional.of("the barrier from " + awaited + "; " + name(task) + " waits for it");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<JsonNode> longestAlignment(JsonNode checkpoint) {
+    Optional<JsonNode> longest = Optional.empty();
+    long longestMillis = NOTABLE_MILLIS - 1;
+    for (JsonNode task : checkpoint.path("tasks")) {
+      if (task.path("alignMillis").asLong() > longestMillis) {
+        longestMillis = task.path("alignMillis").asLong();
+        longest = Optional.of(task);
+      }
+    }
+    return longest;
+  }
+
+  private static String inferred(JsonNode waiting, JsonNode checkpoint, JsonNode edges) {
+    long millis = waiting.path("alignMillis").asLong();
+    Map<String, Long> alignments = new HashMap<>();
+    for (JsonNode task : checkpoint.path("tasks")) {
+      alignments.merge(
+          task.path("operator").asText(), task.path("alignMillis").asLong(), Math::max);
+    }
+    List<String> suspects = lastInputs(waiting.path("operator").asText(), edges);
+    // An input that waited at least half as long only passed the delay on from further upstream.
+    for (int step = 0; step < edges.size(); step++) {
+      Optional<List<String>> upstream =
+          suspects.stream()
+              .filter(input -> alignments.getOrDefault(input, 0L) >= millis / 2)
+              .map(input -> lastInputs(input, edges))
+              .filter(inputs -> !inputs.isEmpty())
+              .findFirst();
+      if (upstream.isEmpty()) {
+        break;
+      }
+      suspects = upstream.get();
+    }
+    String late =
+        suspects.isEmpty()
+            ? "the barrier from an input of " + waiting.path("operator").asText()
+            : "most likely the barrier from " + String.join(" or ", suspects);
+    return late + "; " + name(waiting) + " waited " + Words.millis(millis) + " for it";
+  }
+
+  /**
+   * Returns the inputs of an operator whose barrier can be the last to arrive. An input that also
+   * feeds another input is left out, because the other input must wait for its barrier too.
+   */
+  private static List<String> lastInputs(String operator, JsonNode edges) {
+    Set<String> inputs = inputs(operator, edges);
+    Set<String> furtherUpstream = new HashSet<>();
+    inputs.forEach(input -> addUpstream(input, edges, furtherUpstream));
+    return inputs.stream().filter(input -> !furtherUpstream.contains(input)).toList();
+  }
+
+  private static void addUpstream(String operator, JsonNode edges, Set<String> upstream) {
+    for (String input : inputs(operator, edges)) {
+      if (upstream.add(input)) {
+        addUpstream(input, edges, upstream);
+      }
+    }
+  }
+
+  private static Set<String> inputs(String operator, JsonNode edges) {
+    Set<String> inputs = new LinkedHashSet<>();
+    for (JsonNode edge : edges) {
+      if (edge.path("to").asText().equals(operator)) {
+        inputs.add(edge.path("from").asText());
+      }
+    }
+    return inputs;
+  }
+
+  private static String name(JsonNode task) {
+    return task.path("operator").asText() + "/" + task.path("instance").asInt();
+  }
+}

@@ -1,0 +1,121 @@
+package io.cairn.cli.checkpoint;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.cairn.cli.CairnMain;
+import io.cairn.cli.admin.RecordedApi;
+import io.cairn.cli.terminal.Look;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class CheckpointLinesTest {
+  private static final Look TERMINAL = new Look(false, false, true, 80, 24, Instant.EPOCH);
+  private static final Look PIPE = new Look(false, false, false, 80, 24, Instant.EPOCH);
+  private static final JsonNode EDGES =
+      edges(
+          "orders priced",
+          "rates priced",
+          "priced daily",
+          "orders dead-letters",
+          "priced dead-letters",
+          "daily dead-letters");
+
+  private final ObjectNode checkpoint =
+      JsonNodeFactory.instance.objectNode().put("id", 86).put("state", "COMPLETED");
+
+  private static JsonNode edges(String... pairs) {
+    ArrayNode edges = JsonNodeFactory.instance.arrayNode();
+    for (String pair : pairs) {
+      edges.addObject().put("from", pair.split(" ", -1)[0]).put("to", pair.split(" ", -1)[1]);
+    }
+    return edges;
+  }
+
+  private ObjectNode task(String operator, long alignMillis) {
+    ArrayNode tasks = checkpoint.withArrayProperty("tasks");
+    return tasks
+        .addObject()
+        .put("task", tasks.size())
+        .put("operator", operator)
+        .put("phase", "ACKED")
+        .put("alignMillis", alignMillis);
+  }
+
+  @Test
+  void showNamesTheLateBarrierBeforeTheTaskThatWaited() throws Exception {
+    task("daily", 3);
+    task("dead-letters", 3_913);
+    StringWriter out = new StringWriter();
+    try (RecordedApi api = new RecordedApi()) {
+      api.record("GET /api/v1/jobs/shop/checkpoints/86", 200, checkpoint.toString())
+          .record("GET /api/v1/jobs/shop", 200, "{\"edges\":" + EDGES + "}");
+      CairnMain.commandLine()
+          .setOut(new PrintWriter(out, true))
+          .execute("checkpoint", "show", "shop", "86", "--coordinators", api.address());
+    }
+    assertEquals(
+        "late       most likely the barrier from daily; dead-letters/0 waited 3913 ms for it",
+        out.toString().lines().toList().get(1));
+  }
+
+  @Test
+  void anInputThatWaitedItselfIsNotBlamed() {
+    task("priced", 3_000);
+    task("dead-letters", 3_100);
+    JsonNode edges =
+        edges("orders priced", "rates priced", "orders dead-letters", "priced dead-letters");
+    assertEquals(
+        Optional.of(
+            "most likely the barrier from orders or rates; dead-letters/0 waited 3100 ms for it"),
+        LateBarrier.describe(checkpoint, edges));
+  }
+
+  @Test
+  void withoutTheGraphOnlyTheWaitingTaskIsKnown() {
+    task("priced", 500);
+    assertEquals(
+        Optional.of("the barrier from an input of priced; priced/0 waited 500 ms for it"),
+        LateBarrier.describe(checkpoint, MissingNode.getInstance()));
+  }
+
+  @Test
+  void duringAlignmentTheEndOfTheChainOfWaitingTasksIsNamed() {
+    task("dead-letters", 0).putObject("aligning").put("awaited", "priced/0");
+    task("priced", 0).putObject("aligning").put("awaited", "rates/0");
+    assertEquals(
+        Optional.of("the barrier from rates/0; priced/0 waits for it"),
+        LateBarrier.describe(checkpoint, EDGES));
+  }
+
+  @Test
+  void aShortAlignmentNeedsNoExplanation() {
+    task("priced", 99);
+    assertEquals(Optional.empty(), LateBarrier.describe(checkpoint, EDGES));
+  }
+
+  @Test
+  void aDiscardedCheckpointReadsAsCompletedOnATerminalAndKeepsItsStateInAPipe() {
+    checkpoint.put("state", "DISCARDED");
+    String shown = CheckpointLines.detail("shop", checkpoint, EDGES, 20, TERMINAL).get(0);
+    assertTrue(shown.startsWith("checkpoint 86 of shop: COMPLETED (no longer retained),"), shown);
+    String piped = CheckpointLines.detail("shop", checkpoint, EDGES, 20, PIPE).get(0);
+    assertTrue(piped.startsWith("checkpoint 86 of shop: DISCARDED,"), piped);
+
+    ObjectNode list = JsonNodeFactory.instance.objectNode();
+    list.putArray("checkpoints").add(checkpoint);
+    List<String> lines = CheckpointLines.list(list, TERMINAL);
+    assertTrue(lines.get(2).contains("COMPLETED*"), lines.toString());
+    assertTrue(lines.get(3).startsWith("* completed, but no longer retained"), lines.toString());
+    assertTrue(CheckpointLines.list(list, PIPE).get(2).contains("DISCARDED"));
+  }
+}
