@@ -89,7 +89,17 @@ final class ConnectStore<T extends Record> implements OutboxStore<Map.Entry<Plac
 
   @Override
   public BadRecordPolicy badRecordPolicy() {
-    return connector.policy();
+    return connector.policy().orElse(BadRecordPolicy.fail());
+  }
+
+  @Override
+  public boolean hasChosenPolicy() {
+    return connector.policy().isPresent();
+  }
+
+  @Override
+  public String textOf(Map.Entry<Place, T> record) {
+    return record.getValue().toString();
   }
 
   @Override

@@ -218,10 +218,7 @@ public final class Connector {
    *     with the same key keep their order at any parallelism.
    */
   public <T extends Record> Supplier<Sink<T>> sink(Class<T> type, String topic, String... keys) {
-    if (policy().action() == BadRecordPolicy.Action.DEAD_LETTER) {
-      throw new IllegalArgumentException(
-          this + " has no place for dead letters as a sink; choose to fail or to skip");
-    }
+
     return new ConnectSink<>(this, topic, StructForm.of(type, List.of(keys)));
   }
 
@@ -233,12 +230,8 @@ public final class Connector {
     return DebeziumSettings.isDebezium(type);
   }
 
-  BadRecordPolicy policy() {
-    return chosenPolicy().orElse(BadRecordPolicy.fail());
-  }
-
   /** Returns the policy that the job has chosen with {@link #onBadRecord}, if it has chosen one. */
-  Optional<BadRecordPolicy> chosenPolicy() {
+  Optional<BadRecordPolicy> policy() {
     return Optional.ofNullable(handling.policy());
   }
 

@@ -37,7 +37,7 @@ final class Emitter<T> {
     boolean usesJobSink = deadLetters.isEmpty() && context.hasDeadLetterSink();
     BadRecordPolicy chosen =
         connector
-            .chosenPolicy()
+            .policy()
             .orElse(usesJobSink ? BadRecordPolicy.deadLetter() : BadRecordPolicy.fail());
     this.policy = new BadRecords(context, chosen, hasDeadLetters);
     if (chosen.action() == BadRecordPolicy.Action.DEAD_LETTER

@@ -4,12 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.cairn.api.BadRecordPolicy;
+import io.cairn.api.DeadLetter;
+import io.cairn.api.Job;
 import io.cairn.api.Serializers;
 import io.cairn.api.files.TransactionalFileSink;
+import io.cairn.api.generator.GeneratorSource;
 import io.cairn.local.LocalJob;
 import io.cairn.testing.SinkContract;
 import io.cairn.testing.SourceContract;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -175,5 +180,36 @@ class ConnectorTest {
         assertThrows(IllegalArgumentException.class, () -> TABLE.sink(Count.class, "counts", "id"))
             .getMessage();
     assertTrue(key.contains("Count has no component 'id'"), key);
+  }
+
+  @Test
+  void aRecordThatASinkRefusesGoesToTheDeadLetterSinkUnlessTheJobChoosesToFail() throws Exception {
+    LocalJob.run(withDeadLetterSink(TABLE.onBadRecord(BadRecordPolicy.deadLetter())), Map.of());
+
+    assertEquals(2, TableConnector.rows().size());
+    assertEquals(List.of("REFUSED Price[amount=1E-19]"), committed(directory));
+    Job failing = withDeadLetterSink(TABLE.onBadRecord(BadRecordPolicy.fail()));
+    Exception thrown = assertThrows(Exception.class, () -> LocalJob.run(failing, Map.of()));
+    SourceRun.assertSays("does not fit its schema in Connect", SourceRun.shown(thrown));
+  }
+
+  /** Returns a job whose third record has more decimals than its schema allows. */
+  private Job withDeadLetterSink(Connector output) {
+    record Price(BigDecimal amount) {}
+    return (define, arguments) ->
+        define
+            .deadLetters(
+                "letters",
+                () ->
+                    new TransactionalFileSink<DeadLetter>(
+                        directory.toUri(), letter -> letter.kind() + " " + letter.text()))
+            .source(
+                "prices",
+                1,
+                () ->
+                    new GeneratorSource<>(
+                        i -> new Price(BigDecimal.valueOf(1, 17 + (int) i)), 3, 0),
+                Serializers.records(Price.class))
+            .sink("out", 1, output.sink(Price.class, "prices"));
   }
 }

@@ -6,6 +6,7 @@ import io.cairn.api.Secret;
 import io.cairn.api.Sink;
 import io.cairn.api.outbox.Outbox;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -23,10 +24,13 @@ import java.util.function.Supplier;
  */
 public final class Database {
   private final Login login;
-  private final BadRecordPolicy policy;
+
+  /** The policy that the job has chosen for bad records, if it has chosen one. */
+  private final Optional<BadRecordPolicy> policy;
+
   private final String deadLetterTable;
 
-  private Database(Login login, BadRecordPolicy policy, String deadLetterTable) {
+  private Database(Login login, Optional<BadRecordPolicy> policy, String deadLetterTable) {
     this.login = login;
     this.policy = policy;
     this.deadLetterTable = deadLetterTable;
@@ -43,7 +47,7 @@ public final class Database {
       throw new IllegalArgumentException(
           "the address of a database must begin with jdbc:, as in jdbc:postgresql://host/name");
     }
-    return new Database(new Login(url), BadRecordPolicy.fail(), DeadLetterTable.DEFAULT_NAME);
+    return new Database(new Login(url), Optional.empty(), DeadLetterTable.DEFAULT_NAME);
   }
 
   public Database login(String user, Secret password) {
@@ -61,7 +65,7 @@ public final class Database {
    * the job has none. {@code cairn job bad-records} overrides the policy of a running job.
    */
   public Database onBadRecord(BadRecordPolicy policy) {
-    return new Database(login, policy, deadLetterTable);
+    return new Database(login, Optional.of(policy), deadLetterTable);
   }
 
   /**
@@ -164,7 +168,7 @@ public final class Database {
     return login;
   }
 
-  BadRecordPolicy policy() {
+  Optional<BadRecordPolicy> policy() {
     return policy;
   }
 

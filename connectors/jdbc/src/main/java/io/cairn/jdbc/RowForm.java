@@ -60,7 +60,7 @@ final class RowForm<T extends Record> {
       values = new ArrayList<>(components.size() + 1);
       for (Component component : components) {
         boolean known = change.has(component.name());
-        values.add(known ? unwrapped(change.get(component.name())) : null);
+        values.add(known ? columnValue(change.get(component.name())) : null);
         shape = shape.followedBy(known);
       }
     }
@@ -68,14 +68,19 @@ final class RowForm<T extends Record> {
     return new Row(writing, values);
   }
 
-  private static @Nullable Object unwrapped(@Nullable Object value) {
-    return value instanceof Optional<?> optional ? optional.orElse(null) : value;
+  /**
+   * Unwraps an {@code Optional}, and replaces an enum constant by its name. Drivers take no enums,
+   * and the row of a dead letter may reach the driver without passing through {@link RowBytes}.
+   */
+  private static @Nullable Object columnValue(@Nullable Object value) {
+    Object present = value instanceof Optional<?> optional ? optional.orElse(null) : value;
+    return present instanceof Enum<?> constant ? constant.name() : present;
   }
 
   private List<@Nullable Object> values(T record) {
     List<@Nullable Object> values = new ArrayList<>(components.size() + 1);
     for (Component component : components) {
-      values.add(unwrapped(component.in(record)));
+      values.add(columnValue(component.in(record)));
     }
     return values;
   }
@@ -84,7 +89,7 @@ final class RowForm<T extends Record> {
   int keyHash(T record) {
     int hash = 0;
     for (Component key : keys) {
-      hash = 31 * hash + KeyHash.of(unwrapped(key.in(record)));
+      hash = 31 * hash + KeyHash.of(columnValue(key.in(record)));
     }
     return hash;
   }
@@ -100,7 +105,7 @@ final class RowForm<T extends Record> {
     int hash = 0;
     for (Component key : keys) {
       String name = key.name();
-      hash = 31 * hash + KeyHash.of(change.has(name) ? unwrapped(change.get(name)) : null);
+      hash = 31 * hash + KeyHash.of(change.has(name) ? columnValue(change.get(name)) : null);
     }
     return hash;
   }

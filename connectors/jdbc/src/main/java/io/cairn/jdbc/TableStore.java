@@ -77,7 +77,18 @@ final class TableStore implements OutboxStore<Row> {
 
   @Override
   public BadRecordPolicy badRecordPolicy() {
-    return database.policy();
+    return database.policy().orElse(BadRecordPolicy.fail());
+  }
+
+  @Override
+  public boolean hasChosenPolicy() {
+    return database.policy().isPresent();
+  }
+
+  @Override
+  public String textOf(Row row) {
+    Writing ofRow = known.get(row.writing());
+    return ofRow == null ? row.values().toString() : DeadLetterTable.json(ofRow, row);
   }
 
   /**
