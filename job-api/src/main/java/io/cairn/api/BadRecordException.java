@@ -2,10 +2,11 @@ package io.cairn.api;
 
 /**
  * Thrown by the {@link Output} of a source for a record that cannot enter the job, for example
- * because it is null or has no timestamp. Nothing has seen the record, so the source may go on with
- * the next one. Failures of the operators behind the source are never of this type.
+ * because it is null or has no timestamp. No operator has seen the record, so the source may
+ * continue with the next one. Failures of downstream operators never have this type.
  *
- * <p>The message says what is wrong without quoting the record, so it may be shown to everybody.
+ * <p>The message says what is wrong without quoting the record, so every viewer of the cluster may
+ * see it.
  */
 public final class BadRecordException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -14,7 +15,7 @@ public final class BadRecordException extends RuntimeException {
     super(reason);
   }
 
-  /** The cause may quote the record. */
+  /** Creates the exception with a cause. Unlike the reason, the cause may quote the record. */
   public BadRecordException(String reason, Throwable cause) {
     super(reason, cause);
   }

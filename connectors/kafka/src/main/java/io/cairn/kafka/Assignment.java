@@ -14,20 +14,25 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The partitions of one instance, as its fetcher sees them: how far each has been handed over to
- * the task, and whether it can be fetched now. A partition is fetched only while Kafka lists its
- * topic with the id that its position has. Otherwise it waits, and keeps its position.
+ * The partitions of one source instance, as its fetcher sees them. It tracks how far each partition
+ * has been handed over to the task, and whether it can be fetched now. A partition is fetched only
+ * while Kafka lists its topic with the topic id that its position refers to. Otherwise the
+ * partition waits and keeps its position.
  *
- * <p>Only the thread that owns the consumer uses it, except for {@link #trouble}.
+ * <p>Only the thread that owns the consumer may use this class, except for {@link #trouble}.
  */
 final class Assignment {
-  /** A broker with stale metadata, or a change of rights, hides a topic for less than this. */
-  private static final long MOMENT_NANOS = TimeUnit.SECONDS.toNanos(30);
+  /** Stale broker metadata or a change of permissions hides a topic for less time than this. */
+  private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  /** A partition that is fetched for so long without a refusal has its rights back. */
+  /**
+   * A partition that has been fetched for this long without a refusal counts as permitted again.
+   */
   private static final long ALLOWED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** Positions in deleted topics of a pattern are dropped after this, or they would pile up. */
+  /**
+   * Positions in deleted topics of a pattern are dropped after this time, so they do not pile up.
+   */
   private static final long FORGET_NANOS = TimeUnit.DAYS.toNanos(1);
 
   private final boolean named;
@@ -52,10 +57,12 @@ final class Assignment {
     State state = State.UNCONFIRMED;
     long sinceNanos = System.nanoTime();
 
-    /** Whether the job may have read it before, so that a refusal may be a passing one. */
+    /** Whether the job may have read the partition before, so that a refusal may be temporary. */
     boolean wasRead;
 
-    /** When the present run of refused fetches began, if {@link #refused}. */
+    /**
+     * When the present run of refused fetches began. It is valid only if {@link #refused} is set.
+     */
     long refusedNanos;
 
     boolean refused;
@@ -79,9 +86,9 @@ final class Assignment {
   }
 
   /**
-   * Adds a partition. It is fetched once a listing has confirmed it.
+   * Adds a partition, which is fetched once a listing has confirmed it.
    *
-   * @param jobHasRun whether the job has been running before it came to this partition
+   * @param jobHasRun whether the job was already running before it came to this partition
    */
   void add(ReadPosition at, boolean jobHasRun) {
     Split split = new Split(at);
@@ -105,9 +112,10 @@ final class Assignment {
   }
 
   /**
-   * Compares each position with what Kafka lists.
+   * Compares each position with the topics that Kafka lists.
    *
-   * @throws IOException if a topic is another one, or a named one stays away
+   * @throws IOException if a topic has been replaced, or if a named topic stays missing or
+   *     forbidden
    */
   void check(Listing listing) throws IOException {
     Optional<String> found = Optional.empty();
@@ -132,7 +140,10 @@ final class Assignment {
     trouble = found;
   }
 
-  /** Makes sure that the position is one in this topic; returns false if it has been removed. */
+  /**
+   * Checks that a position refers to this topic and not to an earlier one with the same name.
+   * Returns false if the partition has been removed as a result.
+   */
   private boolean identify(Split split, TopicWatch.Topic topic) throws IOException {
     ReadPosition at = split.at;
     if (topic.id().isEmpty() || topic.id().equals(at.topicId())) {
@@ -171,12 +182,12 @@ final class Assignment {
     if (named || topicExists) {
       String why =
           topicExists ? failures.missing(split.at) : failures.missing(List.of(partition.topic()));
-      if (nanos > MOMENT_NANOS) {
+      if (nanos > GRACE_NANOS) {
         throw new IOException(why);
       }
       return Optional.of(why);
     }
-    if (split.state == State.MISSING && nanos > MOMENT_NANOS) {
+    if (split.state == State.MISSING && nanos > GRACE_NANOS) {
       losses.gone(split.at, ends.of(partition).readable());
       enter(split, State.DELETED);
       ends.of(partition).deleted();
@@ -186,9 +197,12 @@ final class Assignment {
     return Optional.empty();
   }
 
-  /** The topics of a pattern come and go, so the others are read on. A named one is needed. */
+  /**
+   * Lets a forbidden topic wait. A named topic fails the task after a while, because the job needs
+   * it. The topics of a pattern may come and go, so the source continues with the others.
+   */
   private Optional<String> waitFor(Split split, String why) throws IOException {
-    if (named && System.nanoTime() - split.sinceNanos > MOMENT_NANOS) {
+    if (named && System.nanoTime() - split.sinceNanos > GRACE_NANOS) {
       throw new IOException(why);
     }
     return Optional.of(why);
@@ -203,17 +217,17 @@ final class Assignment {
   }
 
   /**
-   * Kafka has refused to let the consumer read these topics. They are tried again after the next
-   * listing.
+   * Records that Kafka has denied the consumer access to these topics. They are tried again after
+   * the next listing.
    *
-   * @throws IOException if the job has never been allowed to, or has not been for a while
+   * @throws IOException if the job has never had access, or has been denied it for some time
    */
   void refused(Set<String> topics) throws IOException {
     long now = System.nanoTime();
     for (Split split : splits.values()) {
       String topic = split.at.partition().topic();
       if (split.state == State.LISTED && topics.contains(topic)) {
-        if (!split.wasRead || (split.refused && now - split.refusedNanos > MOMENT_NANOS)) {
+        if (!split.wasRead || (split.refused && now - split.refusedNanos > GRACE_NANOS)) {
           throw new IOException(failures.denied(List.of(topic)));
         }
         if (!split.refused) {
@@ -226,7 +240,10 @@ final class Assignment {
     changed = true;
   }
 
-  /** The broker has refused positions in topics whose ids have been confirmed since. */
+  /**
+   * Handles offsets that the broker has rejected as out of range. Call it only after a listing has
+   * confirmed the topic ids.
+   */
   void outOfRange(OffsetOutOfRangeException refusal) throws IOException {
     changed = true;
     for (var refused : refusal.offsetOutOfRangePartitions().entrySet()) {
@@ -237,7 +254,7 @@ final class Assignment {
     }
   }
 
-  /** A batch that ends at these offsets has been handed over. */
+  /** Records that a batch which ends at these offsets has been handed over to the task. */
   void handedOver(Map<TopicPartition, OffsetAndMetadata> next) {
     next.forEach(
         (partition, offset) -> {
@@ -250,14 +267,14 @@ final class Assignment {
         });
   }
 
-  /** Whether the consumer must be assigned and positioned anew; asking resets it. */
+  /** Returns whether the consumer must be assigned and positioned again, and clears that flag. */
   boolean takeChange() {
     boolean was = changed;
     changed = false;
     return was;
   }
 
-  /** The positions of the partitions that can be fetched now. */
+  /** Returns the positions of the partitions that can be fetched now. */
   List<ReadPosition> fetchable() {
     return splits.values().stream()
         .filter(split -> split.state == State.LISTED && !split.at.isAtEnd())
@@ -284,7 +301,7 @@ final class Assignment {
     return topics;
   }
 
-  /** Why a partition waited at the last listing. Any thread may call it. */
+  /** Returns why a partition had to wait at the last listing. Any thread may call this method. */
   Optional<String> trouble() {
     return trouble;
   }

@@ -4,21 +4,22 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps a message that may be too large out of a batch with a tiny one.
+ * Keeps a message that may be too large from sharing a producer batch with a tiny message.
  *
- * <p>Kafka's producer splits a batch that the broker finds too large, but never below its estimate
- * of the largest message. That estimate leaves room for some 16 bytes. A tiny neighbour fits into
- * that room, so the pair is sent again and again until it times out, which looks like an outage.
- * The guard asks for a flush between a tiny message and one that is larger than all which its topic
- * has taken. Output that does not mix the two is never flushed. One thread uses it.
+ * <p>When the broker finds a batch too large, Kafka's producer splits it, but never below its
+ * estimate of the largest message. That estimate leaves about 16 spare bytes. A tiny message fits
+ * into them, so the pair is sent again and again until it times out, which looks like an outage. To
+ * prevent this, the guard asks for a flush between a tiny message and one that is larger than any
+ * that its topic has accepted. Output that does not mix the two kinds is never flushed. This class
+ * is not thread-safe.
  */
 final class BatchGuard {
   private static final int TINY_BYTES = 16;
 
-  /** With more topics than this, their sizes are learnt again. */
+  /** With more topics than this, all sizes are forgotten and learnt again. */
   private static final int MOST_TOPICS = 10_000;
 
-  /** The largest message that a topic has taken, and the largest that is on its way there. */
+  /** The sizes of the largest message that a topic has accepted, and of the largest in flight. */
   private static final class Sizes {
     long taken;
     long sent;
@@ -30,16 +31,17 @@ final class BatchGuard {
   private boolean largerSent;
 
   /**
-   * Begins without any knowledge.
+   * Creates a guard that knows no sizes yet.
    *
-   * @param learns false keeps all other messages from tiny ones; a message within 16 bytes of the
-   *     limit is taken alone, and not with a neighbour
+   * @param learns whether to trust the sizes that topics have accepted. If false, tiny messages are
+   *     separated from all others. That is needed when a message is within 16 bytes of the limit,
+   *     because it is accepted alone but not with a neighbour.
    */
   BatchGuard(boolean learns) {
     this.learns = learns;
   }
 
-  /** Whether all that was sent must be flushed before this message is sent. */
+  /** Returns whether the producer must be flushed before this message is sent. */
   boolean needsFlushBefore(Message message) {
     if (!largerSent && !tinySent) {
       return false;
@@ -70,7 +72,7 @@ final class BatchGuard {
     return sizes;
   }
 
-  /** Nothing is on its way any more. */
+  /** Records that no message is in flight any more. */
   void flushed(boolean allTaken) {
     if (largerSent) {
       for (Sizes sizes : topics.values()) {

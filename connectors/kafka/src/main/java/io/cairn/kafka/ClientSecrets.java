@@ -10,7 +10,7 @@ import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.security.JaasContext;
 
-/** Keeps the passwords among a client's settings out of error messages. */
+/** Keeps the passwords in a Kafka client's settings out of error messages. */
 final class ClientSecrets {
   private static final Pattern SECRET_NAME = Pattern.compile("(?i)password|secret|keystore\\.key");
 
@@ -20,8 +20,8 @@ final class ClientSecrets {
   private ClientSecrets() {}
 
   /**
-   * Refuses a JAAS configuration that cannot be parsed. Kafka's own error quotes the word at which
-   * it has stopped, which is usually a part of the password.
+   * Rejects a JAAS configuration that cannot be parsed. Kafka's own error would quote the token at
+   * which parsing stopped, which is usually a piece of the password.
    */
   static void checkJaas(Map<String, Object> settings) {
     String protocol = String.valueOf(settings.get(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG));
@@ -32,7 +32,8 @@ final class ClientSecrets {
     try {
       JaasContext.loadClientContext(Map.of(SaslConfigs.SASL_JAAS_CONFIG, new Password(jaas)));
     } catch (IllegalArgumentException e) {
-      if (String.valueOf(e.getMessage()).contains("JAAS config")) { // others are safe to show
+      // Other errors quote nothing, so the client may report them itself.
+      if (String.valueOf(e.getMessage()).contains("JAAS config")) {
         throw new IllegalStateException(
             "the property sasl.jaas.config is malformed; write it as MODULE required"
                 + " name=\"value\" …; with quotes and the semicolon, or use Kafka.login");
@@ -40,7 +41,7 @@ final class ClientSecrets {
     }
   }
 
-  /** The values of these properties that must not be shown. */
+  /** Returns those values in the properties that must not be shown. */
   static List<String> among(Map<String, String> properties) {
     List<String> secrets = new ArrayList<>();
     properties.forEach(

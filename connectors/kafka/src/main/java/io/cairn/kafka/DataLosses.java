@@ -14,14 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides what happens when a position does not fit Kafka's log any more: the task fails, or, if
- * the job has chosen so, the loss is logged and counted and reading goes on. Only the thread that
- * owns the consumer uses it.
+ * Decides what happens when a source's position no longer matches Kafka's log. By default the task
+ * fails. If the job has called {@link TopicInput#failOnDataLoss} with false, the loss is logged and
+ * counted, and reading continues. Only the thread that owns the consumer may use this class.
  */
 final class DataLosses {
   private static final Logger log = LoggerFactory.getLogger(DataLosses.class);
 
-  /** The other partitions wait while the fetcher waits for an offset. */
+  /** Limits a request for offsets, during which no other partition is fetched. */
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final boolean fails;
@@ -37,9 +37,9 @@ final class DataLosses {
   }
 
   /**
-   * The topic of this position has been replaced by one with another id.
+   * Handles a position whose topic has been replaced by one with another id.
    *
-   * @return where to go on; empty if the new topic lacks the partition
+   * @return the position at which to continue, or nothing if the new topic lacks the partition
    */
   Optional<ReadPosition> recreated(ReadPosition at, TopicWatch.Topic now) throws IOException {
     if (fails) {
@@ -53,7 +53,7 @@ final class DataLosses {
     return next;
   }
 
-  /** The broker has refused this position; returns where to go on. */
+  /** Handles a position that the broker has rejected, and returns the one at which to continue. */
   ReadPosition outOfRange(ReadPosition at, OffsetOutOfRangeException refusal) throws IOException {
     long first = first(at.partition());
     long end = end(at.partition());
@@ -80,10 +80,10 @@ final class DataLosses {
   }
 
   /**
-   * The topic of this position, which matches the source's pattern, has been deleted. That is the
-   * usual end of such a topic, so only an input that was to end later fails.
+   * Handles the deletion of a topic that matches the source's pattern. That is the normal end of
+   * such a topic, so only a bounded input that has not reached its end fails.
    *
-   * @param readable the offset up to which it is known to have had messages
+   * @param readable the offset up to which the partition is known to have had messages
    */
   void gone(ReadPosition at, long readable) throws IOException {
     boolean bounded = at.end() != PartitionOffset.NEVER;
@@ -100,7 +100,7 @@ final class DataLosses {
     }
   }
 
-  /** An input that ends must not wait for offsets that the log has lost. */
+  /** Moves a position. The end of a bounded input moves too if the log no longer reaches it. */
   private ReadPosition moved(ReadPosition at, long offset) {
     ReadPosition moved = at.at(offset, Optional.empty());
     return at.end() == PartitionOffset.NEVER

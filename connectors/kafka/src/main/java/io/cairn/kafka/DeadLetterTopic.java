@@ -13,24 +13,25 @@ import org.apache.kafka.common.config.TopicConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topic for a sink's dead letters, and their form. Nothing that made Kafka refuse the original
- * can make it refuse the dead letter: that has a key, the present time and no partition, and it is
- * cut to a size that the topic takes. One thread uses it.
+ * Creates a sink's own topic for dead letters, and builds the messages for it. Whatever made Kafka
+ * refuse the original message cannot make it refuse the dead letter. A dead letter always has a
+ * key, the present time and no fixed partition, and it is cut to a size that the topic accepts.
+ * This class is not thread-safe.
  */
 final class DeadLetterTopic {
   private static final String SUFFIX = "-dead-letters";
   private static final int MOST_NAME_CHARS = 249;
 
-  /** Leaves room for Kafka's framing below the 1 MiB that brokers and producers take by default. */
+  /** Leaves room for Kafka's framing below the default limit of 1 MiB in brokers and producers. */
   private static final int MOST_BYTES = 900 << 10;
 
-  /** The position and the names of the headers alone need about as much. */
+  /** The position and the header names alone need about this many bytes. */
   private static final int LEAST_BYTES = 256;
 
   /** Kafka frames a header with two lengths of up to 5 bytes each. */
   private static final int HEADER_FRAME_BYTES = 10;
 
-  /** Dead letters wait for a person, so they do not expire. */
+  /** Turns retention off, because dead letters must wait until somebody looks at them. */
   private static final Map<String, String> KEPT = Map.of(TopicConfig.RETENTION_MS_CONFIG, "-1");
 
   private final Kafka kafka;
@@ -45,13 +46,15 @@ final class DeadLetterTopic {
     this.topic = topic;
   }
 
-  /** The topic for the dead letters of a sink whose job names none. */
+  /** Returns the name of the dead-letter topic for an output topic, if the job names no other. */
   static String defaultFor(String output) {
     String start = Destinations.isLegal(output) ? output : "cairn";
     return start.substring(0, Math.min(start.length(), MOST_NAME_CHARS - SUFFIX.length())) + SUFFIX;
   }
 
-  /** Creates the topic if it is missing. Kafka is asked once, and again after {@link #forget}. */
+  /**
+   * Creates the topic if it is missing. It asks Kafka only once, until {@link #forget} is called.
+   */
   void prepare() throws IOException, InterruptedException {
     if (!exists) {
       try (SinkAdmin admin = new SinkAdmin(kafka)) {
@@ -63,16 +66,16 @@ final class DeadLetterTopic {
     }
   }
 
-  /** The topic may have been deleted or changed. */
+  /** Forgets what is known about the topic, because it may have been deleted or changed. */
   void forget() {
     exists = false;
     mostBytes = MOST_BYTES;
   }
 
   /**
-   * Cuts the following dead letters shorter, after Kafka has refused some.
+   * Lowers the size limit for dead letters after Kafka has refused some.
    *
-   * @throws IllegalStateException if that cannot help
+   * @throws IllegalStateException if the topic is too small for any dead letter
    */
   private void shrink(List<RefusedRecord<Message>> letters, Exception refusal) {
     long largest =
@@ -122,7 +125,7 @@ final class DeadLetterTopic {
 
   private Message message(
       byte[] key, byte @Nullable [] value, List<Map.Entry<String, byte[]>> headers) {
-    // Without a value it would be a tombstone, which a compacted topic deletes.
+    // A message without a value would be a tombstone, which a compacted topic deletes.
     byte[] kept = value == null ? new byte[0] : value;
     return new Message(topic, Message.ANY, 0, Message.NOW, key, kept, headers);
   }
@@ -147,8 +150,8 @@ final class DeadLetterTopic {
   }
 
   /**
-   * Sends dead letters in a round of their own until Kafka takes them, and returns whether they had
-   * to be cut shorter for that. A transactional sender aborts these rounds.
+   * Sends dead letters in separate rounds, and shortens them until Kafka accepts them. Returns
+   * whether they had to be shortened. A transactional sender aborts these rounds.
    */
   boolean fit(MessageSender sender, List<RefusedRecord<Message>> letters) {
     for (boolean shrunk = false; ; shrunk = true) {

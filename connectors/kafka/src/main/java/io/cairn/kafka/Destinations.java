@@ -11,9 +11,9 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds, before it is sent, a message whose topic or partition does not exist. The producer reports
- * that as a timeout, just like an outage, so only the brokers' own answer counts as proof. One
- * thread uses it.
+ * Checks that a message's topic and partition exist before the message is sent. The producer would
+ * report a missing one as a timeout, just like an outage. So only an answer from the brokers counts
+ * as proof that it is missing. This class is not thread-safe.
  */
 final class Destinations {
   private static final Pattern LEGAL = Pattern.compile("(?!\\.{1,2}$)[a-zA-Z0-9._-]{1,249}");
@@ -21,23 +21,23 @@ final class Destinations {
   private static final Set<String> INTERNAL =
       Set.of("__consumer_offsets", "__transaction_state", "__share_group_state", Marks.TOPIC);
 
-  /** With more topics than this, all are forgotten and asked for again. */
+  /** With more topics than this, the cache is cleared. */
   private static final int MOST_TOPICS = 10_000;
 
   private final Kafka kafka;
   private final String ownTopic;
   private final Producer<byte[], byte[]> producer;
 
-  /** The number of partitions by topic; 0 for one that was missing. */
+  /** The number of partitions of each topic, or 0 for a topic that was missing. */
   private final Map<String, Integer> partitions = new HashMap<>();
 
-  /** The topics whose entry the brokers have confirmed since {@link #expire}. */
+  /** The topics whose entries the brokers have confirmed since the last call of {@link #expire}. */
   private final Set<String> confirmed = new HashSet<>();
 
   /**
-   * Begins without any knowledge.
+   * Creates a checker with an empty cache.
    *
-   * @param ownTopic the topic that the sink names; if that is missing, no record is at fault
+   * @param ownTopic the topic that the sink names. If that one is missing, no record is at fault.
    */
   Destinations(Kafka kafka, String ownTopic, Producer<byte[], byte[]> producer) {
     this.kafka = kafka;
@@ -45,20 +45,20 @@ final class Destinations {
     this.producer = producer;
   }
 
-  /** Whether a job may write to a topic of this name. */
+  /** Returns whether a job may write to a topic with this name. */
   static boolean isLegal(String topic) {
     return LEGAL.matcher(topic).matches() && !INTERNAL.contains(topic);
   }
 
-  /** What was missing until now is asked for again, as it may have been created. */
+  /** Causes missing topics and partitions to be looked up again, because they may exist by now. */
   void expire() {
     confirmed.clear();
   }
 
   /**
-   * What keeps this message from being sent; null if nothing does.
+   * Returns why this message cannot be sent, or null if no reason is known.
    *
-   * @throws IllegalStateException if the sink's own topic is missing or illegal
+   * @throws IllegalStateException if the sink's own topic is missing or has an illegal name
    */
   @Nullable MessageFault faultOf(Message message) throws IOException, InterruptedException {
     if (message.millis() < Message.NOW) {
@@ -103,7 +103,7 @@ final class Destinations {
       confirmed.clear();
     }
     if (!partitions.containsKey(topic)) {
-      try { // this has the topic created, where brokers do that
+      try { // This call creates the topic if the brokers create topics on demand.
         partitions.put(topic, producer.partitionsFor(topic).size());
       } catch (TimeoutException e) {
         partitions.put(topic, 0);

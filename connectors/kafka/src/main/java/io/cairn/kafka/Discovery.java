@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which partitions an instance reads, and where it begins in those of which it has no
- * position. Only the thread that owns the consumer uses it.
+ * Decides which partitions a source instance reads, and where it starts in those for which it has
+ * no position yet. Only the thread that owns the consumer may use this class.
  */
 final class Discovery {
   private static final Logger log = LoggerFactory.getLogger(Discovery.class);
@@ -29,7 +29,7 @@ final class Discovery {
   private final StoredPositions.Restored restored;
   private final Consumer<?, ?> consumer;
 
-  /** The topics of which some instance has a position. */
+  /** The topics in which any instance has a position. */
   private final Set<String> followed = new HashSet<>();
 
   Discovery(
@@ -45,13 +45,13 @@ final class Discovery {
     restored.positions().forEach(at -> followed.add(at.partition().topic()));
   }
 
-  /** By a rule that all instances know, so that each partition is read by one of them. */
+  /** Returns whether this instance reads a partition. All instances apply the same rule. */
   private boolean isOwn(TopicPartition partition) {
     int first = Math.floorMod(partition.topic().hashCode(), parallelism);
     return (first + partition.partition()) % parallelism == instance;
   }
 
-  /** This instance's share of the restored positions, whether or not Kafka lists their topics. */
+  /** Returns this instance's share of the restored positions, even if Kafka does not list them. */
   List<ReadPosition> restoredPositions() {
     return restored.positions().stream()
         .filter(at -> isOwn(at.partition()) && input.reads(at.partition().topic()))
@@ -59,12 +59,15 @@ final class Discovery {
         .toList();
   }
 
-  /** Whether there are topics to which the job's {@link Start} applies. */
+  /**
+   * Returns whether there are topics that the job has not begun, to which its {@link Start}
+   * applies.
+   */
   boolean hasNewTopics() {
     return !restored.hasBegun() || !restored.topics().containsAll(input.named());
   }
 
-  /** The first positions in the topics to which the job's {@link Start} applies. */
+  /** Returns the first positions in the topics to which the job's {@link Start} applies. */
   List<ReadPosition> start(Listing listing, SourceFailures failures) throws IOException {
     Set<String> absent = new TreeSet<>(input.named());
     absent.removeAll(restored.topics());
@@ -91,7 +94,10 @@ final class Discovery {
         .toList();
   }
 
-  /** The positions in partitions that came later than the job, so that all in them is new to it. */
+  /**
+   * Returns the first positions in partitions that appeared after the job started. Those are read
+   * from their beginning.
+   */
   List<ReadPosition> added(Listing listing, Set<TopicPartition> known) {
     List<TopicPartition> found =
         partitions(listing).stream().filter(p -> isOwn(p) && !known.contains(p)).toList();
@@ -102,9 +108,11 @@ final class Discovery {
     List<TopicPartition> unsure = new ArrayList<>();
     for (TopicPartition partition : found) {
       if (input.named().contains(partition.topic()) && followed.contains(partition.topic())) {
-        from.put(partition, 0L); // If retention was faster, the first fetch reports the loss.
+        // If retention has already deleted messages, the first fetch reports the loss.
+        from.put(partition, 0L);
       } else {
-        unsure.add(partition); // The topic may be old, and only now visible to the job.
+        // The topic may be old and may only now have become visible to the job.
+        unsure.add(partition);
       }
     }
     if (!unsure.isEmpty()) {

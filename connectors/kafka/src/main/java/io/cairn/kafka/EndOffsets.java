@@ -14,14 +14,15 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the brokers where the partitions end. Their answers are the only proof that a partition is
- * idle: an empty poll and the consumer's cached lag look the same when the broker is unreachable.
+ * Asks the brokers for the end offsets of a source's partitions. Their answers are the only proof
+ * that a partition is idle. An empty poll proves nothing, and neither does the consumer's cached
+ * lag, because both look the same when the broker is unreachable.
  *
- * <p>The proof is the high watermark, not the last stable offset. Messages of an open transaction
- * lie between the two, and they may be older than anything that is written later.
+ * <p>The proof uses Kafka's high watermark, not the last stable offset. The messages of an open
+ * transaction lie between the two, and they may be older than anything that is written later.
  *
- * <p>The fetcher thread asks, the admin client's thread notes the answers, and the task's thread
- * reads them. So the proofs stay fresh however rarely the task polls.
+ * <p>The fetcher thread sends the requests, the admin client's thread records the answers, and the
+ * task's thread reads them. So the proofs stay fresh even if the task rarely polls.
  */
 final class EndOffsets {
   private static final long EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -33,22 +34,22 @@ final class EndOffsets {
   private final Map<TopicPartition, Evidence> partitions = new ConcurrentHashMap<>();
   private long askedNanos = System.nanoTime() - EVERY_NANOS;
 
-  /** Nothing that was written before {@code askedNanos} has this offset or a higher one. */
+  /** Proves that all messages written before {@code askedNanos} are below {@code highWatermark}. */
   private record Proof(long highWatermark, long askedNanos) {}
 
-  /** What is known of the end of one partition. Any thread may read it. */
+  /** What is known about the end of one partition. Any thread may read it. */
   static final class Evidence {
     private volatile @Nullable Proof proof;
     private volatile long fetched;
     private volatile long readable;
     private volatile boolean deleted;
     private volatile boolean asking;
-    private volatile long heardNanos = System.nanoTime();
+    private volatile long answeredNanos = System.nanoTime();
     private volatile @Nullable Throwable error;
 
     /**
-     * The age in nanoseconds of the proof that nothing lies at this offset or behind it, or {@link
-     * Long#MAX_VALUE} if there is none.
+     * Returns the age in nanoseconds of the proof that there is no message at this offset or later,
+     * or {@link Long#MAX_VALUE} if there is no such proof.
      */
     long ageOfEndAt(long offset, long nowNanos) {
       Proof last = proof;
@@ -60,54 +61,56 @@ final class EndOffsets {
           : Long.MAX_VALUE;
     }
 
-    /** Messages before this offset can be read, as far as the last answers tell. */
+    /** Returns the offset up to which messages can be read, according to the last answers. */
     long readable() {
       return deleted ? fetched : Math.max(readable, fetched);
     }
 
-    /** Whether the broker has messages that the consumer could fetch and has not. */
+    /** Returns whether the broker has readable messages that the consumer has not fetched. */
     boolean hasUnfetched() {
       return readable() > fetched;
     }
 
-    /** Whether the partition is deleted, and nothing from this offset on has been fetched. */
+    /** Returns whether the partition is deleted and no message from this offset on was fetched. */
     boolean isDeletedAt(long offset) {
       return deleted && offset == fetched;
     }
 
-    /** The consumer has come to this offset. */
+    /** Records that the consumer has reached this offset. */
     void fetchedTo(long offset) {
       fetched = offset;
     }
 
-    /** Reading begins or is resumed, perhaps in another log, so earlier answers do not count. */
+    /**
+     * Discards earlier answers when reading begins or resumes, because the log may be a new one.
+     */
     void beginAt(long offset) {
       proof = null;
       readable = 0;
       deleted = false;
       fetched = offset;
-      heardNanos = System.nanoTime();
+      answeredNanos = System.nanoTime();
     }
 
-    /** Kafka says that there is no such partition, so nothing more will come of it. */
+    /** Records that the partition no longer exists, so that no more messages will come from it. */
     void deleted() {
       deleted = true;
     }
 
-    /** When the partition's leader last answered. */
-    long heardNanos() {
-      return heardNanos;
+    /** Returns when the partition's leader last answered. */
+    long answeredNanos() {
+      return answeredNanos;
     }
 
-    /** Why it has not answered since, if that is known. */
+    /** Returns why the last request failed, or null if it did not fail. */
     @Nullable Throwable error() {
       return error;
     }
 
     private void answered(long highWatermark, long askedNanos, long fetchedThen) {
-      // A log that ends before what was read from it is not the log that was read.
+      // A log that ends before the fetched offset cannot be the log that was fetched from.
       proof = highWatermark < fetchedThen ? null : new Proof(highWatermark, askedNanos);
-      heardNanos = System.nanoTime();
+      answeredNanos = System.nanoTime();
     }
   }
 
@@ -116,7 +119,7 @@ final class EndOffsets {
     this.readsCommitted = readsCommitted;
   }
 
-  /** Any thread may call it. */
+  /** Returns what is known about a partition. Any thread may call this method. */
   Evidence of(TopicPartition partition) {
     return partitions.computeIfAbsent(partition, unused -> new Evidence());
   }
@@ -125,7 +128,7 @@ final class EndOffsets {
     partitions.remove(partition);
   }
 
-  /** Asks, if it is time, for those partitions whose last question is not still open. */
+  /** Sends new requests if they are due, except for partitions that still await an answer. */
   void refresh(Collection<TopicPartition> assigned) {
     long now = System.nanoTime();
     if (now - askedNanos < EVERY_NANOS) {
@@ -149,7 +152,7 @@ final class EndOffsets {
     return admin.listOffsets(asked, new ListOffsetsOptions(level).timeoutMs(TIMEOUT_MILLIS));
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // the callbacks note answers and failures
+  @SuppressWarnings("FutureReturnValueIgnored") // The callbacks record answers and failures.
   private void await(
       TopicPartition partition,
       ListOffsetsResult written,

@@ -6,25 +6,27 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Tells from the brokers' answers whether a source can read. Kafka's consumer itself never says so:
- * it tries again for ever and returns nothing. The fetcher thread reports here, and the task's
- * thread asks.
+ * Judges from the brokers' answers whether a source is able to read. Kafka's consumer never reports
+ * an outage itself: it retries forever and returns no messages. The fetcher thread updates this
+ * object, and the task's thread queries it.
  */
 final class FetchHealth {
-  /** Longer than the election of a leader usually takes. */
-  private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(8);
+  /** A broker may fail to answer for this long, which is longer than a usual leader election. */
+  private static final long NO_ANSWER_NANOS = TimeUnit.SECONDS.toNanos(8);
 
-  /** Listings of a pattern are five seconds apart. */
+  /** A listing counts as fresh for this long. The listings for a pattern are five seconds apart. */
   private static final long UNLISTED_NANOS = TimeUnit.SECONDS.toNanos(12);
 
-  /** So long without a message, although the broker has some, is no slow fetch any more. */
+  /**
+   * Fetching counts as stalled if no message arrives for this long although the broker has some.
+   */
   private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   private final SourceFailures failures;
   private final TopicWatch watch;
   private final EndOffsets ends;
   private volatile List<TopicPartition> assigned = List.of();
-  private volatile long wellNanos = System.nanoTime();
+  private volatile long healthyNanos = System.nanoTime();
 
   FetchHealth(SourceFailures failures, TopicWatch watch, EndOffsets ends) {
     this.failures = failures;
@@ -32,44 +34,46 @@ final class FetchHealth {
     this.ends = ends;
   }
 
-  /** These partitions are being fetched. */
+  /** Sets the partitions that are being fetched. */
   void watch(List<TopicPartition> partitions) {
     assigned = partitions;
   }
 
-  /** The consumer has delivered messages, or waits for the task to take them. */
+  /** Records that the consumer has returned messages, or is waiting for the task to take them. */
   void delivering() {
-    wellNanos = System.nanoTime();
+    healthyNanos = System.nanoTime();
   }
 
   boolean isListingFresh(long nowNanos) {
-    return nowNanos - watch.heardNanos() < UNLISTED_NANOS;
+    return nowNanos - watch.answeredNanos() < UNLISTED_NANOS;
   }
 
-  /** Call it about once a second. */
+  /** Returns why the source cannot read, if it cannot. Call this method about once a second. */
   Optional<String> trouble() {
     long now = System.nanoTime();
     TopicPartition behind = null;
     for (TopicPartition partition : assigned) {
       EndOffsets.Evidence evidence = ends.of(partition);
-      long silent = now - evidence.heardNanos();
-      if (silent > SILENT_NANOS) {
-        return Optional.of(failures.silent(partition.toString(), silent, evidence.error()));
+      long unansweredNanos = now - evidence.answeredNanos();
+      if (unansweredNanos > NO_ANSWER_NANOS) {
+        return Optional.of(
+            failures.notAnswering(partition.toString(), unansweredNanos, evidence.error()));
       }
       if (evidence.hasUnfetched()) {
         behind = partition;
       }
     }
     if (!isListingFresh(now)) {
-      return Optional.of(failures.silent("its topics", now - watch.heardNanos(), watch.error()));
+      return Optional.of(
+          failures.notAnswering("its topics", now - watch.answeredNanos(), watch.error()));
     }
     if (behind == null) {
-      wellNanos = now;
-    } else if (now - wellNanos > STALLED_NANOS) {
+      healthyNanos = now;
+    } else if (now - healthyNanos > STALLED_NANOS) {
       return Optional.of(
           "%s has messages in %s, but has delivered none for %d s: check its quotas and its log"
               .formatted(
-                  failures.kafka(), behind, TimeUnit.NANOSECONDS.toSeconds(now - wellNanos)));
+                  failures.kafka(), behind, TimeUnit.NANOSECONDS.toSeconds(now - healthyNanos)));
     }
     return Optional.empty();
   }

@@ -15,12 +15,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Commits the offsets of complete checkpoints to a consumer group. The task's thread calls {@link
- * #offer}, and the fetcher thread the rest.
+ * #offer}, and the fetcher thread calls all other methods.
  */
 final class GroupOffsets {
   private static final Logger log = LoggerFactory.getLogger(GroupOffsets.class);
 
-  /** A task that is closed waits so long for its last commit. */
+  /** How long a closing task waits for its last commit. */
   static final Duration LAST_COMMIT = Duration.ofSeconds(5);
 
   private final String group;
@@ -36,15 +36,19 @@ final class GroupOffsets {
     this.consumer = consumer;
   }
 
-  /** These offsets replace those that have not been committed yet. */
+  /** Sets the offsets to commit next. They replace any that have not been committed yet. */
   void offer(Map<TopicPartition, OffsetAndMetadata> offsets) {
     if (!offsets.isEmpty()) {
       uncommitted.set(offsets);
     }
   }
 
-  /** Sends the newest offsets once, and does not wait. The next checkpoint makes up for a miss. */
-  @SuppressWarnings("ReferenceEquality") // equal offsets are sent again, or the group would expire
+  /**
+   * Sends the newest offsets once, without waiting. If that fails, the next checkpoint's offsets
+   * make up for it.
+   */
+  // Equal offsets are sent again so that the group does not expire.
+  @SuppressWarnings("ReferenceEquality")
   void commit() {
     Map<TopicPartition, OffsetAndMetadata> offsets = uncommitted.get();
     if (offsets == null || offsets == sent || inFlight) {
@@ -66,8 +70,8 @@ final class GroupOffsets {
   }
 
   /**
-   * Commits and waits, for a consumer that is not polled. After an error that passes, the next call
-   * tries again.
+   * Commits and waits for the answer, which is needed while the consumer is not being polled. After
+   * a temporary error, the next call tries again.
    */
   void commitAndWait() {
     Map<TopicPartition, OffsetAndMetadata> offsets = uncommitted.get();
@@ -84,10 +88,10 @@ final class GroupOffsets {
     uncommitted.compareAndSet(offsets, null);
   }
 
-  /** Waits for the last commit, because a job with {@link Start#group} goes on from it. */
+  /** Waits for the last commit, because a later job may start from it with {@link Start#group}. */
   void flush() {
     long deadline = System.nanoTime() + LAST_COMMIT.toNanos();
-    // The wakeup that has ended the fetcher's poll may end the first try too.
+    // The wakeup that was meant for the fetcher's poll may abort the first try, so there are two.
     for (int tries = 0; tries < 2 && System.nanoTime() - deadline < 0; tries++) {
       commitAndWait();
     }

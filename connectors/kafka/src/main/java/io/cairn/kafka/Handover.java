@@ -13,14 +13,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue from a source's fetcher thread to its task's thread. Messages and changes of positions
- * share it, so that the task sees them in the order in which they happened.
+ * The queue from a source's fetcher thread to its task's thread. Messages and position changes
+ * share the queue, so the task sees them in the order in which they happened.
  */
 final class Handover {
-  /** The fetcher waits while so much is queued: about four polls of small messages. */
+  /** The fetcher waits while this much is queued, which is about four polls of small messages. */
   private static final long MAX_BYTES = 4 << 20;
 
-  /** What a message takes in memory beside its key and value, roughly. */
+  /** The approximate memory that a message takes in addition to its key and value. */
   private static final int BYTES_PER_MESSAGE = 200;
 
   private final Queue<Item> items = new ConcurrentLinkedQueue<>();
@@ -28,10 +28,10 @@ final class Handover {
   private volatile @Nullable Thread waiting;
   private volatile @Nullable Throwable failure;
 
-  /** Something that the task's thread is to know. */
+  /** An entry in the queue. */
   sealed interface Item {}
 
-  /** Messages that follow the positions known so far. */
+  /** Messages that continue from the positions that the task knows at this point in the queue. */
   record Batch(ConsumerRecords<byte[], byte[]> messages, long bytes) implements Item {
     static Batch of(ConsumerRecords<byte[], byte[]> messages) {
       long bytes = BYTES_PER_MESSAGE;
@@ -44,19 +44,21 @@ final class Handover {
     }
   }
 
-  /** A partition is new, or is read from another position. */
+  /** A partition has been added, or its position has been moved. */
   record Placed(ReadPosition position) implements Item {}
 
-  /** A partition is gone for good. */
+  /** A partition has been removed for good. */
   record Removed(TopicPartition partition) implements Item {}
 
-  /** Every instance's partitions of these topics have been given a position. */
+  /**
+   * The job has begun to read these topics, so partitions that appear later are read completely.
+   */
   record Begun(Set<String> topics) implements Item {}
 
-  /** The source has gone on although Kafka has lost messages. */
+  /** The source has continued although Kafka has lost messages. */
   record DataLoss() implements Item {}
 
-  /** Adds an item at once. Before a batch, call {@link #awaitRoom}. */
+  /** Adds an item without waiting. Call {@link #awaitRoom} before adding a batch. */
   void add(Item item) {
     if (item instanceof Batch batch) {
       bytes.addAndGet(batch.bytes());
@@ -64,7 +66,7 @@ final class Handover {
     items.add(item);
   }
 
-  /** Waits at most so long, and says whether another batch may be added. */
+  /** Waits for room up to the given time, and returns whether another batch may be added. */
   boolean awaitRoom(long millis) {
     if (bytes.get() >= MAX_BYTES) {
       waiting = Thread.currentThread();
@@ -76,15 +78,15 @@ final class Handover {
     return bytes.get() < MAX_BYTES;
   }
 
-  /** The fetcher has ended with this failure. */
+  /** Records the failure with which the fetcher has ended. */
   void fail(Throwable why) {
     failure = why;
   }
 
   /**
-   * Returns the next item, or null if there is none now. It never waits.
+   * Returns the next item, or null if there is none. This method never waits.
    *
-   * @throws IOException the fetcher's failure, once everything before it has been taken
+   * @throws IOException if the fetcher has failed and all earlier items have been taken
    */
   @Nullable Item take() throws IOException {
     Throwable why = failure;

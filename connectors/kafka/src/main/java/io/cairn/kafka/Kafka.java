@@ -15,13 +15,13 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.SaslConfigs;
 
 /**
- * A cluster of Kafka that a job reads from and writes to. Immutable: each method returns one with
- * one thing changed.
+ * A Kafka cluster that a job reads from or writes to. This class is immutable: each method returns
+ * a changed copy.
  *
  * <pre>{@code
  * Kafka kafka = Kafka.at(arguments.text("kafka"));
- * job.source("orders", 2, kafka.source("orders", Messages.json(Order.class)), ORDERS)
- *     .sink("copies", 2, kafka.sink("copies", Messages.json(Order.class)).key(Order::id));
+ * job.source("orders", kafka.source("orders", Messages.json(Order.class)))
+ *     .sink("copies", kafka.sink("copies", Messages.json(Order.class)).key(Order::id));
  * }</pre>
  */
 public final class Kafka {
@@ -36,26 +36,27 @@ public final class Kafka {
   }
 
   /**
-   * A cluster by some of its brokers.
+   * Returns the cluster with these bootstrap servers. Nothing connects until a task starts.
    *
-   * @param brokers as Kafka writes them: {@code host:9092,other:9092}
+   * @param brokers the addresses of some brokers, as in {@code host:9092,other:9092}
    */
   public static Kafka at(String brokers) {
-    if (brokers.contains("@")) { // messages name the brokers, so the text is not repeated here
+    // The text may contain a password, so it is not quoted here or stored for later messages.
+    if (brokers.contains("@")) {
       throw new JobDefinitionException(
           "the address of Kafka holds a user or a password; write host:port, and use Kafka.login");
     }
     return new Kafka(Map.of(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, brokers), Map.of());
   }
 
-  /** Sets a property of Kafka's clients, such as {@code security.protocol}. */
+  /** Sets a property for all Kafka clients of the job, such as {@code security.protocol}. */
   public Kafka property(String name, String value) {
     Map<String, String> more = new TreeMap<>(properties);
     more.put(name, value);
     return new Kafka(more, secrets);
   }
 
-  /** Sets one whose value is secret, such as {@code ssl.keystore.password}. */
+  /** Sets a client property whose value is secret, such as {@code ssl.keystore.password}. */
   public Kafka property(String name, Secret value) {
     if (name.equals(ProducerConfig.TRANSACTIONAL_ID_CONFIG)) {
       throw new JobDefinitionException(
@@ -67,8 +68,8 @@ public final class Kafka {
   }
 
   /**
-   * Logs in by SASL with a password: by SCRAM over TLS, if {@code sasl.mechanism} and {@code
-   * security.protocol} are not set.
+   * Logs in with SASL. The default is SCRAM-SHA-512 over TLS. Set the properties {@code
+   * sasl.mechanism} and {@code security.protocol} to change that.
    */
   public Kafka login(String user, Secret password) {
     Kafka known = property(LOGIN, password).property(LOGIN, user);
@@ -77,10 +78,10 @@ public final class Kafka {
   }
 
   /**
-   * Begins the transactional id of every sink with this text, for a user whose ACLs allow only such
-   * ids. Each attempt of each instance needs an id of its own, so the property {@code
-   * transactional.id} is taken as this prefix too. Change it only while the job is stopped: a sink
-   * cannot fence an earlier attempt that had another prefix.
+   * Sets a prefix for the transactional ids of all sinks. Use it if your ACLs allow only ids with a
+   * certain prefix. Each attempt of each instance needs its own id, so the property {@code
+   * transactional.id} is also treated as this prefix. Change the prefix only while the job is
+   * stopped, because a sink cannot fence an earlier attempt that used another prefix.
    */
   public Kafka transactionalIdPrefix(String prefix) {
     return property(ProducerConfig.TRANSACTIONAL_ID_CONFIG, prefix);
@@ -90,31 +91,42 @@ public final class Kafka {
     return properties.containsKey(name) ? this : property(name, value);
   }
 
-  /** Reads a topic; more can be said of it. */
+  /**
+   * Returns the description of a source that reads one topic.
+   *
+   * @param form the encoding of the message values, such as {@code Messages.json(Order.class)}
+   */
   public <T> TopicInput<T> source(String topic, Supplier<MessageForm<T>> form) {
     return TopicInput.of(this, List.of(topic), form);
   }
 
-  /** Reads several topics as one. */
+  /** Returns the description of a source that reads several topics as one stream. */
   public <T> TopicInput<T> source(List<String> topics, Supplier<MessageForm<T>> form) {
     return TopicInput.of(this, topics, form);
   }
 
-  /** Reads all topics whose names match, those too that come later. */
+  /**
+   * Returns the description of a source that reads all topics whose names match a pattern,
+   * including topics that are created later.
+   */
   public <T> TopicInput<T> source(Pattern topics, Supplier<MessageForm<T>> form) {
     return TopicInput.of(this, topics, form);
   }
 
-  /** Writes to a topic, exactly once; more can be said of it. */
+  /**
+   * Returns the description of a sink that writes to a topic exactly once.
+   *
+   * @param form the encoding of the message values, such as {@code Messages.json(Order.class)}
+   */
   public <T> TopicOutput<T> sink(String topic, Supplier<MessageForm<T>> form) {
     return TopicOutput.of(this, topic, form);
   }
 
   /**
-   * What a client of Kafka is given.
+   * Returns the settings for a Kafka client.
    *
-   * @param own of this client; a property that the job has set comes first
-   * @throws IOException if a secret is not there
+   * @param own the defaults for this client, which the job's properties override
+   * @throws IOException if a secret cannot be read
    */
   Map<String, Object> settings(Map<String, Object> own) throws IOException {
     Map<String, Object> settings = new HashMap<>(own);
@@ -122,7 +134,7 @@ public final class Kafka {
     for (Map.Entry<String, Secret> secret : secrets.entrySet()) {
       settings.put(secret.getKey(), secret.getValue().value());
     }
-    settings.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG); // it is only a prefix
+    settings.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG); // The property is only a prefix.
     Secret password = secrets.get(LOGIN);
     if (password != null) {
       settings.remove(LOGIN);
@@ -134,25 +146,25 @@ public final class Kafka {
     return settings;
   }
 
-  /** The transactional id under which an outbox is written. */
+  /** Returns the transactional id under which an outbox is written. */
   String transactionalId(String outbox) {
     return properties.getOrDefault(ProducerConfig.TRANSACTIONAL_ID_CONFIG, "") + outbox;
   }
 
-  /** Whether producers may compress their batches. */
+  /** Returns whether producers may compress their batches. */
   boolean compresses() {
     String name = ProducerConfig.COMPRESSION_TYPE_CONFIG;
     return secrets.containsKey(name) || !properties.getOrDefault(name, "none").equals("none");
   }
 
-  /** A text of one of Kafka's clients, without the secrets that the client was given. */
+  /** Removes all secrets from a message of a Kafka client. */
   String redact(String text) {
     List<String> hidden = ClientSecrets.among(properties);
     for (Secret secret : secrets.values()) {
       try {
         hidden.add(secret.value());
       } catch (IOException e) {
-        // No client was given a secret that cannot be read.
+        // A secret that cannot be read was never given to a client.
       }
     }
     String shown = text;
@@ -176,7 +188,7 @@ public final class Kafka {
     return '"' + escaped.replace("\n", "\\n").replace("\r", "\\r") + '"';
   }
 
-  /** Names the brokers. */
+  /** Returns a description with the brokers' addresses. */
   @Override
   public String toString() {
     return "Kafka at " + properties.get(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG);

@@ -21,23 +21,32 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * What of each outbox is in Kafka: a message for each transaction, in a topic that is compacted, so
- * that the newest of each outbox stays. Offsets of a consumer group would not do: brokers forget
- * them after a week. Of one thread.
+ * Reads and builds the marks of outboxes, which show how far each has been written to Kafka. Each
+ * transaction adds a mark to a compacted topic, so the newest mark of each outbox is kept. The
+ * offsets of a consumer group would not work for this, because brokers delete them after a week.
+ * This class is not thread-safe.
  */
 final class Marks {
-  /** Only its first partition is used. */
+  /** The topic of the marks. Only its first partition is used. */
   static final String TOPIC = "cairn-outbox-marks";
 
   private static final TopicPartition PLACE = new TopicPartition(TOPIC, 0);
 
-  /** A dead writer's transaction times out after 15 s, and the broker looks every 10 s. */
+  /**
+   * Long enough for the transaction of a crashed writer to end. It times out after 15 s, and the
+   * broker checks for timeouts every 10 s.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** The end of the last transaction holds no message, so the broker would wait for one. */
+  /**
+   * Keeps fetches short. The topic ends with a commit marker, and the broker would otherwise wait
+   * for a message after it.
+   */
   private static final int ANSWER_WITHIN_MILLIS = 10;
 
-  /** Under a quota of 10 KB/s, the pause after a fetch of this size is within the patience. */
+  /**
+   * Even under a quota of 10 KB/s, the pause after such a fetch is shorter than {@link #PATIENCE}.
+   */
   private static final int FETCH_BYTES = 256 << 10;
 
   private final Kafka kafka;
@@ -48,9 +57,9 @@ final class Marks {
   }
 
   /**
-   * Describes a reader of the marks.
+   * Creates a reader of the marks.
    *
-   * @param patience how long reading may stand still; as a whole it may take any time
+   * @param patience how long reading may make no progress. Its total time has no limit.
    */
   Marks(Kafka kafka, Duration patience) {
     this.kafka = kafka;
@@ -63,9 +72,10 @@ final class Marks {
   }
 
   /**
-   * The newest committed marks of these outboxes, if they have any. A reader of committed messages
-   * gets no further than to the first transaction that anybody has open, so where the marks end is
-   * asked for without regard to them, and then waited for.
+   * Returns the newest committed mark of each of these outboxes that has one. A consumer of
+   * committed messages stops at the first open transaction of any writer, and newer marks may lie
+   * behind it. So this method asks for the true end of the topic, and waits until it has read that
+   * far.
    */
   Map<String, Long> read(SinkAdmin admin, Set<String> outboxes)
       throws IOException, InterruptedException {
@@ -88,7 +98,7 @@ final class Marks {
         }
       }
     }
-    if (!topicId(admin).equals(id)) { // a mark from the old topic may not have been its newest
+    if (!topicId(admin).equals(id)) { // A mark from the old topic may not have been the newest.
       throw new IOException(
           "topic %s of %s was replaced while it was read".formatted(TOPIC, kafka));
     }
@@ -102,7 +112,9 @@ final class Marks {
         .orElseThrow(() -> new IOException("topic %s of %s was deleted".formatted(TOPIC, kafka)));
   }
 
-  /** A tombstone deletes a mark. Any other message that is no mark is somebody's mistake. */
+  /**
+   * Applies one message of the topic. A tombstone deletes a mark, and foreign messages are ignored.
+   */
   private static void note(
       ConsumerRecord<byte[], byte[]> mark, Set<String> outboxes, Map<String, Long> newest) {
     String outbox = mark.key() == null ? "" : new String(mark.key(), UTF_8);
@@ -127,7 +139,7 @@ final class Marks {
             .formatted(TOPIC, kafka, reached, end, patience.toSeconds(), why));
   }
 
-  /** One that reads what is committed, from the beginning. */
+  /** Returns a consumer that reads only committed messages, from the beginning. */
   static Consumer<byte[], byte[]> committedReader(Kafka kafka) throws IOException {
     Map<String, Object> own =
         Map.of(
@@ -143,7 +155,8 @@ final class Marks {
             FETCH_BYTES,
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG,
             "earliest");
-    // Whatever the job says for its input: the mark of an aborted transaction would lose output.
+    // These settings override the job's, because reading the mark of an aborted transaction would
+    // lose output.
     Map<String, Object> settings = kafka.settings(Map.of());
     settings.putAll(own);
     return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());

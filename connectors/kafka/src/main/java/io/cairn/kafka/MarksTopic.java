@@ -9,9 +9,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that the topic of the {@link Marks} exists and keeps them. This is checked whenever an
- * outbox is taken over: the topic may have been deleted, and a broker that creates topics on demand
- * creates it with a retention that deletes marks. One thread uses it.
+ * Ensures that the topic for the {@link Marks} exists and does not delete them. This is checked
+ * whenever an outbox is taken over, because the topic may have been deleted. A broker that creates
+ * topics on demand would then create it again with a retention that deletes marks. This class is
+ * not thread-safe.
  */
 final class MarksTopic {
   private static final Logger log = LoggerFactory.getLogger(MarksTopic.class);
@@ -20,9 +21,9 @@ final class MarksTopic {
       Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_COMPACT);
 
   /**
-   * These keep the topic short. Only closed segments are compacted, and the commit marker of each
-   * transaction outlives its mark by {@code delete.retention.ms}, which is a day by default. That
-   * time must be longer than any reading of the topic.
+   * These settings keep the topic short. Kafka compacts only closed segments. It also keeps the
+   * commit marker of each transaction for {@code delete.retention.ms} after the mark is gone, which
+   * is a day by default. That time must be longer than it ever takes to read the topic.
    */
   private static final Map<String, String> SHORT =
       Map.of(
@@ -35,16 +36,16 @@ final class MarksTopic {
   private boolean replicasCompared;
 
   /**
-   * Describes the topic; nothing is asked yet.
+   * Creates the checker without connecting to Kafka.
    *
-   * @param output the topic whose safety the marks are to have
+   * @param output the sink's topic. The marks should be replicated at least as well as that topic.
    */
   MarksTopic(Kafka kafka, String output) {
     this.kafka = kafka;
     this.output = output;
   }
 
-  /** Creates the topic, or checks the existing one as far as the user's rights allow. */
+  /** Creates the topic, or checks the existing one as far as the user's permissions allow. */
   void prepare(SinkAdmin admin) throws IOException, InterruptedException {
     Optional<TopicDescription> found = admin.describe(Marks.TOPIC);
     TopicDescription topic =
@@ -55,7 +56,8 @@ final class MarksTopic {
     if (!replicasCompared) {
       int replicas = topic.partitions().get(0).replicas().size();
       int ofOutput = admin.replicas(output);
-      if (replicas < ofOutput) { // refusing would stop jobs that have always run like this
+      // This is only a warning, because failing would stop jobs that have always run like this.
+      if (replicas < ofOutput) {
         log.warn(
             "topic {} of {} has {} replicas, and the output topic {} has {}, so losing a broker"
                 + " can stop the output; add replicas with kafka-reassign-partitions.sh",

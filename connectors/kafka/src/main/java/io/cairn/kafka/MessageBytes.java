@@ -10,13 +10,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How messages wait for their checkpoint: topic, partition (4 bytes), time (8), key and value (each
- * behind its length, which is -1 for null), and the headers behind their number.
+ * Serializes the messages that a sink stages in its checkpoints. It writes the topic, the partition
+ * (4 bytes), the timestamp (8 bytes), the key, the value, the number of headers (2 bytes), and the
+ * headers. Each byte array is preceded by its length, which is -1 for null.
  */
 final class MessageBytes implements Serializer<Message> {
   private static final int MOST_BYTES = 1 << 30;
 
-  /** The producer looks the topic up several times for a message: one string is hashed once. */
+  /**
+   * Reused for equal topic names, so that the producer's lookups compute the string's hash once.
+   */
   private String lastTopic = "";
 
   @Override

@@ -11,10 +11,11 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why one message cannot be written.
+ * Describes why one message cannot be written.
  *
- * @param reason for alarms and failures, so it holds none of the message's content
- * @param detail for the dead letter; may quote the message
+ * @param reason the explanation for alarms and failures, which contains nothing of the message's
+ *     content
+ * @param detail the explanation for the dead letter, which may quote the message
  */
 record MessageFault(String reason, String detail) {
   private static final Pattern ACCEPTED_RANGE =
@@ -46,16 +47,17 @@ record MessageFault(String reason, String detail) {
     return new MessageFault(reason, error.getClass().getSimpleName() + ": " + error.getMessage());
   }
 
-  /** Describes a message that is {@link #alike} one which was refused with this error. */
+  /** Describes a message that is {@link #alike} another one, which was refused with this error. */
   static MessageFault like(Message message, Exception error) {
-    // Kafka's words would give the other message's size or timestamp.
+    // Kafka's error message would give the other message's size or timestamp.
     String reason = of(message, error).reason();
     return new MessageFault(reason, error.getClass().getSimpleName() + ": " + reason);
   }
 
   /**
-   * Whether the content of some message has caused this error. The message that is given the error
-   * may be another one, because the producer fails all that is left of a transaction with it.
+   * Returns whether this error was caused by the content of some message. It need not be the
+   * message that received the error, because the producer fails the rest of a transaction with the
+   * same one.
    */
   static boolean isRefusal(@Nullable Throwable error) {
     return isTooLarge(error)
@@ -74,10 +76,10 @@ record MessageFault(String reason, String detail) {
   }
 
   /**
-   * Selects the messages that Kafka is sure to refuse for the same reason as this one, so that they
-   * need not be tried one by one.
+   * Returns a test for messages that Kafka is certain to refuse for the same reason as this one, so
+   * that they need not be tried one by one.
    *
-   * @param compressed whether the producer compresses; then a larger message may still fit
+   * @param compressed whether the producer compresses, in which case a larger message may still fit
    */
   static Predicate<Message> alike(Message refused, Exception error, boolean compressed) {
     Predicate<Message> sameTopic = other -> other.topic().equals(refused.topic());
@@ -85,13 +87,14 @@ record MessageFault(String reason, String detail) {
       return sameTopic.and(other -> isNoSmaller(other, refused));
     }
     if (error instanceof InvalidTimestampException) {
-      // The broker's words give the accepted range by its own clock; ours may differ from it.
+      // The error gives the accepted range by the broker's clock, which may differ from the
+      // agent's.
       return sameTopic.and(outsideRange(String.valueOf(error.getMessage())));
     }
     return lacksKey(refused, error) ? sameTopic.and(other -> other.key() == null) : other -> false;
   }
 
-  /** Compares sizes as Kafka counts them, where each length takes up to 5 bytes more. */
+  /** Compares sizes as Kafka counts them, with up to 5 extra bytes for each length field. */
   private static boolean isNoSmaller(Message other, Message refused) {
     if (refused.headers().isEmpty()
         && lengthOf(other.key()) >= lengthOf(refused.key())
@@ -100,28 +103,30 @@ record MessageFault(String reason, String detail) {
     }
     long framing = 15;
     for (var header : refused.headers()) {
-      framing += 10 + 2L * header.getKey().length(); // a character takes up to 3 bytes
+      framing += 10 + 2L * header.getKey().length(); // A character takes up to 3 bytes.
     }
     return sizeOf(other) >= sizeOf(refused) + framing;
   }
 
-  private static Predicate<Message> outsideRange(String brokersWords) {
-    Matcher range = ACCEPTED_RANGE.matcher(brokersWords);
+  private static Predicate<Message> outsideRange(String errorMessage) {
+    Matcher range = ACCEPTED_RANGE.matcher(errorMessage);
     if (!range.find()) {
       return other -> false;
     }
     long first = Long.parseLong(range.group(1));
     long last = Long.parseLong(range.group(2));
-    // The broker adds its limit to the time; without a limit the sum overflows and is negative.
+    // The broker adds its limit to the present time. Without a limit, that sum overflows and is
+    // negative.
     return other ->
         other.millis() != Message.NOW
             && (other.millis() < first || (last > 0 && other.millis() > last));
   }
 
-  /** The bytes of key, value and headers, without Kafka's framing. */
+  /** Returns the size of the key, the value and the headers, without Kafka's framing. */
   static long sizeOf(Message message) {
     long size = lengthOf(message.key()) + lengthOf(message.value());
-    for (int i = 0; i < message.headers().size(); i++) { // no iterator on the record path
+    // An iterator would be allocated for every record.
+    for (int i = 0; i < message.headers().size(); i++) {
       var header = message.headers().get(i);
       size += header.getKey().length() + lengthOf(header.getValue());
     }

@@ -11,11 +11,12 @@ import org.apache.kafka.common.errors.ApiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A producer that sends messages in rounds, and tells a round in which Kafka has refused a message
- * from one that has failed for another reason. With a transactional producer, a round is a
- * transaction. Other errors are thrown as Kafka's own exceptions, and leave it unusable.
+ * Wraps a producer and sends messages in rounds. With a transactional producer, a round is a
+ * transaction. The sender distinguishes a round in which Kafka has refused a message from one that
+ * has failed for another reason. Those other errors are thrown as Kafka's own exceptions, and the
+ * sender cannot be used after them.
  *
- * <p>One thread uses it, and any may close it. The producer's thread reports errors.
+ * <p>One thread sends, and any thread may close the sender. The producer's thread reports errors.
  */
 final class MessageSender {
   private final Producer<byte[], byte[]> producer;
@@ -27,15 +28,15 @@ final class MessageSender {
   /** One callback serves all messages, so that sending allocates none. */
   private final Callback noteError = (written, error) -> note(error);
 
-  /** The first error of this round, and the first that some message's content has caused. */
+  /** The first error of this round, and the first one that was caused by a message's content. */
   private volatile @Nullable Exception failure;
 
   private volatile @Nullable Exception refusal;
 
   /**
-   * Takes charge of a producer.
+   * Wraps a producer, which is closed with this sender.
    *
-   * @param topic the one that the sink names
+   * @param topic the topic that the sink names
    */
   MessageSender(
       Kafka kafka,
@@ -79,27 +80,27 @@ final class MessageSender {
     }
   }
 
-  /** What is known to keep this message from being sent; null if nothing is. */
+  /** Returns why this message cannot be sent, or null if no reason is known. */
   @Nullable MessageFault faultOf(Message message) throws IOException, InterruptedException {
     return destinations.faultOf(message);
   }
 
-  /** Whether this round has failed. Nothing more is sent in it then. */
+  /** Returns whether this round has failed. No further message is sent in a failed round. */
   boolean failed() {
     return failure != null;
   }
 
-  /** The error with which a message of this round was refused. */
+  /** Returns the error with which a message of this round was refused, or null if none was. */
   @Nullable Exception refusal() {
     return refusal;
   }
 
-  /** Sends a message, and returns null if the round has failed before it could be sent. */
+  /** Sends a message. Returns null if the round had already failed, so that it was not sent. */
   @Nullable Future<RecordMetadata> send(Message message) {
     return guarded(message, noteError);
   }
 
-  /** Sends a message, and tells a listener of the result if it was sent. */
+  /** Sends a message, and passes the result to a listener if the message was sent. */
   void send(Message message, Callback listener) {
     var unused =
         guarded(
@@ -124,7 +125,7 @@ final class MessageSender {
 
   private @Nullable Future<RecordMetadata> sendRecord(
       ProducerRecord<byte[], byte[]> record, Callback callback) {
-    if (failed()) { // each further message might block for as long as the first has
+    if (failed()) { // Each further message might block for as long as the first one did.
       return null;
     }
     try {
@@ -133,7 +134,7 @@ final class MessageSender {
       if (refusal == null) {
         throw e;
       }
-      return null; // the transaction has failed a moment ago
+      return null; // The transaction has just failed because of that refusal.
     }
   }
 
@@ -143,9 +144,9 @@ final class MessageSender {
   }
 
   /**
-   * Ends the round and keeps its messages.
+   * Ends the round and commits its messages.
    *
-   * @return false if Kafka has refused a message; a transaction is aborted then
+   * @return false if Kafka has refused a message, in which case a transaction is aborted
    */
   boolean commit() {
     if (!transactional || failed()) {
@@ -159,7 +160,9 @@ final class MessageSender {
       if (refusal == null) {
         throw e;
       }
-      return abort(); // the producer does not ask for the commit unless all messages are taken
+      // Aborting is safe, because the producer requests a commit only if all messages were
+      // accepted.
+      return abort();
     }
   }
 
@@ -169,8 +172,9 @@ final class MessageSender {
    * @return false if Kafka has refused a message
    */
   boolean abort() {
-    if (failure instanceof ApiException known && refusal == null) { // a refusal is noted first
-      throw known; // a flush would only wait for the same outage
+    // If the failure were a refusal, that field would have been set first.
+    if (failure instanceof ApiException known && refusal == null) {
+      throw known; // A flush would only wait for the same outage again.
     }
     flush();
     Exception error = failure;
@@ -180,14 +184,14 @@ final class MessageSender {
     if (transactional) {
       try {
         producer.abortTransaction();
-      } catch (IllegalStateException e) { // the commit before it has timed out
+      } catch (IllegalStateException e) { // The preceding commit has timed out.
         throw new KafkaException(e);
       }
     }
     return error == null;
   }
 
-  /** Gives up what is not sent. */
+  /** Closes the producer and drops all unsent messages. */
   void close() {
     Producers.close(producer);
   }

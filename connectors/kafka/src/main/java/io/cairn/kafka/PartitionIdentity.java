@@ -1,11 +1,12 @@
 package io.cairn.kafka;
 
 /**
- * The log that a stored {@link PartitionOffset} refers to, as a checkpoint has it from format level
- * 7 on. It applies only beside a stored offset with the same topic, partition and offset.
+ * Identifies the log that a stored {@link PartitionOffset} refers to. Checkpoints contain it from
+ * format level 7 on. It is used only if a stored offset has the same topic, partition and offset.
  *
- * @param topicId as Kafka prints it; empty if the broker gives topics no ids
- * @param leaderEpoch of the last message before the offset; {@link #NO_EPOCH} if it is not known
+ * @param topicId the topic's id as Kafka prints it, or an empty string if the broker has no topic
+ *     ids
+ * @param leaderEpoch the leader epoch of the last message before the offset, or {@link #NO_EPOCH}
  */
 record PartitionIdentity(
     String topic, int partition, long offset, String topicId, int leaderEpoch) {

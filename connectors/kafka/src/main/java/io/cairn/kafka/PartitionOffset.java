@@ -3,11 +3,12 @@ package io.cairn.kafka;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * How far a partition is read, as a checkpoint has it.
+ * How far a partition has been read, as checkpoints store it.
  *
- * @param partition {@link #TOPIC}: none; the topic is known, so what is new in it came later
- * @param offset of the next message
- * @param end where the input ends; {@link #NEVER}: nowhere
+ * @param partition the partition's number, or {@link #TOPIC} in an entry that only records that the
+ *     job has begun to read the topic
+ * @param offset the offset of the next message
+ * @param end the offset at which a bounded input ends, or {@link #NEVER}
  */
 record PartitionOffset(String topic, int partition, long offset, long end) {
   static final int TOPIC = -1;

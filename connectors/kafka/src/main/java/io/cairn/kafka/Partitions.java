@@ -14,38 +14,44 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions of one instance, as its task sees them: how far each has been emitted, and whether
- * it holds the watermark. Only the task's thread uses it.
+ * The partitions of one source instance, as its task sees them. It tracks how far each partition
+ * has been emitted, and whether it holds the watermark back. Only the task's thread may use this
+ * class.
  */
 final class Partitions {
-  /** The split of an instance without partitions, which is idle only while that is known. */
+  /**
+   * Names the split of an instance without partitions. That split is idle only while a recent
+   * listing confirms that there are none.
+   */
   private static final String PLACEHOLDER = "no-partition";
 
-  /** From this format level on, every agent knows {@link InputSplit#idle(long)}. */
+  /** From this format level on, every agent supports {@link InputSplit#idle(long)}. */
   private static final int AGED_PROOF_LEVEL = 7;
 
-  /** A proof counts for so long if the runtime is told its age, and so allows for it. */
+  /**
+   * How long a proof of idleness is valid if its age is reported, so the runtime can allow for it.
+   */
   private static final long AGED_PROOF_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** Otherwise it counts for so long: until three later answers are missing. */
+  /** How long a proof is valid if its age is not reported. By then three answers are overdue. */
   private static final long FRESH_PROOF_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final TaskContext context;
-  private final boolean tellsAge;
+  private final boolean reportsAge;
   private final EndOffsets ends;
   private final Map<TopicPartition, Reading> own = new LinkedHashMap<>();
   private @Nullable InputSplit placeholder;
 
-  /** One partition. */
+  /** The task's position in one partition. */
   static final class Reading {
-    private final InputSplit part;
+    private final InputSplit split;
     private EndOffsets.Evidence evidence;
     private ReadPosition placed;
     private long next;
     private Optional<Integer> leaderEpoch;
 
-    private Reading(InputSplit part, EndOffsets.Evidence evidence, ReadPosition at) {
-      this.part = part;
+    private Reading(InputSplit split, EndOffsets.Evidence evidence, ReadPosition at) {
+      this.split = split;
       this.evidence = evidence;
       this.placed = at;
       this.next = at.offset();
@@ -62,11 +68,11 @@ final class Partitions {
       return placed.at(next, leaderEpoch);
     }
 
-    InputSplit part() {
-      return part;
+    InputSplit split() {
+      return split;
     }
 
-    /** This message and all before it are read. */
+    /** Records that this message and all earlier ones have been read. */
     void passed(ConsumerRecord<?, ?> message) {
       next = message.offset() + 1;
       leaderEpoch = message.leaderEpoch();
@@ -79,17 +85,17 @@ final class Partitions {
 
   Partitions(TaskContext context, EndOffsets ends) {
     this.context = context;
-    this.tellsAge = context.formatLevel() >= AGED_PROOF_LEVEL;
+    this.reportsAge = context.formatLevel() >= AGED_PROOF_LEVEL;
     this.ends = ends;
   }
 
-  /** Adds a partition, or moves its position. */
+  /** Adds a partition, or moves its position if it is already known. */
   void place(ReadPosition at) {
     Reading reading = own.get(at.partition());
     EndOffsets.Evidence evidence = ends.of(at.partition());
     if (reading == null) {
-      InputSplit part = context.inputSplit(at.partition().toString());
-      own.put(at.partition(), new Reading(part, evidence, at));
+      InputSplit split = context.inputSplit(at.partition().toString());
+      own.put(at.partition(), new Reading(split, evidence, at));
     } else {
       reading.evidence = evidence;
       reading.moveTo(at);
@@ -101,7 +107,7 @@ final class Partitions {
   }
 
   void remove(TopicPartition partition) {
-    of(partition).part.end();
+    of(partition).split.end();
     own.remove(partition);
   }
 
@@ -114,8 +120,8 @@ final class Partitions {
   }
 
   /**
-   * A batch that ends at these offsets has been emitted. The ends of transactions, and aborted
-   * ones, take offsets too: they would count as left to read for ever.
+   * Records that a batch which ends at these offsets has been emitted. Transaction markers and
+   * aborted messages have offsets too, and would otherwise count as lag forever.
    */
   void emitted(Map<TopicPartition, OffsetAndMetadata> next) {
     next.forEach(
@@ -126,9 +132,9 @@ final class Partitions {
   }
 
   /**
-   * Says of each partition whether it is idle. Without proof it holds the watermark.
+   * Reports for each partition whether it is idle. A partition without a proof holds the watermark.
    *
-   * @param allAreKnown whether Kafka has said lately that there are no others
+   * @param allAreKnown whether a recent listing has shown that there are no other partitions
    */
   void reportIdleness(long nowNanos, boolean allAreKnown) {
     if (own.isEmpty()) {
@@ -139,24 +145,24 @@ final class Partitions {
     }
     for (Reading reading : own.values()) {
       if (reading.isAfterEnd(reading.next)) {
-        reading.part.pause(false);
+        reading.split.pause(false);
       } else {
-        report(reading.part, reading.evidence.ageOfEndAt(reading.next, nowNanos));
+        report(reading.split, reading.evidence.ageOfEndAt(reading.next, nowNanos));
       }
     }
   }
 
-  private void report(InputSplit part, long proofAgeNanos) {
-    if (tellsAge && proofAgeNanos < AGED_PROOF_NANOS) {
-      part.idle(proofAgeNanos);
+  private void report(InputSplit split, long proofAgeNanos) {
+    if (reportsAge && proofAgeNanos < AGED_PROOF_NANOS) {
+      split.idle(proofAgeNanos);
     } else if (proofAgeNanos < FRESH_PROOF_NANOS) {
-      part.idle();
+      split.idle();
     } else {
-      part.pause(true);
+      split.pause(true);
     }
   }
 
-  /** Whether each partition has been read to the end of the input. */
+  /** Returns whether every partition has been read to the end of a bounded input. */
   boolean areEnded() {
     for (Reading reading : own.values()) {
       if (!reading.isAfterEnd(reading.next) && !reading.evidence.isDeletedAt(reading.next)) {
@@ -166,7 +172,7 @@ final class Partitions {
     return true;
   }
 
-  /** How many messages are there and not read, as far as the last answers tell. */
+  /** Returns the lag in messages, according to the brokers' last answers. */
   long left() {
     long left = 0;
     for (Reading reading : own.values()) {
@@ -181,7 +187,9 @@ final class Partitions {
     return own.values().stream().map(Reading::position).toList();
   }
 
-  /** The offsets for a consumer group. Kafka refuses those of deleted topics. */
+  /**
+   * Returns the offsets to commit to a consumer group. Kafka would refuse those of deleted topics.
+   */
   Map<TopicPartition, OffsetAndMetadata> forGroup() {
     Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
     own.forEach(

@@ -15,15 +15,15 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Producers of Kafka, and what they are given. */
+/** Creates the Kafka producers of sinks, and converts messages to producer records. */
 final class Producers {
-  /** Others' readers may have to wait as long for a transaction whose writer has died. */
+  /** The transaction timeout. Consumers may be blocked for this long if a writer crashes. */
   private static final int TRANSACTION_MILLIS = 15_000;
 
-  /** Trying again is up to who calls. */
+  /** How long a call of the producer may block. The caller decides whether to try again. */
   private static final int BLOCKED_MILLIS = 10_000;
 
-  /** A batch waits so long until it is full; a commit sends it at once. */
+  /** How long a transactional producer waits for a batch to fill. A commit sends it at once. */
   private static final int FULL_BATCHES_MILLIS = 20;
 
   private static final int ANSWER_MILLIS = 15_000;
@@ -33,15 +33,15 @@ final class Producers {
 
   private Producers() {}
 
-  /** A producer that sends each message at once, outside any transaction. */
+  /** Returns a producer that sends each message at once, without transactions. */
   static Producer<byte[], byte[]> plain(Kafka kafka) throws IOException {
     return open(kafka.settings(defaults(0, 1)));
   }
 
   /**
-   * A producer for the transactions of an outbox.
+   * Returns a producer for the transactions of an outbox.
    *
-   * @param patience the factor for all its timeouts
+   * @param patience the factor by which all its timeouts are multiplied
    */
   static Producer<byte[], byte[]> transactional(Kafka kafka, String outbox, int patience)
       throws IOException {
@@ -68,7 +68,7 @@ final class Producers {
     return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
   }
 
-  /** The value of one of a producer's own metrics; 0 or NaN if it has none. */
+  /** Returns the value of one of the producer's own metrics, or 0 or NaN if it has no value. */
   static double metric(Producer<byte[], byte[]> producer, String name) {
     return producer.metrics().entrySet().stream()
         .filter(metric -> metric.getKey().name().equals(name))
@@ -77,12 +77,13 @@ final class Producers {
         .orElse(0);
   }
 
-  /** Gives up what it has not sent. */
+  /** Closes a producer and drops all unsent messages. */
   static void close(Producer<byte[], byte[]> producer) {
     try {
       producer.close(Duration.ZERO);
     } catch (InterruptException e) {
-      // A task that is told to stop is interrupted. It stays so, and the producer is closed.
+      // A stopping task is interrupted. The producer is closed anyway, and the interrupt flag stays
+      // set.
     }
   }
 

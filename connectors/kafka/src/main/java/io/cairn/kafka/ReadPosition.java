@@ -5,13 +5,13 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Where reading goes on in a partition, and in which log. Immutable.
+ * Where reading continues in a partition, and which log that position refers to.
  *
- * @param topicId empty if it is not known
- * @param offset of the next message
- * @param leaderEpoch of the last message before that one. With it the broker can tell whether its
+ * @param topicId the id of the topic, or an empty string if it is not known
+ * @param offset the offset of the next message
+ * @param leaderEpoch the leader epoch of the preceding message. It lets the broker detect that its
  *     log has been truncated since (Kafka's KIP-320).
- * @param end the offset at which the input ends, or {@link PartitionOffset#NEVER}
+ * @param end the offset at which a bounded input ends, or {@link PartitionOffset#NEVER}
  */
 record ReadPosition(
     TopicPartition partition,
@@ -24,7 +24,9 @@ record ReadPosition(
     return offset >= end;
   }
 
-  /** Moves on to where the consumer is, but never past the end: what lies there is not read. */
+  /**
+   * Returns the position that the consumer has reached, but never one past the end of the input.
+   */
   ReadPosition advancedTo(OffsetAndMetadata next) {
     return next.offset() <= end
         ? at(next.offset(), next.leaderEpoch())
@@ -43,7 +45,7 @@ record ReadPosition(
     return new ReadPosition(partition, topicId, offset, leaderEpoch, last);
   }
 
-  /** The position as Kafka's consumer takes it. */
+  /** Returns the position in the form that Kafka's consumer takes. */
   OffsetAndMetadata forKafka() {
     return new OffsetAndMetadata(offset, leaderEpoch, "");
   }

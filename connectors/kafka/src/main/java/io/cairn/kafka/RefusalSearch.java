@@ -18,22 +18,23 @@ import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds exactly those of some messages that Kafka refuses.
+ * Finds exactly those messages in a list that Kafka refuses.
  *
- * <p>The error that a message gets proves nothing: its batch fails as a whole, and the rest of a
- * transaction is given the same error. So a message counts as refused only when it fails alone, or
- * breaks the same rule as one that did. After a round that fails, the message that was refused
- * first is tried alone, and the others are tried in smaller groups, in their order.
+ * <p>The error that a message receives proves nothing. A producer batch fails as a whole, and the
+ * rest of the transaction receives the same error. So a message counts as refused only if it fails
+ * when it is sent alone, or if it breaks the same rule as one that did. After a failed round, the
+ * first message with an error is tried alone, and the others are tried in smaller groups, in their
+ * order.
  *
- * <p>A transactional sender aborts every round. With any other, the search delivers the messages
- * that are not refused, and the last message of each key is written last. It serves for one search,
- * by one thread.
+ * <p>A transactional sender aborts every round. With any other sender, the search also delivers the
+ * accepted messages, and the last message of each key is still written last. An instance serves for
+ * one search by one thread.
  */
 final class RefusalSearch {
-  /** A message that has failed alone, and the others that would. */
+  /** The error of a message that failed alone, and a test for other messages that would fail so. */
   private record Rule(Exception error, Predicate<Message> breaks) {}
 
-  /** What Kafka has answered in one round. The producer's thread writes it. */
+  /** Collects Kafka's answers in one round. The producer's thread adds them. */
   private static final class Answers {
     private final BitSet taken = new BitSet();
     private int firstRefused = -1;
@@ -55,7 +56,7 @@ final class RefusalSearch {
     }
   }
 
-  /** Every message is compared with every rule, so only the newest are kept. */
+  /** Every message is tested against every rule, so only this many of the newest rules are kept. */
   private static final int MOST_RULES = 32;
 
   private final MessageSender sender;
@@ -69,12 +70,12 @@ final class RefusalSearch {
     this.messages = messages;
   }
 
-  /** Tries all messages, and returns the refused ones by their index. */
+  /** Tries all messages, and returns the faults of the refused ones by index. */
   SortedMap<Integer, MessageFault> all() {
     return within(Duration.ofNanos(Long.MAX_VALUE));
   }
 
-  /** Like {@link #all}, but stops after this time if it has found any. */
+  /** Searches as {@link #all} does, but stops after the given time if it has found any. */
   SortedMap<Integer, MessageFault> within(Duration limit) {
     long begun = System.nanoTime();
     groups.push(IntStream.range(0, messages.size()).boxed().toList());
@@ -130,7 +131,7 @@ final class RefusalSearch {
   private void refuse(int index, Exception error) {
     Message message = messages.get(index);
     if (error instanceof InvalidTimestampException clock && message.millis() == Message.NOW) {
-      throw clock; // the timestamp is the agent's, not the record's
+      throw clock; // The timestamp comes from the agent's clock, so the record is not at fault.
     }
     refused.put(index, MessageFault.of(message, error));
     rules.push(new Rule(error, MessageFault.alike(message, error, sender.compresses())));
@@ -140,8 +141,9 @@ final class RefusalSearch {
   }
 
   /**
-   * The messages of a group that Kafka has not taken, and those that have overtaken one of them
-   * with the same key. Without the latter, an older value of a key would be written last.
+   * Returns the messages of a group that must be sent again. These are the ones that Kafka has not
+   * accepted, and any later ones with the same key. Without the later ones, an older value of that
+   * key would be written last.
    */
   static List<Integer> toSendAgain(
       List<Message> messages, List<Integer> group, IntPredicate taken) {

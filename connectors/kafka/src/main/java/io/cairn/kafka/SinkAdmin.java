@@ -34,19 +34,25 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * What a sink asks Kafka about topics, and how it creates its own. A sink opens one for a few
- * questions and closes it again. Errors of Kafka are thrown as they come. One thread uses it.
+ * Wraps Kafka's admin client for a sink, to describe topics and to create the sink's auxiliary
+ * topics. A sink opens one for a few requests and then closes it. Kafka's exceptions are thrown
+ * unchanged. This class is not thread-safe.
  */
 final class SinkAdmin implements AutoCloseable {
-  /** Short enough for the error to be known when waiting output raises an alarm. */
+  /**
+   * The request timeout. It is short enough that an alarm about waiting output can name the error.
+   */
   private static final long ANSWER_SECONDS = 12;
 
-  /** A new topic reaches the brokers a moment after the controller; 100 looks take 5 seconds. */
-  private static final int MOST_LOOKS = 100;
+  /**
+   * How often to check for a new topic, which takes a moment to reach the brokers. This is 5
+   * seconds.
+   */
+  private static final int MOST_CHECKS = 100;
 
-  private static final long LOOK_AGAIN_MILLIS = 50;
+  private static final long CHECK_AGAIN_MILLIS = 50;
 
-  /** A topic with so many replicas takes writes while one broker is away, and loses none. */
+  /** With this many replicas, a topic accepts writes and loses nothing while one broker is down. */
   private static final int SAFE_REPLICAS = 3;
 
   private final Kafka kafka;
@@ -57,19 +63,20 @@ final class SinkAdmin implements AutoCloseable {
     this.admin = Admin.create(kafka.settings(Map.of()));
   }
 
-  /** Empty if the topic does not exist. */
+  /** Returns the description of a topic, or nothing if the topic does not exist. */
   Optional<TopicDescription> describe(String topic) throws IOException, InterruptedException {
     try {
       return Optional.ofNullable(
           answer(admin.describeTopics(List.of(topic)).allTopicNames()).get(topic));
     } catch (UnknownTopicOrPartitionException e) {
       return Optional.empty();
-    } catch (TopicAuthorizationException e) { // the admin client does not say which topic
+      // The admin client's exception does not name the topic.
+    } catch (TopicAuthorizationException e) {
       throw new TopicAuthorizationException(Set.of(topic));
     }
   }
 
-  /** How many replicas a topic has; 0 if it is missing or hidden from this user. */
+  /** Returns a topic's number of replicas, or 0 if it is missing or hidden from this user. */
   int replicas(String topic) throws IOException, InterruptedException {
     try {
       return describe(topic).map(found -> found.partitions().get(0).replicas().size()).orElse(0);
@@ -78,7 +85,7 @@ final class SinkAdmin implements AutoCloseable {
     }
   }
 
-  /** The settings of a topic; none if it is missing, or if this user cannot see them. */
+  /** Returns a topic's settings, or an empty map if it is missing or this user may not see them. */
   Map<String, String> settings(String topic) throws IOException, InterruptedException {
     Map<String, String> settings = new HashMap<>();
     try {
@@ -112,11 +119,12 @@ final class SinkAdmin implements AutoCloseable {
   }
 
   /**
-   * Creates a topic of one partition that survives what the output survives.
+   * Creates a topic with one partition that is replicated at least as well as the output topic.
    *
-   * @param needed settings without which the topic is of no use
-   * @param wanted settings that are left out if the cluster's policy forbids one of them
-   * @throws IllegalStateException if the user may not create it
+   * @param needed the settings without which the topic is useless
+   * @param wanted further settings, which are all dropped if the cluster's policy forbids one of
+   *     them
+   * @throws IllegalStateException if the user may not create the topic
    */
   TopicDescription create(
       String topic, String output, Map<String, String> needed, Map<String, String> wanted)
@@ -142,12 +150,12 @@ final class SinkAdmin implements AutoCloseable {
     } catch (PolicyViolationException | InvalidConfigurationException e) {
       create(topic, replicas, needed);
     }
-    for (int look = 0; look < MOST_LOOKS; look++) {
+    for (int check = 0; check < MOST_CHECKS; check++) {
       Optional<TopicDescription> made = describe(topic);
       if (made.isPresent()) {
         return made.get();
       }
-      Thread.sleep(LOOK_AGAIN_MILLIS);
+      Thread.sleep(CHECK_AGAIN_MILLIS);
     }
     throw new IOException("%s does not show the new topic %s yet".formatted(kafka, topic));
   }
@@ -155,14 +163,14 @@ final class SinkAdmin implements AutoCloseable {
   private void create(String topic, int replicas, Map<String, String> settings)
       throws IOException, InterruptedException {
     try {
-      NewTopic wish = new NewTopic(topic, 1, (short) replicas).configs(settings);
-      answer(admin.createTopics(List.of(wish)).all());
+      NewTopic request = new NewTopic(topic, 1, (short) replicas).configs(settings);
+      answer(admin.createTopics(List.of(request)).all());
     } catch (TopicExistsException e) {
-      // Another instance was quicker.
+      // Another instance has just created it.
     }
   }
 
-  /** The offset up to which a reader at this isolation level can read. */
+  /** Returns the offset up to which a consumer with this isolation level can read. */
   long end(TopicPartition partition, IsolationLevel level)
       throws IOException, InterruptedException {
     var asked = Map.of(partition, OffsetSpec.latest());

@@ -20,12 +20,12 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts the errors of Kafka's clients that are not the fault of one message. One that may pass
- * becomes an {@link IOException}, which an outbox waits for. One that no repetition mends becomes
- * an {@link IllegalStateException} that gives the cure.
+ * Classifies those errors of a sink's Kafka clients that are not caused by a single message. A
+ * temporary error becomes an {@link IOException}, after which an outbox tries again. A permanent
+ * error becomes an {@link IllegalStateException} whose message gives the remedy.
  *
- * <p>A fenced producer counts as passing. Brokers before Kafka 4 also fence a producer whose
- * transaction has timed out, and the mark tells the next producer where to continue.
+ * <p>A fenced producer counts as a temporary error. Brokers before Kafka 4 also fence a producer
+ * whose transaction has timed out, and the mark tells the next producer where to continue.
  */
 final class SinkErrors {
   /** Bounds the walk along the causes, which may form a cycle. */
@@ -34,30 +34,31 @@ final class SinkErrors {
   private SinkErrors() {}
 
   /**
-   * The exception that a sink throws for one of Kafka's.
+   * Returns the exception that a sink throws for an exception of Kafka.
    *
-   * @param outbox the one that was being written; empty if there is none
+   * @param outbox the outbox that was being written, or an empty string if there is none
    */
   static Exception classify(Kafka kafka, String outbox, Throwable thrown) {
     if (thrown instanceof InterruptException) {
       return new InterruptedIOException("interrupted while writing to " + kafka);
     }
     List<Throwable> causes = causes(thrown);
-    // Clients quote a setting that they cannot use, and it may be a password.
+    // Kafka's clients quote a setting that they cannot use, and it may be a password.
     boolean quotesSecret =
         causes.stream().map(Throwable::toString).anyMatch(t -> !kafka.redact(t).equals(t));
     Throwable shown = quotesSecret ? null : thrown;
     for (Throwable cause : causes) {
-      String cure = finalProblem(kafka, outbox, cause, causes);
-      if (cure != null) {
-        return new IllegalStateException(kafka + " " + cure, shown);
+      String remedy = finalProblem(kafka, outbox, cause, causes);
+      if (remedy != null) {
+        return new IllegalStateException(kafka + " " + remedy, shown);
       }
     }
     return new IOException(
-        kafka + " does not take messages: " + words(kafka, causes.get(causes.size() - 1)), shown);
+        kafka + " does not take messages: " + describe(kafka, causes.get(causes.size() - 1)),
+        shown);
   }
 
-  /** The exception and its causes, the outermost first. */
+  /** Returns an exception and its causes, the outermost first. */
   static List<Throwable> causes(Throwable thrown) {
     List<Throwable> causes = new ArrayList<>();
     for (Throwable one = thrown; one != null && causes.size() < MOST_CAUSES; one = one.getCause()) {
@@ -77,11 +78,11 @@ final class SinkErrors {
       return deniedTopics(List.copyOf(denied.unauthorizedTopics()));
     }
     if (one instanceof AuthorizationException) {
-      return "denies access: " + words(kafka, one) + "; grant the right to the job's user";
+      return "denies access: " + describe(kafka, one) + "; grant the right to the job's user";
     }
     if (one instanceof AuthenticationException) {
       return "refuses the login: %s; check the user, the password and the TLS and SASL settings"
-          .formatted(words(kafka, one));
+          .formatted(describe(kafka, one));
     }
     if (one instanceof InvalidTimestampException) {
       return "refuses the present time of this agent as a timestamp; correct the clock of the agent"
@@ -93,16 +94,16 @@ final class SinkErrors {
     }
     if (isBadSetting(one, all)) {
       return "cannot be used with the job's properties: %s; correct them"
-          .formatted(words(kafka, all.get(all.size() - 1)));
+          .formatted(describe(kafka, all.get(all.size() - 1)));
     }
     boolean refused =
         one instanceof InvalidConfigurationException
             || MessageFault.isRefusal(one)
             || one instanceof UnsupportedVersionException
             || one instanceof PolicyViolationException;
-    // Too few brokers for the replicas of a new topic: others may be about to start.
+    // Too few brokers for the replicas of a new topic is temporary, because others may be starting.
     return refused && !(one instanceof InvalidReplicationFactorException)
-        ? "refuses: " + words(kafka, one)
+        ? "refuses: " + describe(kafka, one)
         : null;
   }
 
@@ -114,7 +115,10 @@ final class SinkErrors {
             .formatted(String.join(", ", topics));
   }
 
-  /** A client that cannot be made has bad settings, unless it has asked DNS or a login server. */
+  /**
+   * Returns whether a client could not be created because of its settings. A failure of DNS or of a
+   * login server does not count, because it may be temporary.
+   */
   private static boolean isBadSetting(Throwable one, List<Throwable> all) {
     String text = String.valueOf(one.getMessage());
     boolean notMade =
@@ -131,7 +135,7 @@ final class SinkErrors {
         || (one instanceof LoginException && !text.contains("No LoginModule found"));
   }
 
-  private static String words(Kafka kafka, Throwable one) {
+  private static String describe(Kafka kafka, Throwable one) {
     return kafka.redact(one.getClass().getSimpleName() + ": " + one.getMessage());
   }
 }

@@ -15,7 +15,7 @@ import org.apache.kafka.common.ClusterResource;
 import org.apache.kafka.common.ClusterResourceListener;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** The consumer and the admin client of one instance of a source, with their settings. */
+/** Creates and holds the consumer and the admin client of one source instance. */
 final class SourceClients {
   private static final int RECORDS_PER_FETCH = 4_096;
   private static final int RECEIVE_BYTES = 1 << 20;
@@ -28,7 +28,9 @@ final class SourceClients {
   private final boolean readsCommitted;
   private final String offsetReset;
 
-  /** Kafka's consumer tells its deserializers of each update of its metadata. */
+  /**
+   * Notes the time of each metadata update. Kafka's consumer reports these to its deserializers.
+   */
   private static final class MetadataListener extends ByteArrayDeserializer
       implements ClusterResourceListener {
     private volatile long updatedNanos = System.nanoTime();
@@ -47,7 +49,8 @@ final class SourceClients {
     }
     readsCommitted = text(settings, ConsumerConfig.ISOLATION_LEVEL_CONFIG).equals(READ_COMMITTED);
     offsetReset = text(settings, ConsumerConfig.AUTO_OFFSET_RESET_CONFIG);
-    // The consumer would skip lost messages without a word; DataLosses applies the job's choice.
+    // The consumer would skip lost messages without reporting it. DataLosses applies the job's
+    // choice instead.
     settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, NO_RESET);
     admin = Admin.create(input.kafka().settings(Map.of()));
     try {
@@ -68,7 +71,7 @@ final class SourceClients {
     own.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, READ_COMMITTED);
     own.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, NO_RESET);
     own.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
-    // Otherwise a consumer that asks for a deleted topic creates it again.
+    // Otherwise a consumer that asks for a deleted topic would create it again.
     own.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
     if (!input.group().isEmpty()) {
       own.put(ConsumerConfig.GROUP_ID_CONFIG, input.group());
@@ -92,19 +95,19 @@ final class SourceClients {
     return readsCommitted;
   }
 
-  /** Whether the job has set {@code auto.offset.reset} to go on where an offset is missing. */
+  /** Returns whether the job has set {@code auto.offset.reset} to continue after a lost offset. */
   boolean resetsOffsets() {
     return !offsetReset.equals(NO_RESET);
   }
 
-  /** Whether that property says to go on at the end. */
+  /** Returns whether {@code auto.offset.reset} says to continue at the end of the log. */
   boolean resetsToLatest() {
     return offsetReset.equals("latest");
   }
 
   /**
-   * When the consumer's metadata were last updated. Only an update can make it fetch from another
-   * topic of the same name, because it names topics by their ids in its fetches.
+   * Returns when the consumer's metadata was last updated. Fetch requests name topics by id, so
+   * only an update can make the consumer fetch from a new topic with the same name.
    */
   long metadataUpdatedNanos() {
     return listener.updatedNanos;

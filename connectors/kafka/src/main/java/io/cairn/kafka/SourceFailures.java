@@ -11,14 +11,15 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a source says when it cannot read: the server, the cause and the way out. Immutable.
+ * Builds the messages for a source that cannot read. Each names the cluster, the cause and, if
+ * there is one, the remedy.
  *
- * @param operatorId of the source, for the commands that the messages name
+ * @param operatorId the source's id, for the commands that the messages suggest
  */
 record SourceFailures(Kafka kafka, String operatorId) {
   private static final String GO_ON = "submit the job with failOnDataLoss(false) on source '%s'";
 
-  /** Explains an exception of Kafka's clients. */
+  /** Wraps an exception of Kafka's clients in one that explains it. */
   IOException of(Throwable cause) {
     if (cause instanceof RetriableException) {
       return unreachable(cause);
@@ -50,8 +51,8 @@ record SourceFailures(Kafka kafka, String operatorId) {
         kafka + " does not answer: check its address, the network and security.protocol", cause);
   }
 
-  /** For an outage that the source waits out. */
-  String silent(String about, long nanos, @Nullable Throwable cause) {
+  /** Describes an outage during which the source keeps waiting. */
+  String notAnswering(String about, long nanos, @Nullable Throwable cause) {
     return "%s has not answered about %s for %d s%s"
         .formatted(
             kafka, about, TimeUnit.NANOSECONDS.toSeconds(nanos), cause == null ? "" : ": " + cause);
@@ -68,7 +69,7 @@ record SourceFailures(Kafka kafka, String operatorId) {
         .formatted(kafka, topics);
   }
 
-  /** For a topic with fewer partitions than it had, where no id tells that it is a new one. */
+  /** Describes a topic that has lost a partition, when no topic id shows that it is a new topic. */
   String missing(ReadPosition at) {
     return ("%s lacks the partition %s, which the job has read up to offset %d, so its topic was"
             + " probably deleted and created again; to read it as a new topic, submit the job"
@@ -110,7 +111,9 @@ record SourceFailures(Kafka kafka, String operatorId) {
         .formatted(at.partition(), kafka, end, at.offset());
   }
 
-  /** Refuses to go past a loss; {@code offset} is where the source would go on. */
+  /**
+   * Returns the failure for lost data. The offset is where the source would continue if allowed.
+   */
   IOException refuseLoss(String loss, long offset) {
     return new IOException(
         "%s; to go on at offset %d, %s".formatted(loss, offset, GO_ON.formatted(operatorId)));

@@ -8,12 +8,12 @@ import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 
-/** Turns a {@link Start} into offsets. It waits for Kafka's answers. */
+/** Resolves a {@link Start} to offsets. It blocks until Kafka has answered. */
 final class StartOffsets {
 
   private StartOffsets() {}
 
-  /** Refuses {@link Start#offsets} of partitions that are not among these. */
+  /** Rejects {@link Start#offsets} for partitions that the source does not read. */
   static void check(Start start, Collection<TopicPartition> all) {
     Set<String> unknown = new TreeSet<>(start.offsets().keySet());
     all.forEach(partition -> unknown.remove(partition.toString()));
@@ -26,8 +26,8 @@ final class StartOffsets {
   }
 
   /**
-   * Where to begin in each partition. An offset that a person or a group has chosen is returned
-   * even if retention has deleted it, so that the first fetch reports the loss.
+   * Returns the first offset to read in each partition. An offset from the job or from a consumer
+   * group is returned even if retention has deleted it, so that the first fetch reports the loss.
    */
   static Map<TopicPartition, Long> of(
       Start start, Collection<TopicPartition> partitions, Consumer<?, ?> consumer) {

@@ -16,9 +16,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The positions of a source in its checkpoints. Offsets and identities are two lists, so that a
- * release that knows only the first can go on from a checkpoint during a rolling upgrade, and so
- * that a person can drop the identities alone. Only the task's thread uses it.
+ * Stores and restores the positions of a Kafka source. Offsets and topic identities are kept in two
+ * separate operator states. So during a rolling upgrade, a release that knows only the offsets can
+ * still restore a checkpoint. An administrator can also drop just the identities. Only the task's
+ * thread may use this class.
  */
 final class StoredPositions {
   static final String OFFSETS = "kafka-offsets";
@@ -32,10 +33,11 @@ final class StoredPositions {
   private final @Nullable OperatorState<PartitionIdentity> identities;
 
   /**
-   * What the restored checkpoint has of all instances.
+   * The restored positions of all instances.
    *
-   * @param topics those that the job has begun to read, so that their new partitions are all new
-   * @param hasBegun whether there is a checkpoint at all
+   * @param topics the topics that the job has begun to read. Their new partitions are read
+   *     completely.
+   * @param hasBegun whether the job was restored from a checkpoint
    */
   record Restored(Set<String> topics, List<ReadPosition> positions, boolean hasBegun) {}
 
@@ -51,7 +53,7 @@ final class StoredPositions {
             : context.operatorState(IDENTITIES, IDENTITY, OperatorState.Redistribution.UNION);
   }
 
-  /** Call it before the first {@link #store}. */
+  /** Returns the restored positions. Call it before the first call of {@link #store}. */
   Restored restore(TaskContext context) {
     Map<TopicPartition, PartitionIdentity> known = new HashMap<>();
     if (identities != null) {
@@ -71,7 +73,7 @@ final class StoredPositions {
   }
 
   private static ReadPosition position(PartitionOffset stored, @Nullable PartitionIdentity id) {
-    // Release 0.3.0 stored offsets past the end, although it had read nothing there.
+    // Release 0.3.0 stored offsets past the end of a bounded input, without having read that far.
     long offset = Math.min(stored.offset(), stored.end());
     if (id == null || id.offset() != stored.offset()) {
       return new ReadPosition(stored.place(), "", offset, Optional.empty(), stored.end());
@@ -81,7 +83,7 @@ final class StoredPositions {
     return new ReadPosition(stored.place(), id.topicId(), offset, epoch, stored.end());
   }
 
-  /** Makes these the positions that the next snapshot holds. */
+  /** Sets the positions for the next snapshot. */
   void store(Collection<String> topics, List<ReadPosition> positions) {
     List<PartitionOffset> all = new ArrayList<>();
     topics.forEach(topic -> all.add(PartitionOffset.ofTopic(topic)));

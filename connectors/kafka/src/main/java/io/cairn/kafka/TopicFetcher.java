@@ -24,20 +24,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that does all of a source's waiting for Kafka, so that the task's thread does none. It
- * owns the consumer from {@link #start} on, and passes what it fetches through a {@link Handover}.
+ * The background thread of a Kafka source. It does all the waiting for Kafka, so that the task's
+ * thread never blocks. It owns the consumer once {@link #start} is called, and passes the fetched
+ * messages to the task through a {@link Handover}.
  *
- * <p>Kafka's consumer carries its offsets over to a new topic of the same name, and does not say
- * so. That can only follow an update of its metadata. So after each update, what was fetched is
- * held back until a listing that was asked for later has confirmed the ids of the topics.
+ * <p>If a topic is replaced by a new one with the same name, Kafka's consumer keeps its offsets and
+ * reports nothing. This can happen only after the consumer has updated its metadata. So after each
+ * update, the fetched messages are held back until a newer listing has confirmed the topic ids.
  */
 final class TopicFetcher {
   private static final Logger log = LoggerFactory.getLogger(TopicFetcher.class);
 
-  /** The longest wait of one round, after which commits and questions get their turn. */
+  /**
+   * The longest wait in one round of the loop, after which commits and other requests get a turn.
+   */
   private static final Duration ROUND = Duration.ofMillis(50);
 
-  /** Enough for the last commit and for closing the clients. */
+  /**
+   * How long {@link #close} waits, which is enough for the last commit and for closing the clients.
+   */
   private static final Duration CLOSING = GroupOffsets.LAST_COMMIT.multipliedBy(2);
 
   private final SourceClients clients;
@@ -56,15 +61,17 @@ final class TopicFetcher {
   private volatile boolean listed;
   private List<TopicPartition> assigned = List.of();
 
-  /** When the listing that was checked last had been asked for. */
+  /** When the most recently checked listing was requested. */
   private long confirmedNanos = System.nanoTime();
 
-  /** What the consumer has returned or thrown, until it is confirmed and there is room for it. */
+  /**
+   * The consumer's last result or error. It is held until it is confirmed and can be handed over.
+   */
   private Handover.@Nullable Batch batch;
 
   private @Nullable OffsetOutOfRangeException refusal;
 
-  /** A listing confirms these if it was asked for after this moment. */
+  /** A listing confirms the held result or error if it was requested after this time. */
   private long neededNanos;
 
   TopicFetcher(TopicInput<?> input, TaskContext context, StoredPositions.Restored restored)
@@ -88,8 +95,8 @@ final class TopicFetcher {
   }
 
   /**
-   * Hands the first positions over. It waits for Kafka only if the job has to find out where it
-   * begins, so a job restarts and takes checkpoints during an outage.
+   * Hands the first positions over to the task. It waits for Kafka only if the job still has to
+   * find out where to start. So a job can restart and take checkpoints during an outage.
    */
   void prepare() throws IOException, InterruptedException {
     discovery.restoredPositions().forEach(at -> assignment.add(at, true));
@@ -171,7 +178,7 @@ final class TopicFetcher {
     listed = true;
   }
 
-  /** Drops what has not been handed over, and has the consumer fetch it again. */
+  /** Drops the messages that have not been handed over, and makes the consumer fetch them again. */
   private void reassign() {
     batch = null;
     refusal = null;
@@ -198,7 +205,7 @@ final class TopicFetcher {
         batch = Handover.Batch.of(messages);
       }
     } catch (OffsetOutOfRangeException e) {
-      // The cause may be a new topic, which the next listing would show.
+      // The topic may have been replaced, which only a new listing can show.
       neededNanos = System.nanoTime();
       refusal = e;
     }
@@ -240,17 +247,17 @@ final class TopicFetcher {
     return group;
   }
 
-  /** Whether Kafka has said lately which partitions there are. Any thread may call it. */
+  /** Returns whether Kafka has listed the partitions recently. Any thread may call this method. */
   boolean knowsAllPartitions(long nowNanos) {
     return listed && health.isListingFresh(nowNanos);
   }
 
-  /** Why the source cannot read, if it cannot. Any thread may call it. */
+  /** Returns why the source cannot read, if it cannot. Any thread may call this method. */
   Optional<String> trouble() {
     return assignment.trouble().or(health::trouble);
   }
 
-  /** Ends the thread and closes the clients. The task's thread calls it. */
+  /** Ends the thread and closes the clients. The task's thread calls this method. */
   void close() {
     closed = true;
     if (thread.getState() == Thread.State.NEW) {
@@ -259,7 +266,8 @@ final class TopicFetcher {
     }
     consumer.wakeup();
     LockSupport.unpark(thread);
-    // A cancelled task is interrupted, but its class loader must outlive the clients.
+    // A cancelled task is interrupted. It must wait anyway, because its class loader must outlive
+    // the clients.
     boolean interrupted = Thread.interrupted();
     try {
       TimeUnit.NANOSECONDS.timedJoin(thread, CLOSING.toNanos());

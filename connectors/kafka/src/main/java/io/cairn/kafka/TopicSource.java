@@ -22,31 +22,32 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Emits the messages of one instance's partitions. Only the task's thread uses it, and after {@code
- * open} it never waits for Kafka: its {@link TopicFetcher} does.
+ * The source behind {@link TopicInput}. It emits the messages of one instance's partitions. After
+ * {@code open} it never waits for Kafka, because its {@link TopicFetcher} does that. Only the
+ * task's thread may use this class.
  */
 final class TopicSource<T> implements Source<T> {
-  /** Bounds one poll to a fraction of a millisecond's work or so: a barrier waits for it. */
+  /** Limits one poll to less than about a millisecond of work, because a barrier waits for it. */
   private static final int RECORDS_PER_POLL = 256;
 
-  /** Right after a message the next ones are probably on their way, so the rest is short. */
-  private static final long SHORTEST_REST_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
+  /** The pause between polls right after a message, when more are probably about to arrive. */
+  private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
-  /** A message waits at most so long for the next poll. */
-  private static final long LONGEST_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  /** The longest pause between polls, and so the longest delay that polling adds to a message. */
+  private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-  /** Between these, the rest is this fraction of the time since the last message. */
-  private static final int REST_DIVISOR = 8;
+  /** Within those limits, the pause is the time since the last message divided by this number. */
+  private static final int PAUSE_DIVISOR = 8;
 
   private final TopicInput<T> input;
   private final TopicInput.Reading<T> form;
 
-  /** The topics that the job has begun to read, whose new partitions are all new to it. */
+  /** The topics that the job has begun to read. Their new partitions are read completely. */
   private final Set<String> topics = new TreeSet<>();
 
   private @Nullable Opened<T> opened;
 
-  /** The batch that is being emitted, its partitions that are left, and the one at hand. */
+  /** The batch that is being emitted, its remaining partitions, and its current partition. */
   private @Nullable ConsumerRecords<byte[], byte[]> batch;
 
   private Iterator<TopicPartition> rest = Collections.emptyIterator();
@@ -82,7 +83,7 @@ final class TopicSource<T> implements Source<T> {
     Opened<T> open = new Opened<>(fetcher, partitions, stored, reader, lag, losses);
     opened = open;
     fetcher.prepare();
-    takeBatch(open); // There is none yet; this takes the first positions.
+    takeBatch(open); // There is no batch yet, so this only takes the first positions.
     fetcher.start();
   }
 
@@ -97,7 +98,7 @@ final class TopicSource<T> implements Source<T> {
   @Override
   public Poll poll(Output<T> out) throws Exception {
     Opened<T> open = opened();
-    // Read first, so that the partitions which are known by then have been handed over.
+    // This is read first, so that every partition it vouches for is already in the handover.
     boolean allAreKnown = open.fetcher().knowsAllPartitions(System.nanoTime());
     boolean emitted = findMessages(open) && emitSome(open.reader(), out);
     long now = System.nanoTime();
@@ -109,11 +110,11 @@ final class TopicSource<T> implements Source<T> {
     if (input.ends() && batch == null && open.partitions().areEnded()) {
       return Poll.end();
     }
-    long rest = (now - busyNanos) / REST_DIVISOR;
-    return Poll.idleNanos(Math.min(Math.max(rest, SHORTEST_REST_NANOS), LONGEST_REST_NANOS));
+    long rest = (now - busyNanos) / PAUSE_DIVISOR;
+    return Poll.idleNanos(Math.min(Math.max(rest, SHORTEST_PAUSE_NANOS), LONGEST_PAUSE_NANOS));
   }
 
-  /** Returns false if the next message has to wait. */
+  /** Emits some messages of the current partition. Returns false if the first one has to wait. */
   private boolean emitSome(MessageReader<T> reader, Output<T> out) throws Exception {
     Partitions.Reading reading = current;
     int first = index;
@@ -123,7 +124,7 @@ final class TopicSource<T> implements Source<T> {
       if (reading.isAfterEnd(message.offset())) {
         index = messages.size();
       } else if (reader.emit(message, out)) {
-        // Only once the record is out: a failure between must not lose it.
+        // The position advances only after the record is emitted, so a failure cannot lose it.
         reading.passed(message);
         read++;
         index++;
@@ -134,7 +135,9 @@ final class TopicSource<T> implements Source<T> {
     return index > first;
   }
 
-  /** Whether there is a message to emit now. */
+  /**
+   * Moves to the next partition or batch if needed, and returns whether there is a message to emit.
+   */
   private boolean findMessages(Opened<T> open) throws IOException {
     while (index == messages.size()) {
       ConsumerRecords<byte[], byte[]> fetched = batch;
@@ -143,7 +146,7 @@ final class TopicSource<T> implements Source<T> {
         messages = fetched.records(next);
         index = 0;
         current = open.partitions().of(next);
-        current.part().begin();
+        current.split().begin();
         continue;
       }
       if (fetched != null) {
@@ -159,7 +162,7 @@ final class TopicSource<T> implements Source<T> {
     return true;
   }
 
-  /** Applies what the fetcher has handed over, up to the next batch; says whether there is one. */
+  /** Applies the fetcher's items up to the next batch, and returns whether there was a batch. */
   private boolean takeBatch(Opened<T> open) throws IOException {
     Handover handover = open.fetcher().handover();
     for (Handover.Item item = handover.take(); item != null; item = handover.take()) {

@@ -61,7 +61,7 @@ final class TopicStore implements OutboxStore<Message> {
   private int patience = 1;
 
   /** Whether the last producer failed while it was splitting its batches. */
-  private boolean splitInVain;
+  private boolean failedWhileSplitting;
 
   /**
    * Creates the store without connecting to Kafka.
@@ -121,7 +121,9 @@ final class TopicStore implements OutboxStore<Message> {
       // The admin client's errors are clearer than the producer's.
       var unused = admin.describe(Marks.TOPIC);
       Producer<byte[], byte[]> next = Producers.transactional(kafka, outbox, patience);
-      sender = new MessageSender(kafka, output.place(), next, true, new BatchGuard(!splitInVain));
+      sender =
+          new MessageSender(
+              kafka, output.place(), next, true, new BatchGuard(!failedWhileSplitting));
       next.initTransactions();
       // The topic is prepared only now, because in a starting cluster initTransactions waits until
       // enough brokers are up.
@@ -176,7 +178,7 @@ final class TopicStore implements OutboxStore<Message> {
     }
     mark = OptionalLong.of(batch);
     patience = 1;
-    splitInVain = false;
+    failedWhileSplitting = false;
   }
 
   /** Commits the transaction and returns an empty map, or aborts it and returns the refusals. */
@@ -255,16 +257,16 @@ final class TopicStore implements OutboxStore<Message> {
    */
   private Exception failed(MessageSender open, String outbox, long batch, KafkaException error) {
     boolean throttled = Producers.metric(open.producer(), "produce-throttle-time-max") > 0;
-    splitInVain |= Producers.metric(open.producer(), "batch-split-total") > 0;
+    failedWhileSplitting |= Producers.metric(open.producer(), "batch-split-total") > 0;
     if (throttled && batch == failedBatch) {
       patience = Math.min(MOST_PATIENCE, 2 * patience);
     }
     failedBatch = batch;
-    Exception told = SinkErrors.classify(kafka, outbox, error);
-    return throttled && told.getClass() == IOException.class
+    Exception classified = SinkErrors.classify(kafka, outbox, error);
+    return throttled && classified.getClass() == IOException.class
         ? new IOException(
-            kafka + " throttles the sink by a quota, and a transaction took too long", told)
-        : told;
+            kafka + " throttles the sink by a quota, and a transaction took too long", classified)
+        : classified;
   }
 
   @Override

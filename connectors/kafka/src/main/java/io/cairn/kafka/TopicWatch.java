@@ -26,16 +26,22 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks Kafka which topics there are, with their ids and partitions. Topics that are being read are
- * asked for by name, because Kafka's list leaves out a forbidden topic just like a deleted one.
+ * Asks Kafka regularly which of a source's topics exist, with their ids and partitions. Topics that
+ * are being read are requested by name, because Kafka's list of all topics omits a forbidden topic
+ * just like a deleted one.
  *
- * <p>The task's thread uses it in {@code open}, and then only the fetcher thread.
+ * <p>The task's thread uses this class in {@code open}. After that, only the fetcher thread does.
  */
 final class TopicWatch {
-  /** A new partition holds the watermark only once it is found, so this is well below the grace. */
+  /**
+   * The interval for named topics. It is short, because a new partition cannot hold the watermark
+   * back until it has been found.
+   */
   private static final long NAMED_EVERY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** Listing all topics of a cluster costs more. */
+  /**
+   * The interval for a pattern. It is longer, because listing all topics of a cluster costs more.
+   */
   private static final long PATTERN_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final long FIRST_ANSWER_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -45,20 +51,20 @@ final class TopicWatch {
   private final TopicInput<?> input;
   private final Admin admin;
   private final SourceFailures failures;
-  private @Nullable CompletableFuture<Listing> question;
+  private @Nullable CompletableFuture<Listing> request;
   private long dueNanos = System.nanoTime();
-  private volatile long heardNanos = System.nanoTime();
+  private volatile long answeredNanos = System.nanoTime();
   private volatile @Nullable Throwable error;
 
   /**
-   * A topic that Kafka has.
+   * A topic that exists.
    *
-   * @param id empty if the broker is too old to give topics ids
+   * @param id the topic's id, or an empty string if the broker is too old to have topic ids
    */
   record Topic(String id, int partitions) {}
 
   /**
-   * One answer. A topic that was asked for and is in neither collection does not exist.
+   * One answer from Kafka. A requested topic that is in neither collection does not exist.
    *
    * @param denied the topics that the job's user may not describe
    */
@@ -71,13 +77,13 @@ final class TopicWatch {
   }
 
   /**
-   * Waits for an answer.
+   * Requests the first listing and waits for it.
    *
-   * @param known the topics of which the source has positions
-   * @throws IOException if there is none within a minute, or Kafka refuses
+   * @param known the topics in which the source has positions
+   * @throws IOException if Kafka refuses, or does not answer within a minute
    */
   Listing first(Set<String> known) throws IOException, InterruptedException {
-    while (System.nanoTime() - heardNanos < FIRST_ANSWER_NANOS) {
+    while (System.nanoTime() - answeredNanos < FIRST_ANSWER_NANOS) {
       Optional<Listing> answer = next(() -> known, true, TIMEOUT_MILLIS);
       if (answer.isPresent()) {
         return answer.get();
@@ -87,35 +93,37 @@ final class TopicWatch {
   }
 
   /**
-   * Asks if it is time, and returns the answer if it has come.
+   * Requests a listing if one is due, and returns the answer if it has arrived.
    *
-   * @param urgent whether to ask at once, and to wait for the answer up to {@code waitMillis}
-   * @throws IOException if Kafka refuses for a reason that will not pass
+   * @param urgent whether to request it at once, and to wait up to {@code waitMillis} for the
+   *     answer
+   * @throws IOException if Kafka refuses for a permanent reason
    */
   Optional<Listing> next(Supplier<Set<String>> known, boolean urgent, long waitMillis)
       throws IOException, InterruptedException {
-    CompletableFuture<Listing> open = question;
+    CompletableFuture<Listing> open = request;
     if (open == null) {
       if (!urgent && System.nanoTime() - dueNanos < 0) {
         return Optional.empty();
       }
       open = ask(known.get());
-      question = open;
+      request = open;
     }
     if (!urgent && !open.isDone()) {
       return Optional.empty();
     }
     try {
       Listing listing = open.get(waitMillis, TimeUnit.MILLISECONDS);
-      question = null;
+      request = null;
       error = null;
-      heardNanos = System.nanoTime();
-      dueNanos = heardNanos + (input.named().isEmpty() ? PATTERN_EVERY_NANOS : NAMED_EVERY_NANOS);
+      answeredNanos = System.nanoTime();
+      dueNanos =
+          answeredNanos + (input.named().isEmpty() ? PATTERN_EVERY_NANOS : NAMED_EVERY_NANOS);
       return Optional.of(listing);
     } catch (TimeoutException stillOpen) {
       return Optional.empty();
     } catch (ExecutionException e) {
-      question = null;
+      request = null;
       if (!(e.getCause() instanceof RetriableException)) {
         throw failures.of(e.getCause() == null ? e : e.getCause());
       }
@@ -176,12 +184,14 @@ final class TopicWatch {
     return new Listing(askedNanos, topics, denied);
   }
 
-  /** When the last answer came. Any thread may call it. */
-  long heardNanos() {
-    return heardNanos;
+  /** Returns when the last answer arrived. Any thread may call this method. */
+  long answeredNanos() {
+    return answeredNanos;
   }
 
-  /** Why the last question got no answer, if it got none. Any thread may call it. */
+  /**
+   * Returns why the last request failed, or null if it did not. Any thread may call this method.
+   */
   @Nullable Throwable error() {
     return error;
   }

@@ -18,9 +18,14 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** A topic that one run of a trial writes to. */
+/**
+ * Creates, reads and deletes the topic to which one run of a job trial writes. It implements {@link
+ * io.cairn.api.ReadableOutput} for a {@link TopicOutput}.
+ */
 record TrialTopic(Kafka kafka, String name) {
-  /** Four times as long as a transaction of a writer that has died stays open. */
+  /**
+   * The time limit for reading. It is four times as long as a crashed writer's transaction lasts.
+   */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   void makeLike(String model) throws Exception {
@@ -37,7 +42,7 @@ record TrialTopic(Kafka kafka, String name) {
         .toList();
   }
 
-  /** Key and value of each message. A transaction that is just ending is waited for. */
+  /** Returns the key and value of each committed message. It waits for open transactions to end. */
   List<String> committed() throws Exception {
     List<String> messages = new ArrayList<>();
     try (Admin admin = Admin.create(kafka.settings(Map.of()));
@@ -60,7 +65,9 @@ record TrialTopic(Kafka kafka, String name) {
     return messages;
   }
 
-  /** In hexadecimal digits if it is no text, so that different bytes stay different. */
+  /**
+   * Decodes bytes as UTF-8, or as hexadecimal if they are no text, so that no difference is lost.
+   */
   private static String text(byte @Nullable [] bytes) {
     if (bytes == null) {
       return "";

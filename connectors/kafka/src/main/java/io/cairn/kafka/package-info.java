@@ -1,10 +1,10 @@
 /**
- * Topics of Apache Kafka as a job's input and output, by Kafka's own clients.
+ * Sources and sinks for Apache Kafka topics, built on Kafka's own clients.
  *
- * <p>Begin reading at {@link io.cairn.kafka.Kafka}. {@code TopicSource} reads, {@code TopicStore}
- * writes what an {@link io.cairn.api.outbox.Outbox} hands it, and {@code RefusalSearch} finds the
- * messages that Kafka refuses. Of Cairn only what the agent shares with jobs may be used here: the
- * job API and the formats.
+ * <p>Begin reading at {@link io.cairn.kafka.Kafka}. {@code TopicSource} reads topics. {@code
+ * TopicStore} writes the batches of an {@link io.cairn.api.outbox.Outbox}, and {@code
+ * RefusalSearch} finds the messages that Kafka refuses. This package may use only those parts of
+ * Cairn that the agent shares with jobs, which are the job API and the formats.
  */
 @NullMarked
 package io.cairn.kafka;

@@ -102,7 +102,7 @@ class KafkaIT {
                     kafka.sink(arguments.text("to"), Messages.json(Order.class)).key(Order::id));
 
     assertEquals(300, JobTrial.of(copy).outputLike("to", "in").runs(2).check().records());
-    Strikes.until(
+    Faults.until(
         "the trial", () -> !topics.admin().listTopics().names().get().toString().contains("trial"));
   }
 
@@ -270,12 +270,12 @@ class KafkaIT {
     topics.write("shop-a", List.of("too old"));
     var shops = kafka.source(Pattern.compile("shop-.*"), Messages.text()).from(Start.latest());
     try (LocalJob job = copying(shops.group("shops"), "shops")) {
-      Strikes.until("the start", () -> topics.readBy("shops") == 1);
+      Faults.until("the start", () -> topics.readBy("shops") == 1);
       topics.admin().createPartitions(Map.of("shop-a", NewPartitions.increaseTo(3))).all().get();
       topics.make("shop-b", 2);
       topics.write("shop-a", numbers(40).subList(0, 20));
       topics.write("shop-b", numbers(40).subList(20, 40));
-      Strikes.until("new partitions", () -> topics.readBy("shops") == 41);
+      Faults.until("new partitions", () -> topics.readBy("shops") == 41);
       job.drain();
       job.awaitEnd();
     }
@@ -290,7 +290,7 @@ class KafkaIT {
     topics.write(new ProducerRecord<>("paid", "kept".getBytes(UTF_8)), true);
     topics.write(new ProducerRecord<>("paid", "undone".getBytes(UTF_8)), false);
     try (LocalJob job = copying(kafka.source("paid", Messages.text()).group("paid"), "booked")) {
-      Strikes.until("two transactions", () -> topics.readBy("paid") == 4);
+      Faults.until("two transactions", () -> topics.readBy("paid") == 4);
       job.drain();
       job.awaitEnd();
     }

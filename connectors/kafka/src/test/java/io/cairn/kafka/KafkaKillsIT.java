@@ -81,14 +81,14 @@ class KafkaKillsIT {
               Producer.class,
               Database.class,
               Driver.class);
-      Strikes strikes = new Strikes(cluster, server, database, topics, jar);
-      rescaleWhileOutputWaits(strikes, topics, database);
+      Faults faults = new Faults(cluster, server, database, topics, jar);
+      rescaleWhileOutputWaits(faults, topics, database);
       Writing writing = new Writing(topics);
       try {
         for (int kill = 1; kill <= kills; kill++) {
-          strikes.next();
+          faults.next();
           if (kill == kills / 2 && !outage.isZero()) {
-            strikes.outage(outage);
+            faults.outage(outage);
           }
         }
       } finally {
@@ -97,26 +97,26 @@ class KafkaKillsIT {
       int written = writing.written();
       assertTrue(written > 100 * kills, "" + written);
       List<String> expected = counted(topics.committed("in"));
-      strikes.await("all of " + written, () -> topics.committed("out").size() >= expected.size());
+      faults.await("all of " + written, () -> topics.committed("out").size() >= expected.size());
       assertEquals(expected, topics.committed("out").stream().sorted().toList());
-      strikes.await("all rows", () -> rows(database).size() >= expected.size());
+      faults.await("all rows", () -> rows(database).size() >= expected.size());
       assertEquals(expected, rows(database).stream().sorted().toList());
     }
   }
 
   /** The table takes nothing meanwhile, and more waits for it than a small state holds. */
-  private static void rescaleWhileOutputWaits(
-      Strikes strikes, Topics topics, PostgresServer database) throws Exception {
+  private static void rescaleWhileOutputWaits(Faults faults, Topics topics, PostgresServer database)
+      throws Exception {
     try (Connection holder = DriverManager.getConnection(database.url());
         Statement statement = holder.createStatement()) {
       holder.setAutoCommit(false);
       statement.execute("lock table copies");
       topics.write("in", IntStream.range(0, WAITING).mapToObj(i -> "waiting " + i).toList());
-      strikes.await("the first records", () -> topics.committed("out").size() == WAITING);
-      strikes.rescale(3);
+      faults.await("the first records", () -> topics.committed("out").size() == WAITING);
+      faults.rescale(3);
       holder.rollback();
     }
-    strikes.await("the rows that have waited", () -> rows(database).size() == WAITING);
+    faults.await("the rows that have waited", () -> rows(database).size() == WAITING);
   }
 
   /** Each with how often it has come: the writer repeats some when the broker dies. */

@@ -117,8 +117,8 @@ class KafkaSinkIT {
         .getMessage();
   }
 
-  private static void assertHolds(String part, String text) {
-    assertTrue(text.contains(part), text);
+  private static void assertHolds(String fragment, String text) {
+    assertTrue(text.contains(fragment), text);
   }
 
   @Test
@@ -328,7 +328,7 @@ class KafkaSinkIT {
     DrivenSink.write(spoiled(broker.kafka(), "any"), List.of());
 
     assertHolds("--add-config cleanup.policy=compact", failure);
-    Strikes.until(
+    Faults.until(
         "the change", () -> broker.setting(Marks.TOPIC, "cleanup.policy").equals("compact"));
   }
 

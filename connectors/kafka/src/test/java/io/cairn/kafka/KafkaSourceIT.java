@@ -63,21 +63,21 @@ class KafkaSourceIT {
 
   @Test
   void aTopicThatWasCreatedAgainIsRefusedAndBothWaysOutWork() throws Exception {
-    topics.create("anew", rows("old", 0, 10));
-    var saved = checkpointAfter(source("anew"), 10);
-    topics.delete("anew");
-    topics.create("anew", rows("new", 0, 15));
+    topics.create("recreated", rows("old", 0, 10));
+    var saved = checkpointAfter(source("recreated"), 10);
+    topics.delete("recreated");
+    topics.create("recreated", rows("new", 0, 15));
 
-    try (var run = SourceRun.of(source("anew"), saved)) {
-      run.fails("topic anew", "created again", "failOnDataLoss(false)", "in/kafka-topic-ids");
+    try (var run = SourceRun.of(source("recreated"), saved)) {
+      run.fails("topic recreated", "created again", "failOnDataLoss(false)", "in/kafka-topic-ids");
       assertEquals(List.of(), run.read);
     }
-    try (var run = SourceRun.of(source("anew").failOnDataLoss(false), saved)) {
+    try (var run = SourceRun.of(source("recreated").failOnDataLoss(false), saved)) {
       assertEquals(rows("new", 0, 15), run.untilRead(15).read);
       assertEquals(1, run.counters.get("kafka_data_losses"));
     }
     var offsetsAlone = Map.<String, List<?>>of("kafka-offsets", saved.get("kafka-offsets"));
-    try (var run = SourceRun.of(source("anew"), offsetsAlone)) {
+    try (var run = SourceRun.of(source("recreated"), offsetsAlone)) {
       assertEquals(rows("new", 10, 15), run.untilRead(5).read);
     }
   }
@@ -229,7 +229,7 @@ class KafkaSourceIT {
       topics.write("nightly", 0, rows("row", 5, 100));
       saved = run.untilEnd().checkpoint();
       assertEquals(rows("row", 0, 5), run.read);
-      Strikes.until("the commit", () -> topics.topics().readBy("nightly") >= 0);
+      Faults.until("the commit", () -> topics.topics().readBy("nightly") >= 0);
     }
     assertEquals(5, topics.topics().readBy("nightly"));
 
@@ -268,7 +268,7 @@ class KafkaSourceIT {
     try (var run = SourceRun.of(source("behind"))) {
       run.until(() -> run.splits.get("behind-0") == Split.IDLE);
       topics.write("behind", 0, rows("row", 0, 1_000));
-      Strikes.until("the lag", () -> run.left() == 1_000);
+      Faults.until("the lag", () -> run.left() == 1_000);
 
       assertEquals(Split.HOLDS, run.untilRead(1).splits.get("behind-0"));
       run.until(() -> run.splits.get("behind-0") == Split.IDLE);

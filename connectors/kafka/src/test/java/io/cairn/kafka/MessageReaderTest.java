@@ -199,12 +199,12 @@ class MessageReaderTest {
       var message = message(0, new byte[] {0, 0, 0, 0, 9, 2});
 
       String waiting = registry + " answers schemas/ids/9 with status 429";
-      Strikes.until(
+      Faults.until(
           "429", () -> !reader.emit(message, run) && reader.trouble().orElse("").contains(waiting));
       assertEquals(List.of(), run.deadLetters);
 
       status.set(404);
-      Strikes.until("404", () -> reader.emit(message, run));
+      Faults.until("404", () -> reader.emit(message, run));
       assertTrue(run.deadLetters.toString().contains("has no schema with this id"));
       assertFalse(reader.trouble().isPresent());
 

@@ -86,7 +86,7 @@ final class SinkBroker implements AutoCloseable {
 
   void make(NewTopic topic) throws Exception {
     admin().createTopics(List.of(topic)).all().get();
-    Strikes.until("making a topic", () -> has(topic.name()));
+    Faults.until("making a topic", () -> has(topic.name()));
   }
 
   boolean has(String topic) throws Exception {
@@ -96,7 +96,7 @@ final class SinkBroker implements AutoCloseable {
   void delete(String topic) throws Exception {
     if (has(topic)) {
       admin().deleteTopics(List.of(topic)).all().get();
-      Strikes.until("deleting a topic", () -> !has(topic));
+      Faults.until("deleting a topic", () -> !has(topic));
     }
   }
 
@@ -112,13 +112,12 @@ final class SinkBroker implements AutoCloseable {
             new ResourcePattern(type, prefix, PatternType.PREFIXED),
             new AccessControlEntry("User:cairn", "*", operation, AclPermissionType.ALLOW));
     admin().createAcls(List.of(right)).all().get();
-    Strikes.until(
-        "a grant", () -> !admin().describeAcls(right.toFilter()).values().get().isEmpty());
+    Faults.until("a grant", () -> !admin().describeAcls(right.toFilter()).values().get().isEmpty());
   }
 
   void revokeAll() throws Exception {
     admin().deleteAcls(List.of(AclBindingFilter.ANY)).all().get();
-    Strikes.until(
+    Faults.until(
         "revoking", () -> admin().describeAcls(AclBindingFilter.ANY).values().get().isEmpty());
   }
 
@@ -133,7 +132,7 @@ final class SinkBroker implements AutoCloseable {
     var its =
         ClientQuotaFilter.contains(
             List.of(ClientQuotaFilterComponent.ofEntity("client-id", client)));
-    Strikes.until("a quota", () -> !admin().describeClientQuotas(its).entities().get().isEmpty());
+    Faults.until("a quota", () -> !admin().describeClientQuotas(its).entities().get().isEmpty());
     return kafka().property("client.id", client);
   }
 

@@ -30,7 +30,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** One attempt of a source's only instance, polled by the test's thread, and all that it says. */
 final class SourceRun<T> implements TaskContext, Output<T>, AutoCloseable {
-  /** What a source said of a split in its last poll. */
+  /** What a source reported about a split in its last poll. */
   enum Split {
     IDLE,
     HOLDS,
@@ -117,15 +117,16 @@ final class SourceRun<T> implements TaskContext, Output<T>, AutoCloseable {
     return until(() -> ended);
   }
 
-  SourceRun<T> untilTrouble(String part) throws Exception {
-    return until(() -> trouble().contains(part));
+  SourceRun<T> untilTrouble(String fragment) throws Exception {
+    return until(() -> trouble().contains(fragment));
   }
 
-  /** Polls until the source fails with a message that has all these parts. */
-  Exception fails(String... parts) {
+  /** Polls until the source fails with a message that has all these fragments. */
+  Exception fails(String... fragments) {
     Exception failure = assertThrows(Exception.class, this::untilEnd);
-    for (String part : parts) {
-      assertTrue(String.valueOf(failure.getMessage()).contains(part), part + " in " + failure);
+    for (String fragment : fragments) {
+      assertTrue(
+          String.valueOf(failure.getMessage()).contains(fragment), fragment + " in " + failure);
     }
     return failure;
   }

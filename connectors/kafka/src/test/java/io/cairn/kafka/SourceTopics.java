@@ -42,7 +42,7 @@ record SourceTopics(Topics topics) {
   /** Creates a topic with one partition that holds these values. */
   void create(String topic, List<String> values) throws Exception {
     topics.make(topic, 1);
-    Strikes.until("creating " + topic, () -> isListed(topic));
+    Faults.until("creating " + topic, () -> isListed(topic));
     var partition = Map.of(new TopicPartition(topic, 0), OffsetSpec.latest());
     admin().listOffsets(partition).all().get();
     write(topic, 0, values);
@@ -62,7 +62,7 @@ record SourceTopics(Topics topics) {
 
   void delete(String topic) throws Exception {
     admin().deleteTopics(List.of(topic)).all().get();
-    Strikes.until("deleting " + topic, () -> !isListed(topic));
+    Faults.until("deleting " + topic, () -> !isListed(topic));
   }
 
   /** Does what retention does. */
@@ -74,19 +74,19 @@ record SourceTopics(Topics topics) {
   /** An ACL for somebody else takes all rights from everybody without one. */
   void hide(String topic) throws Exception {
     admin().createAcls(List.of(allow(topic, "User:other", AclOperation.READ))).all().get();
-    Strikes.until("hiding " + topic, () -> !isListed(topic));
+    Faults.until("hiding " + topic, () -> !isListed(topic));
   }
 
   void show(String topic) throws Exception {
     var ofOthers = allow(topic, "User:other", AclOperation.READ);
     admin().deleteAcls(List.of(ofOthers.toFilter())).all().get();
-    Strikes.until("showing " + topic, () -> isListed(topic));
+    Faults.until("showing " + topic, () -> isListed(topic));
   }
 
   /** Lets everybody describe a hidden topic, and still not read it. */
   void allowDescribing(String topic) throws Exception {
     admin().createAcls(List.of(allow(topic, "User:*", AclOperation.DESCRIBE))).all().get();
-    Strikes.until("showing " + topic, () -> isListed(topic));
+    Faults.until("showing " + topic, () -> isListed(topic));
   }
 
   private static AclBinding allow(String topic, String user, AclOperation operation) {

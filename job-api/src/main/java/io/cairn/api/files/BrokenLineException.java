@@ -1,8 +1,8 @@
 package io.cairn.api.files;
 
 /**
- * A line could not be used, and the policy for bad records does not let the task go past it. The
- * message names the file, the line, the reason and the way out.
+ * Thrown when a file contains a bad record and the policy for bad records does not let the task
+ * continue. The message names the file, the line, the reason and the remedy.
  */
 public final class BrokenLineException extends Exception {
 
@@ -17,14 +17,14 @@ public final class BrokenLineException extends Exception {
     this.lineNumber = lineNumber;
   }
 
-  /** Number of the line in the whole file; the first is 1. It is 0 in a format without lines. */
+  /** Returns the line's number in the file, counted from 1, or 0 if the format has no lines. */
   public long lineNumber() {
     return lineNumber;
   }
 
   /**
-   * The message as every viewer of a cluster may see it. It leaves out a parser's reason, which may
-   * quote the line.
+   * Returns the message without the parser's reason, which may quote the line. This text may be
+   * shown to every viewer of the cluster.
    */
   public String withoutValues() {
     return withoutValues;

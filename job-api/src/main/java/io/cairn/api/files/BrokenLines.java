@@ -1,9 +1,12 @@
 package io.cairn.api.files;
 
-/** What a {@link FileSource} does about a line that its parser refuses. */
+/**
+ * What a source does with a record that it cannot parse. New jobs use {@link
+ * io.cairn.api.BadRecordPolicy} instead.
+ */
 public enum BrokenLines {
-  /** Leave it out, and count it. */
+  /** The record is skipped and counted. */
   SKIP,
-  /** Fail the task; the reason names file and line number. */
+  /** The task fails with a message that says where the record is. */
   FAIL
 }

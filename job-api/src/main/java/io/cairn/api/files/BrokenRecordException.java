@@ -3,8 +3,8 @@ package io.cairn.api.files;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record that cannot be understood. The message says what is wrong with it, in one line, whatever
- * characters the record holds.
+ * Thrown by a {@link RecordReader} for a record that it cannot parse. The message says what is
+ * wrong with the record. It is cut to one short line, and control characters are replaced.
  */
 public final class BrokenRecordException extends Exception {
   private static final long serialVersionUID = 1L;
@@ -17,18 +17,18 @@ public final class BrokenRecordException extends Exception {
     super(inOneLine(message));
   }
 
-  /** One that somebody else refused, in whose words it is told. */
+  /** Wraps the exception of a parser, and takes over its message. */
   public BrokenRecordException(Exception cause) {
     super(inOneLine(cause.getMessage()), cause);
   }
 
-  /** The same, with what stands in the file. */
+  /** Attaches the record's text as it is in the file, and returns this exception. */
   public BrokenRecordException in(String record) {
     text = record.substring(0, Math.min(record.length(), BrokenLine.MAX_CHARACTERS));
     return this;
   }
 
-  /** What stands in the file; empty if it is not known. */
+  /** Returns the record's text as it is in the file, or an empty string if it is not known. */
   public String text() {
     return text;
   }

@@ -1,36 +1,39 @@
 package io.cairn.api.files;
 
+import io.cairn.api.Internal;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A packed file, read as what it holds. It cannot be entered in the middle, so all its records
- * begin at its first byte, one task reads them, and the byte of what it holds tells them apart. Of
- * the task's thread.
+ * Reads the records of a compressed file. Such a file cannot be entered in the middle, so one task
+ * reads all of it. All its records count as beginning at byte 0, and a record's index is its offset
+ * in the decompressed content. Only the task's thread may use this class.
  *
  * @param <T> the record type
  */
+@Internal
 public final class CompressedFile<T> implements RecordFile<T> {
   private final long length;
   private final RecordFile<T> content;
-  private final DecompressedInput unpacked;
+  private final DecompressedInput decompressed;
 
-  /** Where the record begins that was read last, in what it holds. */
+  /** The offset in the decompressed content of the record that was read last. */
   private long last;
 
-  private CompressedFile(long length, RecordFile<T> content, DecompressedInput unpacked) {
+  private CompressedFile(long length, RecordFile<T> content, DecompressedInput decompressed) {
     this.length = length;
     this.content = content;
-    this.unpacked = unpacked;
+    this.decompressed = decompressed;
   }
 
   /**
-   * Opens what a packed file holds, and any other file as it is.
+   * Opens a file in the given format, and decompresses it if it is compressed.
    *
-   * @param format of the content; must not need its length before it was read to its end
-   * @throws IOException also if it is compressed in a way for which there is no {@link Compression}
+   * @param format the format of the content. It must not need the content's length before it has
+   *     read to the end.
+   * @throws IOException if the file cannot be read, or if there is no {@link Compression} for it
    */
   public static <T> RecordFile<T> open(BlobInput file, ReadFormat<T> format) throws IOException {
     Optional<Compression> compression = Compression.of(file);
@@ -47,8 +50,8 @@ public final class CompressedFile<T> implements RecordFile<T> {
 
   static <T> RecordFile<T> open(BlobInput file, Compression compression, ReadFormat<T> format)
       throws IOException {
-    DecompressedInput unpacked = new DecompressedInput(file, compression);
-    return new CompressedFile<>(file.length(), format.open(unpacked), unpacked);
+    DecompressedInput decompressed = new DecompressedInput(file, compression);
+    return new CompressedFile<>(file.length(), format.open(decompressed), decompressed);
   }
 
   @Override
@@ -57,34 +60,32 @@ public final class CompressedFile<T> implements RecordFile<T> {
   }
 
   @Override
-  public RecordReader<T> from(long octet) throws IOException {
-    return at(octet, 0);
+  public RecordReader<T> from(long offset) throws IOException {
+    return at(offset, 0);
   }
 
   @Override
-  public RecordReader<T> at(long octet, long index) throws IOException {
-    return new Reader(octet > 0 ? null : content.at(Math.max(index, content.begin()), 0));
+  public RecordReader<T> at(long offset, long index) throws IOException {
+    return new Reader(offset > 0 ? null : content.at(Math.max(index, content.begin()), 0));
   }
 
-  /** Of the record that was read last: only that one can be meant. */
+  /** Returns the line of the record that was read last. The argument cannot identify any other. */
   @Override
-  public long lineOf(long octet) throws IOException {
+  public long lineOf(long offset) throws IOException {
     return content.lineOf(last);
   }
 
   private final class Reader implements RecordReader<T> {
     private final @Nullable RecordReader<T> records;
 
-    /**
-     * @param records null if there are none
-     */
+    /** Wraps the reader of the content, which is null if this reader has no records. */
     Reader(@Nullable RecordReader<T> records) {
       this.records = records;
     }
 
     @Override
     public long position() {
-      return records == null || records.position() >= unpacked.length() ? length : 0;
+      return records == null || records.position() >= decompressed.length() ? length : 0;
     }
 
     @Override

@@ -9,37 +9,41 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
- * A way to pack whole files, known by how they begin, whatever their names. Gzip is built in;
- * others are found by {@link ServiceLoader} beside this class, so that it needs no library. Any
- * thread.
+ * A compression format for whole files. A file's format is recognized by its first bytes, not by
+ * its name. Gzip is built in. Other formats are found with {@link ServiceLoader} in the class
+ * loader of this interface, so the job API needs no library for them. Implementations must be
+ * thread-safe.
  */
 public interface Compression {
 
-  /** So many bytes of a file tell how it is packed. */
+  /** The number of bytes at the start of a file that identify its compression. */
   int HEAD_BYTES = 4;
 
-  /** What people call it. */
+  /** Returns the usual name of the format, such as {@code gzip}. */
   String name();
 
   /**
-   * Whether a file begins so.
+   * Returns whether a file that begins with these bytes has this format.
    *
-   * @param head at most {@link #HEAD_BYTES} of it
+   * @param head the first {@link #HEAD_BYTES} bytes, or fewer if the file is shorter
    */
   default boolean matches(byte[] head) {
     return packs(head);
   }
 
   /**
-   * What a file holds. Where its data breaks off, a read throws an {@link java.io.EOFException}.
+   * Returns a stream of the decompressed content. If the file is truncated, reading the stream
+   * throws an {@link java.io.EOFException}.
    *
-   * @param compressed the whole file; closed with the result
+   * @param compressed the whole file, which is closed together with the result
    */
   default InputStream decompress(InputStream compressed) throws IOException {
     return unpack(compressed);
   }
 
-  /** How a file is packed; empty if it is not, or in a way that nobody here knows. */
+  /**
+   * Returns the compression of a file, or nothing if it is uncompressed or its format is unknown.
+   */
   static Optional<Compression> of(BlobInput file) throws IOException {
     byte[] head;
     try (InputStream in = file.stream(0)) {

@@ -8,16 +8,16 @@ import java.io.InputStream;
 import java.util.zip.ZipException;
 
 /**
- * What a packed file holds. Nobody knows how long that is before its end was read; until then it is
- * as long as anything can be. Of one thread.
+ * The decompressed content of a file. Its length is unknown until its end has been read, and is
+ * reported as {@link Long#MAX_VALUE} until then. This class is not thread-safe.
  */
 final class DecompressedInput implements BlobInput {
-  private final BlobInput packed;
+  private final BlobInput compressed;
   private final Compression compression;
   private long length = Long.MAX_VALUE;
 
-  DecompressedInput(BlobInput packed, Compression compression) {
-    this.packed = packed;
+  DecompressedInput(BlobInput compressed, Compression compression) {
+    this.compressed = compressed;
     this.compression = compression;
   }
 
@@ -35,10 +35,10 @@ final class DecompressedInput implements BlobInput {
     }
   }
 
-  /** All before it is unpacked as well, and dropped. */
+  /** Decompresses the file from its start, and discards everything before the given offset. */
   @Override
   public InputStream stream(long from) throws IOException {
-    Content content = new Content(packed.stream(0));
+    Content content = new Content(compressed.stream(0));
     try {
       content.begin();
       content.skipNBytes(from);
@@ -49,15 +49,15 @@ final class DecompressedInput implements BlobInput {
     }
   }
 
-  /** The caller closes the packed file. */
+  /** Does nothing, because the caller closes the compressed file. */
   @Override
   public void close() {}
 
   private final class Content extends FilterInputStream {
     private long position;
 
-    Content(InputStream packed) {
-      super(packed);
+    Content(InputStream compressed) {
+      super(compressed);
     }
 
     void begin() throws IOException {
@@ -90,7 +90,7 @@ final class DecompressedInput implements BlobInput {
       return read;
     }
 
-    /** By reading, so that the position is right. */
+    /** Skips by reading, so that the position stays correct. */
     @Override
     public long skip(long count) throws IOException {
       byte[] dropped = new byte[(int) Math.min(count, 1 << 16)];
@@ -100,8 +100,8 @@ final class DecompressedInput implements BlobInput {
     private IOException damaged(IOException cause) {
       return new IOException(
           cause instanceof EOFException
-              ? "it ends too early: what " + compression.name() + " has packed breaks off"
-              : "what " + compression.name() + " has packed is damaged: " + cause.getMessage(),
+              ? "it ends too early: its " + compression.name() + " data is truncated"
+              : "its " + compression.name() + " data is damaged: " + cause.getMessage(),
           cause);
     }
   }

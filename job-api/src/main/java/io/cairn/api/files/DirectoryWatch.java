@@ -3,19 +3,19 @@ package io.cairn.api.files;
 import java.time.Duration;
 
 /**
- * How a source goes on with files that come into its directory while the job runs. Immutable.
+ * The settings of a source that reads files as they arrive in a directory.
  *
- * @param settled a file that has not grown for so long is complete
- * @param holdsTime whether the time of the stream stands while there is no file to read: the
- *     records of the next one may be as old as the last ones
+ * @param settled how long a file must stay unchanged to count as complete
+ * @param holdsTime whether the watermark waits while there is no file to read. The records of the
+ *     next file may be as old as the last ones.
  */
 record DirectoryWatch(Duration settled, boolean holdsTime) {
-  /** Longer than a program that writes a file pauses, as long as nothing is wrong with it. */
+  /** The default for {@link #settled}. A healthy program does not pause this long within a file. */
   static final Duration SETTLED = Duration.ofSeconds(5);
 
   DirectoryWatch {
     if (settled.isNegative()) {
-      throw new IllegalArgumentException("a file is complete after " + settled + "?");
+      throw new IllegalArgumentException("watch(" + settled + "): the time must not be negative");
     }
   }
 }

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides what to read of a complete file in a watched directory, given the file that had its name
- * before. Wherever lines may be left out or read twice, a warning names the file. Of the task's
- * thread.
+ * Decides what to read of a complete file in a watched directory when an earlier file had the same
+ * name or content. Whenever lines may be skipped or read twice, it logs a warning that names the
+ * file. Only the task's thread may use this class.
  */
 final class FileChanges {
   private static final Logger log = LoggerFactory.getLogger(FileChanges.class);
@@ -30,10 +30,10 @@ final class FileChanges {
   }
 
   /**
-   * What is to be done with a file.
+   * The decision about one file.
    *
-   * @param unread what is to be read of it
-   * @param content its {@link Fingerprint#ofContent}, if that is known
+   * @param unread the range of the file that is to be read, if any
+   * @param content the file's {@link Fingerprint#ofContent}, or {@link Fingerprint#UNKNOWN}
    */
   record Verdict(Optional<FileSplit> unread, long content) {
     static Verdict whole(ForeignFile file) {
@@ -46,7 +46,7 @@ final class FileChanges {
     }
   }
 
-  /** Judges a file whose name was taken before, and which has changed or was missing since. */
+  /** Decides about a file whose name is known, and which has changed or was missing in between. */
   Verdict of(ForeignFile file, Taken before) throws IOException {
     if (before.length == 0) {
       return Verdict.whole(file);
@@ -95,7 +95,10 @@ final class FileChanges {
     return new Verdict(Optional.of(whole.tail(before.length)), content);
   }
 
-  /** An older release has taken the file, or another instance has read it after a rescale. */
+  /**
+   * Decides without a fingerprint of the earlier file. There is none if an older release has found
+   * the file, or if another instance has read it after a rescale.
+   */
   private Verdict withoutContent(ForeignFile file, Taken before, boolean touched) {
     boolean sameLength = file.length() == before.length;
     if (file.length() < before.length || (before.wasMissing && (touched || !sameLength))) {
@@ -111,9 +114,10 @@ final class FileChanges {
   }
 
   /**
-   * Judges a new name that seems to belong to a file which was there under another.
+   * Decides about a file that seems to have been renamed.
    *
-   * @param before what is known of that one; empty if it is another instance's
+   * @param before what is known about the file under its former name, or nothing if that name
+   *     belongs to another instance
    */
   Verdict renamed(ForeignFile file, String formerPath, Optional<Taken> before) throws IOException {
     long content = before.map(known -> known.content).orElse(Fingerprint.UNKNOWN);
@@ -131,6 +135,6 @@ final class FileChanges {
 
   private void warn(ForeignFile file, String what) {
     changed.increment();
-    log.warn("{} {}. {}", files.called(file.path()), what, ADVICE);
+    log.warn("{} {}. {}", files.displayName(file.path()), what, ADVICE);
   }
 }

@@ -1,7 +1,7 @@
 package io.cairn.api.files;
 
 /**
- * How records lie in files, for sources and sinks.
+ * A file format that both sources and sinks can use.
  *
  * @param <T> the record type
  */

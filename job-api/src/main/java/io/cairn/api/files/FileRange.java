@@ -4,12 +4,12 @@ import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 
 /**
- * The lines of a file that one of several instances reads: those that begin in {@code [from, to)}.
- * The ranges of all instances cover the file after its header without overlap, whatever the number
- * of instances, so each line belongs to exactly one.
+ * The share of a file that one instance reads: the records that begin in {@code [from, to)}. The
+ * ranges of all instances cover the file after its header without overlap, so each record belongs
+ * to exactly one instance.
  *
- * @param from lines that begin before it belong to others
- * @param to lines that begin here or later belong to others
+ * @param from the first byte offset of the range
+ * @param to the first byte offset after the range
  */
 record FileRange(long from, long to) {
 
@@ -22,7 +22,7 @@ record FileRange(long from, long to) {
   }
 
   private static long share(long bytes, int instance, int parallelism) {
-    // Not bytes * instance / parallelism: that overflows for large files.
+    // The simpler bytes * instance / parallelism would overflow for large files.
     return bytes / parallelism * instance + bytes % parallelism * instance / parallelism;
   }
 }

@@ -68,7 +68,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
   /** The state of the watched directory, or null if the source does not watch one. */
   private @Nullable Watched watched;
 
-  private record Watched(NewFiles files, DirectoryLooks looks) {}
+  private record Watched(NewFiles files, DirectoryLister lister) {}
 
   FileSource(FileReading<T> settings, ListingEnvironment environment) {
     this.settings = settings;
@@ -136,9 +136,10 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
       long begin = only.records().begin();
       if (restored.isEmpty()) {
         FileRange range = FileRange.of(only.bytes(), begin, instance, parallelism);
-        long print = Fingerprint.upTo(only.bytes(), only.bytes().length());
+        long fingerprint = Fingerprint.upTo(only.bytes(), only.bytes().length());
         splits.add(
-            FileSplit.fresh(range.from(), range.to(), only.bytes().length()).withPrint(print));
+            FileSplit.fresh(range.from(), range.to(), only.bytes().length())
+                .withFingerprint(fingerprint));
       }
       all = only.bytes().length() - begin;
     }
@@ -159,15 +160,15 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
       throw e;
     }
     input = new SplitReader<>(all, settings.format(), later);
-    DirectoryLooks looks = new DirectoryLooks(settings.file().toString(), all::now, environment);
-    watched = new Watched(later, looks);
-    context.restoredSplits().orElse(List.of()).forEach(part -> add(FileSplit.decode(part)));
-    take(later, looks.first(environment.now()));
+    DirectoryLister lister = new DirectoryLister(settings.file().toString(), all::now, environment);
+    watched = new Watched(later, lister);
+    context.restoredSplits().orElse(List.of()).forEach(bytes -> add(FileSplit.decode(bytes)));
+    take(later, lister.first(environment.now()));
   }
 
-  private void take(NewFiles later, Optional<DirectoryLooks.Look> look) throws IOException {
-    if (look.isPresent()) {
-      later.added(look.get(), splits.files(current)).forEach(this::add);
+  private void take(NewFiles later, Optional<DirectoryLister.Listing> listing) throws IOException {
+    if (listing.isPresent()) {
+      later.added(listing.get(), splits.files(current)).forEach(this::add);
     }
   }
 
@@ -181,10 +182,10 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     Watched directory = watched;
     if (directory != null) {
       long now = environment.now();
-      take(directory.files(), directory.looks().next(now));
+      take(directory.files(), directory.lister().next(now));
       current = current == null ? splits.take() : current;
       if (current == null) {
-        directory.files().pause(directory.looks().proofAgeNanos(now));
+        directory.files().pause(directory.lister().proofAgeNanos(now));
         return Poll.idle(LOOK_AGAIN);
       }
     }
@@ -208,7 +209,7 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
       input().abandon(e);
       outage.end();
       FileSplit split = Objects.requireNonNull(current);
-      broken().addFile(input().called(split), split.at(), e, out);
+      broken().addFile(input().displayName(split), split.at(), e, out);
       splits.removeFile(split.file());
       current = splits.take();
       return Poll.more();
@@ -276,7 +277,9 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     Optional<String> trouble = outage.trouble(now);
     return directory == null
         ? trouble
-        : trouble.or(() -> directory.looks().trouble(now)).or(() -> directory.files().trouble(now));
+        : trouble
+            .or(() -> directory.lister().trouble(now))
+            .or(() -> directory.files().trouble(now));
   }
 
   /** Returns how many bad records this instance has met since it was opened. */
@@ -304,10 +307,14 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
       OpenInput<T> file = input().fileOf(split);
       // The format has mistaken an error of the store for a bad record.
       if (file.bytes().isAway()) {
-        throw new StoreAwayException(file.called(), e);
+        throw new StoreAwayException(file.displayName(), e);
       }
       broken()
-          .add(new BrokenRecords.Position(file.called(), offset, index), file.records(), e, out);
+          .add(
+              new BrokenRecords.Position(file.displayName(), offset, index),
+              file.records(),
+              e,
+              out);
     }
     // The position advances only after the record is emitted, so a failure cannot lose it.
     current = split.readTo(records.position(), records.index());
@@ -316,11 +323,11 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
 
   /** Returns the split with a fingerprint, by which its file is recognized even after it grows. */
   private FileSplit known(FileSplit split) throws IOException {
-    if (Fingerprint.isTaken(split.print())) {
+    if (Fingerprint.isTaken(split.fingerprint())) {
       return split;
     }
-    long print = Fingerprint.upTo(input().fileOf(split).bytes(), split.fileLength());
-    FileSplit known = split.withPrint(print);
+    long fingerprint = Fingerprint.upTo(input().fileOf(split).bytes(), split.fileLength());
+    FileSplit known = split.withFingerprint(fingerprint);
     current = known;
     return known;
   }

@@ -5,34 +5,42 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A part of a file that one instance of a {@link FileSource} has still to read: the records that
- * begin in {@code [from, to)}. Neither end need be where a record begins: it belongs to the part in
- * which its first byte is. Its bytes live in checkpoints.
+ * A byte range of a file that a {@link FileSource} still has to read. It contains the records whose
+ * first byte is in {@code [from, to)}, so neither end has to be a record boundary. Checkpoints
+ * store splits as {@link #encode} writes them.
  *
- * @param pass how often the part has been read to its end
- * @param at the records that begin before this byte have been read in this pass
- * @param index so many that begin at this byte, too
- * @param from where the part begins
- * @param to records that begin here or later belong to other parts
- * @param fileLength of the file when it was first opened
- * @param print the {@link Fingerprint} of so much of it; unknown after an older release
- * @param file its name in the directory that is read; empty if only one file is read
+ * @param pass how many times the split has been read to its end
+ * @param at the offset before which all records have been read in this pass
+ * @param index the {@link RecordReader#index} of the next record at that offset
+ * @param from the first byte offset of the split
+ * @param to the first byte offset after the split
+ * @param fileLength the file's length when it was first opened
+ * @param fingerprint the {@link Fingerprint} of the file up to that length. It is unknown if an
+ *     older release wrote the split.
+ * @param file the file's name in the directory, or an empty string if the source reads one file
  */
 record FileSplit(
-    long pass, long at, long index, long from, long to, long fileLength, long print, String file)
+    long pass,
+    long at,
+    long index,
+    long from,
+    long to,
+    long fileLength,
+    long fingerprint,
+    String file)
     implements Comparable<FileSplit> {
 
-  /** As written for all whose index is 0. */
+  /** The version that is written if there is no fingerprint and no name, and the index is 0. */
   private static final byte WITHOUT_INDEX = 2;
 
-  /** As written for all of an only file. */
+  /** The version that is written if there is an index, but no fingerprint and no name. */
   private static final byte WITHOUT_NAME = 3;
 
-  /** As written without a fingerprint. */
-  private static final byte WITHOUT_PRINT = 4;
+  /** The version that is written if there is a name, but no fingerprint. */
+  private static final byte WITHOUT_FINGERPRINT = 4;
 
   /** The format level from which every agent reads fingerprints. */
-  private static final int LEVEL_OF_PRINTS = 6;
+  private static final int FINGERPRINT_LEVEL = 6;
 
   private static final byte VERSION = 5;
   private static final int BYTES = 1 + 5 * Long.BYTES;
@@ -41,34 +49,34 @@ record FileSplit(
     this(pass, at, 0, from, to, fileLength, Fingerprint.UNKNOWN, "");
   }
 
-  /** A part of which nothing was read. */
+  /** Returns an unread range of a source's only file. */
   static FileSplit fresh(long from, long to, long fileLength) {
     return new FileSplit(0, from, from, to, fileLength);
   }
 
-  /** A file of a directory, of which nothing was read. */
+  /** Returns a whole, unread file of a directory. */
   static FileSplit whole(String file, long length) {
     return new FileSplit(0, 0, 0, 0, length, length, Fingerprint.OF_NOTHING, file);
   }
 
-  /** The same, of a file that is known again by this. */
-  FileSplit withPrint(long taken) {
+  /** Returns a copy with the given fingerprint. */
+  FileSplit withFingerprint(long taken) {
     return new FileSplit(pass, at, index, from, to, fileLength, taken, file);
   }
 
-  /** As much of it as all agents of a cluster can read. */
+  /** Returns a copy that all agents can read at the given format level. */
   FileSplit ofLevel(int formatLevel) {
-    return formatLevel < LEVEL_OF_PRINTS ? withPrint(Fingerprint.UNKNOWN) : this;
+    return formatLevel < FINGERPRINT_LEVEL ? withFingerprint(Fingerprint.UNKNOWN) : this;
   }
 
   private byte version() {
-    if (print != Fingerprint.UNKNOWN) {
+    if (fingerprint != Fingerprint.UNKNOWN) {
       return VERSION;
     }
     if (file.isEmpty()) {
       return index == 0 ? WITHOUT_INDEX : WITHOUT_NAME;
     }
-    return WITHOUT_PRINT;
+    return WITHOUT_FINGERPRINT;
   }
 
   byte[] encode() {
@@ -79,17 +87,17 @@ record FileSplit(
     if (version > WITHOUT_INDEX) {
       out.putLong(index);
     }
-    if (version > WITHOUT_PRINT) {
-      out.putLong(print);
+    if (version > WITHOUT_FINGERPRINT) {
+      out.putLong(fingerprint);
     }
     return out.put(name).array();
   }
 
-  /** How many bytes there are before the name. */
+  /** Returns the number of encoded bytes before the name. */
   private static int headOf(byte version) {
     int index = version > WITHOUT_INDEX ? Long.BYTES : 0;
-    int print = version > WITHOUT_PRINT ? Long.BYTES : 0;
-    return BYTES + index + print;
+    int fingerprint = version > WITHOUT_FINGERPRINT ? Long.BYTES : 0;
+    return BYTES + index + fingerprint;
   }
 
   static FileSplit decode(byte[] bytes) {
@@ -102,7 +110,7 @@ record FileSplit(
     int name = bytes.length - headOf(version);
     if (version < WITHOUT_INDEX || name < 0 || (version <= WITHOUT_NAME && name > 0)) {
       throw new IllegalArgumentException(
-          "not a part of a file source: " + bytes.length + " bytes of version " + version);
+          "not a split of a file source: " + bytes.length + " bytes of version " + version);
     }
     ByteBuffer in = ByteBuffer.wrap(bytes, 1, bytes.length - 1);
     long pass = in.getLong();
@@ -111,48 +119,55 @@ record FileSplit(
     long to = in.getLong();
     long fileLength = in.getLong();
     long index = version > WITHOUT_INDEX ? in.getLong() : 0;
-    long print = version > WITHOUT_PRINT ? in.getLong() : Fingerprint.UNKNOWN;
+    long fingerprint = version > WITHOUT_FINGERPRINT ? in.getLong() : Fingerprint.UNKNOWN;
     String file = new String(bytes, bytes.length - name, name, StandardCharsets.UTF_8);
-    FileSplit split = new FileSplit(pass, at, index, from, to, fileLength, print, file);
+    FileSplit split = new FileSplit(pass, at, index, from, to, fileLength, fingerprint, file);
     if (pass < 0 || from < 0 || at < 0 || to < from || index < 0 || version != split.version()) {
-      throw new IllegalArgumentException("not a part of a file source: " + split);
+      throw new IllegalArgumentException("not a split of a file source: " + split);
     }
     return split;
   }
 
-  FileSplit readTo(long octet, long next) {
-    return new FileSplit(pass, octet, next, from, to, fileLength, print, file);
+  FileSplit readTo(long offset, long next) {
+    return new FileSplit(pass, offset, next, from, to, fileLength, fingerprint, file);
   }
 
-  /** Whether its place is one that a reader has reached, not only where the part begins. */
+  /** Returns whether reading has begun, so that {@link #at} is known to be a record boundary. */
   boolean begun() {
     return at > from || index > 0;
   }
 
-  /** Its next pass from the beginning. */
+  /** Returns the split at the beginning of its next pass. */
   FileSplit nextPass() {
-    return new FileSplit(pass + 1, from, 0, from, to, fileLength, print, file);
+    return new FileSplit(pass + 1, from, 0, from, to, fileLength, fingerprint, file);
   }
 
-  /** Bytes that are left of this pass. */
+  /** Returns the number of unread bytes in this pass. */
   long left() {
     return Math.max(0, to - at);
   }
 
-  /** What begins before a byte within it. */
+  /** Returns the split of those records that begin before the given offset. */
   FileSplit head(long end) {
     FileSplit head =
-        new FileSplit(pass, Math.min(at, end), index, from, end, fileLength, print, file);
+        new FileSplit(pass, Math.min(at, end), index, from, end, fileLength, fingerprint, file);
     return at >= end ? head.nextPass() : head;
   }
 
-  /** What begins at a byte within it, or after. */
+  /** Returns the split of those records that begin at the given offset or later. */
   FileSplit tail(long begin) {
     return new FileSplit(
-        pass, Math.max(at, begin), at >= begin ? index : 0, begin, to, fileLength, print, file);
+        pass,
+        Math.max(at, begin),
+        at >= begin ? index : 0,
+        begin,
+        to,
+        fileLength,
+        fingerprint,
+        file);
   }
 
-  /** In the order in which one instance would read them: by pass, by name, then as in the file. */
+  /** Orders splits as one instance would read them: by pass, then by file name, then by offset. */
   @Override
   public int compareTo(FileSplit other) {
     int order = Long.compare(pass, other.pass);

@@ -10,47 +10,51 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a file that an instance has still to read, in order. Of the task's thread.
+ * The splits that one instance of a {@link FileSource} still has to read, in reading order. Only
+ * the task's thread may use this class.
  *
- * <p>A checkpoint holds them divided further: at a greater parallelism there is then something for
- * each instance, and whoever gets several reads them in the same order as if they were one.
+ * <p>For a checkpoint the splits are divided further, so that each instance gets some work after a
+ * rescale to a higher parallelism. An instance that gets several of the pieces reads them in their
+ * original order.
  */
 final class FileSplits {
 
-  /** Into so many parts, of 41 bytes each, a checkpoint divides what an instance has left. */
+  /**
+   * A checkpoint divides the unread input of an instance into this many splits of 41 bytes or more.
+   */
   static final int SPLITS = 8;
 
-  /** What is shorter than twice this is not divided: opening a part costs more than reading it. */
+  /**
+   * A split shorter than twice this is not divided, because opening it costs more than reading it.
+   */
   private static final long LEAST_BYTES = 1 << 10;
 
   private final PriorityQueue<FileSplit> waiting = new PriorityQueue<>();
   private final long passes;
 
-  /**
-   * @param passes how often each part is read
-   */
+  /** Creates an empty queue whose splits are each read the given number of times. */
   FileSplits(long passes) {
     this.passes = passes;
   }
 
-  /** Adds what is left of a part, if anything is. */
+  /** Adds a split, unless it is empty or has been read in all passes. */
   void add(FileSplit split) {
     if (split.pass() < passes && split.from() < split.to()) {
       waiting.add(split);
     }
   }
 
-  /** Takes the part that is read next; null at the end. */
+  /** Removes and returns the split to read next, or null if there is none. */
   @Nullable FileSplit take() {
     return waiting.poll();
   }
 
-  /** Leaves out what is left of a file. */
+  /** Removes all splits of a file. */
   void removeFile(String name) {
     waiting.removeIf(split -> split.file().equals(name));
   }
 
-  /** The files of which something is left. */
+  /** Returns the names of the files that have unread splits. */
   Set<String> files(@Nullable FileSplit current) {
     Set<String> names = new HashSet<>();
     waiting.forEach(split -> names.add(split.file()));
@@ -60,28 +64,28 @@ final class FileSplits {
     return names;
   }
 
-  /** All parts, divided, in the order in which they are read. */
+  /** Returns all splits, divided for a checkpoint, in reading order. */
   List<FileSplit> divided(@Nullable FileSplit current) {
-    List<FileSplit> parts = new ArrayList<>(waiting);
+    List<FileSplit> splits = new ArrayList<>(waiting);
     if (current != null) {
-      parts.add(current);
+      splits.add(current);
     }
-    while (!parts.isEmpty() && parts.size() < SPLITS) {
-      FileSplit largest = Collections.max(parts, Comparator.comparingLong(this::divisible));
+    while (!splits.isEmpty() && splits.size() < SPLITS) {
+      FileSplit largest = Collections.max(splits, Comparator.comparingLong(this::divisible));
       if (divisible(largest) < 2 * LEAST_BYTES) {
         break;
       }
       long middle = largest.to() - divisible(largest) / 2;
-      parts.remove(largest);
-      parts.add(largest.head(middle));
-      parts.add(largest.tail(middle));
+      splits.remove(largest);
+      splits.add(largest.head(middle));
+      splits.add(largest.tail(middle));
     }
-    parts.removeIf(part -> part.pass() >= passes);
-    Collections.sort(parts);
-    return parts;
+    splits.removeIf(split -> split.pass() >= passes);
+    Collections.sort(splits);
+    return splits;
   }
 
-  /** Bytes that are left of all parts, in all passes. */
+  /** Returns the number of unread bytes in all splits and passes. */
   long left(@Nullable FileSplit current) {
     long left = current == null ? 0 : leftOf(current);
     for (FileSplit split : waiting) {
@@ -95,7 +99,9 @@ final class FileSplits {
     return split.pass() >= passes ? 0 : split.left() + whole * (split.to() - split.from());
   }
 
-  /** In its last pass only what is left of it counts. */
+  /**
+   * Returns how many bytes of a split can be divided. In its last pass only the unread ones can.
+   */
   private long divisible(FileSplit split) {
     return split.pass() + 1 < passes ? split.to() - split.from() : split.left();
   }

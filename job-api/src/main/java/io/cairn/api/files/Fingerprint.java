@@ -6,48 +6,53 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** By which a file is known again, though it has grown or has another name: 64 bits of SHA-256. */
+/**
+ * Computes the fingerprints by which sources recognize a file even after it has grown or has been
+ * renamed. A fingerprint is the first 64 bits of a SHA-256 hash over some of the file's bytes.
+ */
 final class Fingerprint {
-  /** What a text begins with tells it from others, if one of its first lines has a time in it. */
+  /**
+   * This many bytes at the start identify a text file, if one of its first lines has a timestamp.
+   */
   static final int START_BYTES = 1 << 10;
 
-  /** The last lines that were read tell whether it is still the same up to there. */
+  /** This many bytes before a position show whether the file is still the same up to there. */
   static final int END_BYTES = 1 << 8;
 
-  /** Where nobody has taken one. */
+  /** Stands for a fingerprint that was never computed. */
   static final long UNKNOWN = 0;
 
-  /** Of a file of which nothing was read: it may still become another one. */
+  /** Stands for a file of which nothing has been read, so any content is acceptable. */
   static final long OF_NOTHING = 1;
 
-  /** A file of up to twice this length is told from another by all its bytes. */
+  /** {@link #ofContent} covers this many bytes at each end, and so all bytes of a small file. */
   private static final int CONTENT_END_BYTES = 128 << 10;
 
   private Fingerprint() {}
 
-  static boolean isTaken(long print) {
-    return print != UNKNOWN && print != OF_NOTHING;
+  static boolean isTaken(long fingerprint) {
+    return fingerprint != UNKNOWN && fingerprint != OF_NOTHING;
   }
 
-  /** That of some bytes. */
+  /** Returns the fingerprint of the given bytes. */
   static long of(byte[] bytes, int from, int count) {
     MessageDigest digest;
     try {
       digest = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every JDK has it
+      throw new IllegalStateException(e); // Every JDK has SHA-256.
     }
     digest.update(bytes, from, count);
-    long print = ByteBuffer.wrap(digest.digest()).getLong();
-    return isTaken(print) ? print : ~print;
+    long fingerprint = ByteBuffer.wrap(digest.digest()).getLong();
+    return isTaken(fingerprint) ? fingerprint : ~fingerprint;
   }
 
-  /** That of the first so many bytes of a file, taken from where they begin and where they end. */
+  /** Returns the fingerprint of a file up to a length, computed from both ends of that range. */
   static long upTo(BlobInput file, long length) throws IOException {
     return ofEnds(file, length, START_BYTES, END_BYTES);
   }
 
-  /** Like {@link #upTo}, of so much more that it tells two versions of a file apart. */
+  /** Returns a fingerprint like {@link #upTo}, but of enough bytes to tell two versions apart. */
   static long ofContent(BlobInput file, long length) throws IOException {
     return ofEnds(file, length, CONTENT_END_BYTES, CONTENT_END_BYTES);
   }

@@ -7,19 +7,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Notices files that are renamed or compressed inside a watched directory, such as {@code a.csv} to
- * {@code a.csv.done}, by comparing each listing with the one before. Of the task's thread.
+ * Detects files that are renamed or compressed within a watched directory, such as {@code a.csv} to
+ * {@code a.csv.done}. It does so by comparing each listing with the previous one. Only the task's
+ * thread may use this class.
  */
 final class FormerNames {
   private final long settledNanos;
   private Map<String, Listed> listed = Map.of();
 
   /**
-   * @param former the name that the file seems to have had; empty if it came under this one
+   * A file in the last listing.
+   *
+   * @param former the name that the file seems to have had, or an empty string if it has had no
+   *     other
    */
   private record Listed(ForeignFile file, long sinceNanos, String former) {}
 
-  /** What a rename leaves as it is. */
+  /** The properties of a file that a rename does not change. */
   private record Stamp(long length, long modifiedMicros) {
     static Stamp of(ForeignFile file) {
       return new Stamp(file.length(), file.modifiedMicros());
@@ -27,13 +31,15 @@ final class FormerNames {
   }
 
   /**
-   * @param settledNanos a file that was there for a shorter time cannot have been read
+   * Creates the detector.
+   *
+   * @param settledNanos how long a file must have been unchanged before it can have been read
    */
   FormerNames(long settledNanos) {
     this.settledNanos = settledNanos;
   }
 
-  /** Takes the next listing. */
+  /** Compares the next listing with the previous one. */
   void update(List<ForeignFile> there, long now) {
     Map<String, Listed> next = new HashMap<>();
     for (ForeignFile file : there) {
@@ -53,7 +59,7 @@ final class FormerNames {
         });
     for (ForeignFile file : there) {
       if (!next.containsKey(file.path())) {
-        String plain = LogNames.unpacked(file.path());
+        String plain = LogNames.withoutCompression(file.path());
         String former = isSettled(plain, now) ? plain : vanished.getOrDefault(Stamp.of(file), "");
         next.put(file.path(), new Listed(file, now, former));
       }
@@ -70,7 +76,7 @@ final class FormerNames {
     return now - one.sinceNanos >= settledNanos;
   }
 
-  /** The name that a file of the last listing seems to have had. */
+  /** Returns the name that a file in the last listing seems to have had before. */
   Optional<String> of(String path) {
     return Optional.ofNullable(listed.get(path)).map(Listed::former).filter(one -> !one.isEmpty());
   }

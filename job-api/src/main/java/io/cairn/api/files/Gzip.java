@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.GZIPInputStream;
 
-/** What {@code gzip} packs, also several times one after the other. */
+/** The gzip format, including files that consist of several concatenated gzip members. */
 final class Gzip implements Compression {
   private static final int BUFFER_BYTES = 1 << 16;
 
@@ -21,14 +21,15 @@ final class Gzip implements Compression {
   }
 
   @Override
-  public InputStream decompress(InputStream packed) throws IOException {
+  public InputStream decompress(InputStream compressed) throws IOException {
     return new GZIPInputStream(
-        new NeverEmpty(new BufferedInputStream(packed, BUFFER_BYTES)), BUFFER_BYTES);
+        new NeverEmpty(new BufferedInputStream(compressed, BUFFER_BYTES)), BUFFER_BYTES);
   }
 
   /**
-   * The JDK looks for a further part only where {@code available} is not 0, which a store may
-   * answer at any time: the rest of the file would be missing without a word.
+   * Makes {@code available} always return 1. The JDK looks for a further gzip member only if that
+   * method does not return 0. A store may return 0 at any time, and the rest of the file would then
+   * be dropped without an error.
    */
   private static final class NeverEmpty extends FilterInputStream {
     NeverEmpty(InputStream in) {

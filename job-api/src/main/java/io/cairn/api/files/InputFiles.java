@@ -12,25 +12,26 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What a source reads: a file, or all those of a directory, perhaps those of one pattern. Files
- * whose names begin with a point or an underscore are notes of those who have written the others.
+ * The files that a source reads: one file, all files in a directory, or those that match a pattern.
+ * Files whose names begin with a dot or an underscore are hidden and never read.
  *
- * <p>A file of a directory is read by one instance, whichever its name says: each looks into the
- * directory for itself, and one that appears meanwhile is read wholly, or not at all.
+ * <p>In a directory, the hash of a file's name decides which instance reads it. Each instance lists
+ * the directory for itself, so a file that appears during the start is read either completely or
+ * not at all.
  *
- * @param given as the job's author has named it
- * @param single the name of the one file; empty: there are several
- * @param files with their lengths; empty if there is one
+ * @param given the URI that the job has specified
+ * @param single the name of the only file, or an empty string if the input is a directory
+ * @param files the files of the directory with their lengths, or an empty list for a single file
  */
 record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> files)
     implements Closeable {
 
   private static final char ANY = '*';
 
-  /** So many are a position of a few megabytes, which each checkpoint has. */
+  /** The splits of this many files add a few megabytes to each checkpoint. */
   private static final int MOST_FILES = 50_000;
 
-  /** Finds them. */
+  /** Finds the files that a URI refers to now. */
   static InputFiles find(URI given, TaskContext context) throws IOException {
     String path = given.getPath();
     String name = path.substring(path.lastIndexOf('/') + 1);
@@ -51,14 +52,14 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
     }
   }
 
-  /** A directory whose files come and go; there may be none yet. */
+  /** Opens a watched directory, whose files come and go. It may still be empty. */
   static InputFiles watched(URI given, TaskContext context) throws IOException {
     boolean named = patternOf(given).isEmpty() && !given.getPath().endsWith("/");
     URI directory = named ? URI.create(given + "/") : given.resolve(".");
     return new InputFiles(given, context.openBlobStore(directory), "", List.of());
   }
 
-  /** What a name has to fit; empty: any does. */
+  /** Returns the pattern that file names must match, or an empty string if any name is accepted. */
   private static String patternOf(URI given) {
     String path = given.getPath();
     String name = path.substring(path.lastIndexOf('/') + 1);
@@ -66,8 +67,8 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
   }
 
   /**
-   * The files that are complete by their names, of a sink those that are committed, and the
-   * directories whose names fit. In the order of their names. Any thread.
+   * Lists the files and subdirectories whose names match and are not temporary, sorted by name. In
+   * the directory of a file sink, it lists the committed files. Any thread may call this method.
    */
   List<ForeignFile> now() throws IOException {
     String pattern = patternOf(given);
@@ -94,7 +95,7 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
     try (BlobStore within = context.openBlobStore(directory)) {
       return !within.list("").isEmpty();
     } catch (IOException e) {
-      return false; // why the file cannot be opened says more
+      return false; // The caller reports why the file cannot be opened, which says more.
     }
   }
 
@@ -102,10 +103,10 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
       URI given, URI directory, String pattern, TaskContext context) throws IOException {
     BlobStore store = context.openBlobStore(directory);
     try {
-      List<BlobInfo> seen = store.list("").stream().filter(one -> isMeant(one, pattern)).toList();
+      List<BlobInfo> seen = store.list("").stream().filter(one -> matches(one, pattern)).toList();
       boolean ofSink =
-          seen.stream().anyMatch(one -> isCalled(one, TransactionalFileSink.COMMITTED));
-      if (ofSink && pattern.isEmpty()) { // what is not committed yet is none of its files
+          seen.stream().anyMatch(one -> isDirectoryNamed(one, TransactionalFileSink.COMMITTED));
+      if (ofSink && pattern.isEmpty()) { // Only the committed files of a file sink are read.
         store.close();
         return inDirectory(
             given, directory.resolve(TransactionalFileSink.COMMITTED + "/"), "", context);
@@ -127,17 +128,17 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
     }
   }
 
-  private static boolean isCalled(BlobInfo entry, String name) {
+  private static boolean isDirectoryNamed(BlobInfo entry, String name) {
     return entry.directory() && entry.name().equals(name);
   }
 
-  private static boolean isMeant(BlobInfo entry, String pattern) {
+  private static boolean matches(BlobInfo entry, String pattern) {
     return fits(entry.name(), pattern);
   }
 
-  /** Whether a file is no note, and has such a name; an empty pattern fits any. */
+  /** Returns whether a name is not hidden and matches the pattern. An empty pattern matches all. */
   static boolean fits(String name, String pattern) {
-    if (UnfinishedFiles.isNote(name)) {
+    if (UnfinishedFiles.isHidden(name)) {
       return false;
     }
     String[] parts = pattern.split("\\*", -1);
@@ -152,7 +153,7 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
     return single.isEmpty();
   }
 
-  /** Those that an instance reads when the job starts. */
+  /** Returns the files that an instance reads when the job starts for the first time. */
   List<BlobInfo> of(int instance, int parallelism) {
     return files.stream()
         .filter(one -> Math.floorMod(one.name().hashCode(), parallelism) == instance)
@@ -160,9 +161,9 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
   }
 
   /**
-   * Opens one.
+   * Opens a file.
    *
-   * @param name empty for the only one
+   * @param name the file's name, or an empty string for the only file
    */
   BlobInput open(String name) throws IOException {
     if (name.isEmpty() && areSeveral()) {
@@ -172,8 +173,8 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
     return store.openForeign(name.isEmpty() ? single : name);
   }
 
-  /** What a message calls one. */
-  String called(String name) {
+  /** Returns the name under which messages refer to a file. */
+  String displayName(String name) {
     return name.isEmpty() ? given.toString() : given + ": " + name;
   }
 

@@ -6,25 +6,28 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * The zeros at the start of a log that was truncated under a writer which did not open it for
- * appending, as {@code copytruncate} does to {@code program > app.log}. The writer goes on at its
- * old position. Positions in checkpoints count the hole, and formats see the file without it.
+ * Handles the zero bytes at the start of a truncated log. They appear when the log's writer has not
+ * opened it for appending, as when {@code copytruncate} rotates the output of {@code program >
+ * app.log}. The writer then continues at its old position and leaves a hole before it. Positions in
+ * checkpoints include the hole, but formats see the file without it.
  */
 final class LeadingHole {
   private static final int BLOCK_BYTES = 1 << 16;
   private static final byte[] ZEROS = new byte[BLOCK_BYTES];
 
-  /** The fingerprint of the start of every file with a large hole. */
+  /** The fingerprint of the start of any file with a large hole. */
   static final long START = Fingerprint.of(ZEROS, 0, Fingerprint.START_BYTES);
 
   private LeadingHole() {}
 
-  /** Whether content that begins so has a hole. A single zero may begin a text in UTF-16. */
+  /**
+   * Returns whether a file with these first bytes has a hole. UTF-16 text may begin with one zero.
+   */
   static boolean begins(byte[] start) {
     return start.length > 1 && start[0] == 0 && start[1] == 0;
   }
 
-  /** How many zeros a stream begins with. */
+  /** Returns the number of zero bytes at the start of a stream. */
   static long lengthOf(InputStream in) throws IOException {
     byte[] block = new byte[BLOCK_BYTES];
     long length = 0;
@@ -38,12 +41,12 @@ final class LeadingHole {
     }
   }
 
-  /** A file without its first bytes. */
+  /** Returns a view of a file that begins after its hole. */
   static BlobInput without(long hole, BlobInput file) {
     return hole == 0 ? file : new Behind(file, hole);
   }
 
-  /** A compression that leaves out the first bytes of what it unpacks. */
+  /** Returns a compression that skips the hole at the start of the decompressed content. */
   static Compression without(long hole, Compression compression) {
     return hole == 0 ? compression : new Skipping(compression, hole);
   }
@@ -82,8 +85,8 @@ final class LeadingHole {
     }
 
     @Override
-    public InputStream decompress(InputStream packed) throws IOException {
-      InputStream content = compression.decompress(packed);
+    public InputStream decompress(InputStream compressed) throws IOException {
+      InputStream content = compression.decompress(compressed);
       try {
         content.skipNBytes(hole);
         return content;

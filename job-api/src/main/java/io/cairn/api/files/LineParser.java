@@ -1,7 +1,7 @@
 package io.cairn.api.files;
 
 /**
- * Makes a record of a line. Called by the task's thread.
+ * Turns a line of text into a record. Each task calls it from its own thread.
  *
  * @param <T> the record type
  */
@@ -9,12 +9,11 @@ package io.cairn.api.files;
 public interface LineParser<T> {
 
   /**
-   * Makes the record of one line.
+   * Parses one line.
    *
-   * @param line without its line end, never empty
-   * @return null leaves the line out, as for a comment
-   * @throws Exception if the line is broken: its message says why, {@link BrokenLines} says what
-   *     follows
+   * @param line the line without its line terminator. It is never empty.
+   * @return the record, or null to skip the line, for example because it is a comment
+   * @throws Exception if the line is a bad record. The exception's message should say why.
    */
   T parse(String line) throws Exception;
 }

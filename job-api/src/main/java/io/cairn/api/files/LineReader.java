@@ -10,12 +10,12 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads lines from a stream and knows at which byte each begins. Lines end with LF or CRLF; the
- * last may lack its end. Text is UTF-8. Not thread-safe.
+ * Reads lines of UTF-8 text from a stream, and tracks the byte offset at which each begins. Lines
+ * end with LF or CRLF, and the last line needs no terminator. This class is not thread-safe.
  */
 final class LineReader implements Closeable {
 
-  /** A longer line is surely no line of text. */
+  /** A longer line is treated as a bad record, because it is hardly text. */
   static final int MAX_LINE_BYTES = 1 << 20;
 
   private static final int BUFFER_BYTES = 64 << 10;
@@ -30,24 +30,26 @@ final class LineReader implements Closeable {
   private long position;
 
   /**
-   * @param in a stream that begins at {@code position} of the file; closed with this reader
+   * Creates a reader.
+   *
+   * @param in a stream that begins at {@code position} in the file. It is closed with this reader.
    */
   LineReader(InputStream in, long position) {
     this.in = in;
     this.position = position;
   }
 
-  /** The byte at which the next line begins. */
+  /** Returns the byte offset at which the next line begins. */
   long position() {
     return position;
   }
 
   /**
-   * The next line without its end; null at the end of the file.
+   * Returns the next line without its terminator, or null at the end of the file. After either of
+   * the exceptions below, the following line can still be read.
    *
-   * @throws CharacterCodingException if the line is not in UTF-8; the next one can be read
-   * @throws BrokenRecordException if it is longer than {@value #MAX_LINE_BYTES} bytes; the next one
-   *     can be read
+   * @throws CharacterCodingException if the line is not valid UTF-8
+   * @throws BrokenRecordException if the line is longer than {@value #MAX_LINE_BYTES} bytes
    */
   @Nullable String readLine() throws IOException, BrokenRecordException {
     carried.reset();
@@ -74,7 +76,7 @@ final class LineReader implements Closeable {
     }
   }
 
-  /** Leaves a line out, whatever is in it; false at the end of the file. */
+  /** Skips a line without decoding it. Returns false at the end of the file. */
   boolean skipLine() throws IOException {
     long from = position;
     while (next < limit || fill()) {
@@ -101,7 +103,8 @@ final class LineReader implements Closeable {
     if (text.indexOf(REPLACEMENT) < 0) {
       return text;
     }
-    // It stands for what is no UTF-8, unless it is in the file itself.
+    // The replacement character marks invalid UTF-8, unless the file itself contains it. A strict
+    // decoder finds out which.
     return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, from, end)).toString();
   }
 

@@ -4,18 +4,18 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**
- * By whose clock a source looks into a directory, and who does it.
+ * The clock of a file source, and the executor on which it lists directories. Tests replace both.
  *
- * @param nanos as {@link System#nanoTime}
+ * @param nanos a clock like {@link System#nanoTime}
  */
 record ListingEnvironment(LongSupplier nanos, Executor executor) {
 
-  /** Each look has a thread of its own, once a second. */
+  /** Uses the system's clock, and starts a thread for each listing, which is once a second. */
   static final ListingEnvironment BACKGROUND =
       new ListingEnvironment(
           System::nanoTime,
-          look -> {
-            Thread thread = new Thread(look, "look-into-directory");
+          listing -> {
+            Thread thread = new Thread(listing, "list-directory");
             thread.setDaemon(true);
             thread.start();
           });

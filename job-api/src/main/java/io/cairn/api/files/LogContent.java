@@ -8,19 +8,25 @@ import java.io.InputStream;
 import java.util.Optional;
 import java.util.zip.ZipException;
 
-/** What is in a file of a log now, packed or not. Of the task's thread. */
+/**
+ * The present content of one file of a tailed log, which may be compressed. It is used to recognize
+ * files by their content. Only the task's thread may use this class.
+ */
 final class LogContent implements Closeable {
   private static final int BLOCK_BYTES = 1 << 16;
 
   private final ReopenedInput file;
-  private final Optional<Compression> packed;
+  private final Optional<Compression> compression;
 
-  /** The first bytes, taken last: if they are the same, nothing was cut off before. */
+  /**
+   * The file's first bytes. They are read last in a comparison: if they still match, the file was
+   * not truncated during the earlier reads.
+   */
   private byte[] start = new byte[0];
 
-  private LogContent(ReopenedInput file, Optional<Compression> packed) {
+  private LogContent(ReopenedInput file, Optional<Compression> compression) {
     this.file = file;
-    this.packed = packed;
+    this.compression = compression;
   }
 
   static LogContent open(InputFiles store, String name) throws IOException {
@@ -33,37 +39,39 @@ final class LogContent implements Closeable {
     }
   }
 
-  /** Whether the store has failed at the last read, though the file may be well. */
+  /** Returns whether the last read failed because of the store, so that the file may be intact. */
   boolean isAway() {
     return file.isAway();
   }
 
-  /** The length of its {@link LeadingHole}; 0 without one. */
+  /** Returns the length of the file's {@link LeadingHole}, or 0 if it has none. */
   long hole() throws IOException {
     if (!LeadingHole.begins(start())) {
       return 0;
     }
     try (InputStream raw = file.stream(0);
-        InputStream in = isPacked() ? packed.orElseThrow().decompress(raw) : raw) {
+        InputStream in = isCompressed() ? compression.orElseThrow().decompress(raw) : raw) {
       long zeros = LeadingHole.lengthOf(in);
-      return isPacked() ? zeros : Math.min(zeros, length());
-    } catch (EOFException | ZipException e) { // whoever reads its lines is told of the damage
+      return isCompressed() ? zeros : Math.min(zeros, length());
+    } catch (EOFException | ZipException e) { // The damage is reported when the lines are read.
       return 0;
     }
   }
 
-  /** The records of a packed file, behind a hole of this length. */
-  <T> RecordFile<T> unpacked(long hole, ReadFormat<T> format) throws IOException {
+  /** Opens the records of a compressed file, after a hole of the given length. */
+  <T> RecordFile<T> decompressed(long hole, ReadFormat<T> format) throws IOException {
     return hole == 0
         ? format.open(file)
-        : CompressedFile.open(file, LeadingHole.without(hole, packed.orElseThrow()), format);
+        : CompressedFile.open(file, LeadingHole.without(hole, compression.orElseThrow()), format);
   }
 
-  boolean isPacked() {
-    return packed.isPresent();
+  boolean isCompressed() {
+    return compression.isPresent();
   }
 
-  /** When it was opened; of a packed file, that of what packs it. */
+  /**
+   * Returns the file's length when it was opened. For a compressed file that is the stored length.
+   */
   long length() {
     return file.length();
   }
@@ -72,12 +80,14 @@ final class LogContent implements Closeable {
     return file;
   }
 
-  /** That of the packed file, by which it is known without being unpacked. */
-  long packedPrint() throws IOException {
-    return isPacked() ? Fingerprint.upTo(file, file.length()) : Fingerprint.UNKNOWN;
+  /**
+   * Returns a fingerprint of the compressed bytes, which is cheap because nothing is decompressed.
+   */
+  long compressedFingerprint() throws IOException {
+    return isCompressed() ? Fingerprint.upTo(file, file.length()) : Fingerprint.UNKNOWN;
   }
 
-  /** The first bytes, as many as a fingerprint takes. */
+  /** Returns the first bytes of the content, as many as a fingerprint covers. */
   byte[] start() throws IOException {
     if (start.length < Fingerprint.START_BYTES) {
       start = bytes(0, Fingerprint.START_BYTES);
@@ -85,41 +95,44 @@ final class LogContent implements Closeable {
     return start;
   }
 
-  /** Fingerprint of the last bytes before this one; unknown if there are not so many. */
-  long endAt(long octet) throws IOException {
-    int count = (int) Math.min(octet, Fingerprint.END_BYTES);
-    byte[] bytes = bytes(octet - count, count);
+  /**
+   * Returns the fingerprint of the bytes just before an offset, or {@link Fingerprint#UNKNOWN} if
+   * the content is shorter than that offset.
+   */
+  long endAt(long offset) throws IOException {
+    int count = (int) Math.min(offset, Fingerprint.END_BYTES);
+    byte[] bytes = bytes(offset - count, count);
     return bytes.length < count ? Fingerprint.UNKNOWN : Fingerprint.of(bytes, 0, count);
   }
 
-  /** Fewer than asked for, where it ends. */
+  /** Reads bytes of the content. Returns fewer than requested if the content ends before. */
   private byte[] bytes(long from, int count) throws IOException {
-    if (packed.isEmpty()) {
+    if (compression.isEmpty()) {
       byte[] bytes = new byte[(int) Math.max(0, Math.min(count, file.length() - from))];
       try {
         file.readFully(from, bytes, 0, bytes.length);
-      } catch (EOFException e) { // it was cut off just now
+      } catch (EOFException e) { // The file has just been truncated.
         return new byte[0];
       }
       return bytes;
     }
-    try (InputStream in = packed.get().decompress(file.stream(0))) {
+    try (InputStream in = compression.get().decompress(file.stream(0))) {
       in.skipNBytes(from);
       return in.readNBytes(count);
-    } catch (EOFException | ZipException e) { // whoever packs it has not done so yet
+    } catch (EOFException | ZipException e) { // The file is still being compressed.
       return new byte[0];
     }
   }
 
-  /** Whether this is the file that was read so far. */
+  /** Returns whether this is the file that the given position refers to. */
   boolean is(TailedFile known) throws IOException {
-    if (isPacked() && known.packed() != Fingerprint.UNKNOWN) {
-      return packedPrint() == known.packed();
+    if (isCompressed() && known.packed() != Fingerprint.UNKNOWN) {
+      return compressedFingerprint() == known.packed();
     }
     if (known.packed() != Fingerprint.UNKNOWN && known.start() == LeadingHole.START) {
-      return false; // Nothing but zeros could be compared.
+      return false; // Only zeros could be compared, and they prove nothing.
     }
-    if (!isPacked() && known.read() != TailedFile.ALL && file.length() < known.read()) {
+    if (!isCompressed() && known.read() != TailedFile.ALL && file.length() < known.read()) {
       return false;
     }
     boolean sameEnd =
@@ -132,7 +145,7 @@ final class LogContent implements Closeable {
         && Fingerprint.of(begin, 0, known.startBytes()) == known.start();
   }
 
-  /** Whether another file begins with all that is in this one. */
+  /** Returns whether another file begins with the whole content of this one. */
   boolean isBeginningOf(LogContent other) throws IOException {
     byte[] begin = start();
     byte[] others = other.start();
@@ -142,7 +155,7 @@ final class LogContent implements Closeable {
         && endAt(length()) == other.endAt(length());
   }
 
-  /** Where the last line ends; 0 if none does. */
+  /** Returns the offset after the last newline, or 0 if there is none. */
   long lastLineEnd() throws IOException {
     long end = file.length();
     while (end > 0) {

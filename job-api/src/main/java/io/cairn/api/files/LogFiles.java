@@ -20,69 +20,72 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files of one log, each with how far it is read. Whenever names, lengths or times have
- * changed, each is looked for by its content: under its name first, then under the others. Of the
- * task's thread.
+ * Tracks the files of one tailed log, such as {@code app.log} and its rotated copies, and how far
+ * each has been read. Whenever a listing shows changed names, lengths or times, each known file is
+ * searched for by its content. The search tries the file's last name first, and then the other
+ * names. Only the task's thread may use this class.
  */
 final class LogFiles {
   private static final Logger log = LoggerFactory.getLogger(LogFiles.class);
 
-  /** Whoever packs a file does not pause for so long. */
-  private static final long PACKED_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
+  /** A compressed file that has not grown for this long counts as complete. */
+  private static final long COMPRESSED_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** Each missing file is looked for once a second, so only this many are remembered for long. */
+  /** Each missing file is searched for once a second, so only this many are remembered for long. */
   private static final int MOST_MISSING = 32;
 
   private final String name;
   private final InputFiles store;
-  private final InputSplit part;
+  private final InputSplit split;
   private final TaskMetrics.Counter skipped;
   private final List<LogReading> readings = new ArrayList<>();
 
-  /** The files of the last look, by path. */
+  /** The files in the last listing, by path. */
   private Map<String, ForeignFile> seen = Map.of();
 
-  /** Whether the next look has to begin with the contents, whatever the names are. */
+  /**
+   * Whether the next listing must compare contents even if names, lengths and times are unchanged.
+   */
   private boolean unsure;
 
-  /** Whether files are there that will be read, but are not among the readings yet. */
+  /** Whether there are files that will be read but are not in {@link #readings} yet. */
   private boolean behind;
 
-  /** Files that may be copies, or be packed right now. */
+  /** The files that may be copies, or that may still be being compressed. */
   private final Map<String, Waiting> waiting = new HashMap<>();
 
-  /** Files that cannot be unpacked here, and of which a person was told. */
+  /** The files with an unsupported compression for which a warning has been logged. */
   private final Set<String> unsupported = new HashSet<>();
 
   private record Waiting(long length, long sinceNanos) {}
 
-  LogFiles(String name, InputFiles store, InputSplit part, TaskMetrics metrics) {
+  LogFiles(String name, InputFiles store, InputSplit split, TaskMetrics metrics) {
     this.name = name;
     this.store = store;
-    this.part = part;
+    this.split = split;
     this.skipped = metrics.counter("skipped_files");
   }
 
-  InputSplit part() {
-    return part;
+  InputSplit split() {
+    return split;
   }
 
   List<LogReading> readings() {
     return readings;
   }
 
-  /** Adds a file that a checkpoint knows, or that was taken for a log of its own. */
+  /** Adds a file from a checkpoint, or one that was mistaken for a separate log. */
   void add(LogReading reading) {
     reading.set(reading.known().ofLog(name));
     readings.add(reading);
   }
 
   /**
-   * Takes note of what is there now.
+   * Applies a new listing.
    *
-   * @param there the files of this log
+   * @param there the listed files that belong to this log
    * @param empty whether the directory has no file of any log
-   * @param patient whether to wait until a packed file is surely complete
+   * @param patient whether to wait until a compressed file is certainly complete
    */
   void update(List<ForeignFile> there, long now, boolean empty, boolean patient)
       throws IOException {
@@ -91,11 +94,11 @@ final class LogFiles {
         .sorted(Comparator.comparing(ForeignFile::path, LogNames.oldestFirst(name)))
         .forEach(file -> listed.put(file.path(), file));
     Map<String, ForeignFile> before = seen.keySet().equals(listed.keySet()) ? seen : Map.of();
-    seen = Map.of(); // if this fails, all of it is to be done again
+    seen = Map.of(); // If this method fails, the next call must compare all files again.
     unsure = false;
     behind = true;
     Map<String, ForeignFile> free = new LinkedHashMap<>(listed);
-    // Those that could be mistaken for other files choose last.
+    // Files that could be mistaken for others are matched last.
     for (boolean indistinct : List.of(false, true)) {
       List<LogReading> some =
           readings.stream()
@@ -149,7 +152,7 @@ final class LogFiles {
   private @Nullable LogContent open(String file) throws IOException {
     try {
       return LogContent.open(store, file);
-    } catch (NoSuchFileException e) { // renamed since the directory was read
+    } catch (NoSuchFileException e) { // The file has been renamed since the listing.
       return null;
     }
   }
@@ -162,17 +165,17 @@ final class LogFiles {
       if (content == null || !content.is(one.known())) {
         return false;
       }
-      if (one.isPacked() && !content.isPacked() && file.equals(name)) {
-        return false; // The current file only begins as an old one did.
+      if (one.isCompressed() && !content.isCompressed() && file.equals(name)) {
+        return false; // The current file merely begins like an old one.
       }
-      if (content.isPacked() && !one.isPacked()) {
-        one.packedAs(content.packedPrint());
+      if (content.isCompressed() && !one.isCompressed()) {
+        one.compressedAs(content.compressedFingerprint());
       }
       return true;
     }
   }
 
-  /** One that is not where it was may have another name now. */
+  /** Searches for a file under the unclaimed names, and returns whether it was found. */
   private boolean find(LogReading one, Map<String, ForeignFile> free, long now) throws IOException {
     for (ForeignFile file : free.values()) {
       if (is(file.path(), one)) {
@@ -184,15 +187,17 @@ final class LogFiles {
     return false;
   }
 
-  /** Tells of files that have gone while they may have had more lines, and forgets old ones. */
+  /**
+   * Warns about missing files that may have had unread lines, and forgets those that are long gone.
+   */
   private void forget(long now) {
     for (LogReading one : readings) {
-      boolean current = one.known().name().equals(name) && !one.isPacked();
+      boolean current = one.known().name().equals(name) && !one.isCompressed();
       if (one.becomesLost(now) && (one.hasUnread() || current)) {
         skipped.increment();
         log.warn(
             "{} was deleted, truncated or moved away; {} not read unless it comes back",
-            store.called(one.known().name()),
+            store.displayName(one.known().name()),
             one.hasUnread()
                 ? "it had more than the " + one.known().read() + " bytes that were read, which is"
                 : "whatever was written after byte " + one.known().read() + " is");
@@ -203,9 +208,10 @@ final class LogFiles {
   }
 
   /**
-   * What nobody knows is new; the older files first, so that no line overtakes an older one.
+   * Starts tracking the files that match no known file. Older files come first, so that lines are
+   * read in the order in which they were written.
    *
-   * @return false if some have to wait for a file that may still be being packed
+   * @return false if some files have to wait for one that may still be being compressed
    */
   private boolean begin(Map<String, ForeignFile> free, long now, boolean patient)
       throws IOException {
@@ -223,15 +229,17 @@ final class LogFiles {
         }
         if (content.length() != file.length() && isKnown(content)) {
           unsure = true;
-          continue; // renamed since the directory was read
+          continue; // A known file has been renamed to this name since the listing.
         }
-        if (patient && content.isPacked() && waitedNanos(path, content, now) < PACKED_AFTER_NANOS) {
+        if (patient
+            && content.isCompressed()
+            && waitedNanos(path, content, now) < COMPRESSED_AFTER_NANOS) {
           return false;
         }
         byte[] start = content.start();
         if (start.length > 0) {
           LogReading fresh =
-              new LogReading(TailedFile.fresh(name, path, start, content.packedPrint()));
+              new LogReading(TailedFile.fresh(name, path, start, content.compressedFingerprint()));
           fresh.seen(path, now, file.length());
           readings.add(fresh);
         }
@@ -240,12 +248,12 @@ final class LogFiles {
     return true;
   }
 
-  /** Whether it is compressed in a way that cannot be read here, or too short to tell. */
+  /** Returns whether a file has an unsupported compression, or is still too short to tell. */
   private boolean isLeftOut(String path, LogContent content) throws IOException {
-    if (content.isPacked()) {
+    if (content.isCompressed()) {
       return false;
     }
-    boolean named = !LogNames.unpacked(path).equals(path);
+    boolean named = !LogNames.withoutCompression(path).equals(path);
     if (named && content.length() < Compression.HEAD_BYTES) {
       return true;
     }
@@ -257,7 +265,7 @@ final class LogFiles {
     log.warn(
         "{} is left out: only gzip and zstd can be read. Lines that were not read before it was"
             + " compressed are missing; use one of these, or logrotate's delaycompress",
-        store.called(path));
+        store.displayName(path));
     return true;
   }
 
@@ -270,7 +278,7 @@ final class LogFiles {
     return false;
   }
 
-  /** How long a file has had this length. */
+  /** Returns for how long a file has had its present length. */
   private long waitedNanos(String path, LogContent content, long now) {
     Waiting before = waiting.get(path);
     if (before == null || before.length() != content.length()) {
@@ -281,18 +289,20 @@ final class LogFiles {
   }
 
   /**
-   * Whether it is what another file holds: while somebody packs that, or has copied the newest and
-   * is about to cut it off. Short ones may be alike by chance, which time tells.
+   * Returns whether a file is a copy of another one. A copy exists while a file is being
+   * compressed, and between the two steps of {@code copytruncate}. Short files may be equal by
+   * chance, so they count as copies only for a limited time.
    */
   private boolean isCopy(String path, LogContent content, long now) throws IOException {
-    if (content.isPacked()) {
-      return hasReading(LogNames.unpacked(path));
+    if (content.isCompressed()) {
+      return hasReading(LogNames.withoutCompression(path));
     }
     if (path.equals(name) || !(isKnown(content) || isBeginningOfNewest(content))) {
       return false;
     }
     long waited = waitedNanos(path, content, now);
-    unsure |= waited < PACKED_AFTER_NANOS; // it may be what was just cut off or renamed
+    // It may be the content that was just truncated or renamed.
+    unsure |= waited < COMPRESSED_AFTER_NANOS;
     return content.length() >= Fingerprint.START_BYTES || waited < LogReading.CLOSED_AFTER_NANOS;
   }
 
@@ -306,13 +316,15 @@ final class LogFiles {
     return readings.stream().anyMatch(one -> !one.isMissing() && one.known().name().equals(path));
   }
 
-  /** What is there turned out to be something else: each file is to be looked for anew. */
+  /**
+   * Makes the next listing compare all files again, because one was not what the last one showed.
+   */
   void lookAgain() {
     seen = Map.of();
     behind = true;
   }
 
-  /** Whether all that the last listing has shown is read. */
+  /** Returns whether everything in the last listing has been read. */
   boolean isReadToItsEnd() {
     for (LogReading one : readings) {
       if (one.left() > 0) {
@@ -322,20 +334,20 @@ final class LogFiles {
     return !behind;
   }
 
-  /** All that is there now counts as read. */
+  /** Marks all complete lines that exist now as read. */
   void skip() throws IOException {
     for (LogReading one : readings) {
       try (LogContent content = open(one.known().name())) {
         if (content != null) {
-          long end = content.isPacked() ? TailedFile.ALL : content.lastLineEnd();
-          long print = content.isPacked() ? Fingerprint.UNKNOWN : content.endAt(end);
-          one.set(one.known().readTo(end, print));
+          long end = content.isCompressed() ? TailedFile.ALL : content.lastLineEnd();
+          long fingerprint = content.isCompressed() ? Fingerprint.UNKNOWN : content.endAt(end);
+          one.set(one.known().readTo(end, fingerprint));
         }
       }
     }
   }
 
-  /** The oldest file in which there is something to read. */
+  /** Returns the oldest file that has something to read. */
   Optional<LogReading> next() {
     return readings.stream().filter(one -> one.left() > 0).findFirst();
   }

@@ -7,75 +7,75 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which files are of one log, by their names: {@code app.log.1}, {@code app.log-20261201.gz},
- * {@code app.log.old} and {@code app-2026-12-01.log} were {@code app.log}, or would have been.
- * Pure.
+ * Groups file names into logs. For example, {@code app.log.1}, {@code app.log-20261201.gz}, {@code
+ * app.log.old} and {@code app-2026-12-01.log} all belong to the log {@code app.log}. This class has
+ * no side effects.
  */
 final class LogNames {
-  private static final Pattern PACKED =
+  private static final Pattern COMPRESSED =
       Pattern.compile("\\.(gz|zst|bz2|xz|lz4|Z|zip|7z|lzma|lzo|lz|br)$");
 
-  /** A number, or a date and time. */
+  /** Matches what rotation adds to a name: a number, a date and time, or "old". */
   private static final String MARK = "(\\d[\\d._:TZ+-]*|old)";
 
   private static final Pattern BEHIND = Pattern.compile("(.+?)[._-]" + MARK);
   private static final Pattern WITHIN = Pattern.compile("(.+?)[._-]" + MARK + "(\\.[A-Za-z]+)");
 
-  /** Numbers of more digits are dates. */
+  /** A number with more digits than this is taken as a date. */
   private static final int MOST_DIGITS = 4;
 
   private LogNames() {}
 
-  /** A name without that of its compression. */
-  static String unpacked(String name) {
-    return PACKED.matcher(name).replaceFirst("");
+  /** Returns a name without the suffix of its compression, such as {@code .gz}. */
+  static String withoutCompression(String name) {
+    return COMPRESSED.matcher(name).replaceFirst("");
   }
 
-  /** The name of the log, if this is one of its older files whatever else there is. */
+  /** Returns the log's name if this name ends with a rotation suffix, as {@code app.log.1} does. */
   static Optional<String> older(String name) {
-    Matcher behind = BEHIND.matcher(unpacked(name));
+    Matcher behind = BEHIND.matcher(withoutCompression(name));
     return behind.matches() ? Optional.of(behind.group(1)) : Optional.empty();
   }
 
   /**
-   * The name of the log that a file belongs to.
+   * Returns the name of the log that a file belongs to.
    *
-   * @param logs that are known: {@code server-1.log} is one of its own where there is no {@code
-   *     server.log}
+   * @param logs the known logs. For example, {@code server-1.log} is a log of its own unless {@code
+   *     server.log} is known.
    */
   static String logOf(String name, Collection<String> logs) {
     Optional<String> older = older(name);
     if (older.isPresent()) {
       return older.get();
     }
-    Matcher within = WITHIN.matcher(unpacked(name));
+    Matcher within = WITHIN.matcher(withoutCompression(name));
     if (within.matches() && logs.contains(within.group(1) + within.group(3))) {
       return within.group(1) + within.group(3);
     }
-    return unpacked(name);
+    return withoutCompression(name);
   }
 
   /**
-   * The name of the log that a file would belong to if all possible logs existed. Unlike {@link
-   * #logOf}, it depends on the name alone.
+   * Returns the name of the log that a file would belong to if all possible logs existed. Unlike
+   * {@link #logOf}, the result depends only on the name.
    */
   static String family(String name) {
-    String plain = older(name).orElse(unpacked(name));
+    String plain = older(name).orElse(withoutCompression(name));
     Matcher within = WITHIN.matcher(plain);
     String family = within.matches() ? within.group(1) + within.group(3) : plain;
     return family.equals(name) ? name : family(family);
   }
 
   /**
-   * The files of one log, oldest first. Of numbers the greatest is the oldest, as {@code logrotate}
-   * has it, and of dates the least.
+   * Orders the files of one log from oldest to newest. A higher number is older, as with {@code
+   * logrotate}, and so is an earlier date.
    */
   static Comparator<String> oldestFirst(String log) {
     return Comparator.comparing((String name) -> age(name, log)).thenComparing(name -> name);
   }
 
   private static String age(String name, String log) {
-    String plain = unpacked(name);
+    String plain = withoutCompression(name);
     if (plain.equals(log)) {
       return "3";
     }

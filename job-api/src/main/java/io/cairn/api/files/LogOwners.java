@@ -10,22 +10,26 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which instance reads a log. Of the task's thread.
+ * Decides which instance of a tailing source reads a log. Only the task's thread may use this
+ * class.
  *
- * <p>The rule goes by the {@linkplain LogNames#family family} of a name, so {@code app.log} and
- * {@code app-2026-12-01.log} have one reader, whichever of them exist at the moment.
+ * <p>The instance is chosen by the {@linkplain LogNames#family family} of the log's name. So {@code
+ * app.log} and {@code app-2026-12-01.log} have the same reader, whichever of them exist.
  *
- * <p>Releases up to 0.3.0 go by the whole name, and an instance is restored with its own positions
- * only. So a job that has begun under that rule keeps it until it runs with one instance. All its
- * instances remember the names of all logs instead, to know whose a dated file is.
+ * <p>Releases up to 0.3.0 chose by the whole name, and an instance is restored with only its own
+ * positions. So a job that began under that rule keeps it until it runs with a single instance.
+ * Under the old rule, every instance remembers the names of all logs, in order to know which log a
+ * dated file belongs to.
  */
 final class LogOwners {
   private static final int FORMAT_LEVEL = 7;
 
-  /** Marks the rule by families in the list. No file can have this name. */
+  /**
+   * This entry in the stored list means that the family rule applies. No file can have this name.
+   */
   private static final String BY_FAMILY = "/";
 
-  /** So many names are a few hundred kilobytes in a checkpoint. */
+  /** This many names take a few hundred kilobytes in a checkpoint. */
   private static final int MOST_NAMES = 10_000;
 
   private final TaskContext context;
@@ -35,7 +39,9 @@ final class LogOwners {
   private final Set<String> remembered = new TreeSet<>();
 
   /**
-   * @param hasPositions whether the checkpoint knows any file
+   * Restores the rule from the task's state.
+   *
+   * @param hasPositions whether the checkpoint has a position in any file
    */
   LogOwners(TaskContext context, boolean hasPositions) {
     this.context = context;
@@ -53,7 +59,7 @@ final class LogOwners {
     }
   }
 
-  /** Whether the source starts from nothing. */
+  /** Returns whether the source starts without a checkpoint. */
   boolean isFresh() {
     return fresh;
   }
@@ -63,7 +69,7 @@ final class LogOwners {
     return Math.floorMod(key.hashCode(), context.parallelism()) == context.instance();
   }
 
-  /** Notes the logs of a listing, those of other instances too. */
+  /** Remembers the logs in a listing, including those of other instances. */
   void remember(Collection<String> logs) {
     for (String log : logs) {
       if (!byFamily && remembered.size() < MOST_NAMES && LogNames.family(log).equals(log)) {
@@ -72,12 +78,12 @@ final class LogOwners {
     }
   }
 
-  /** Logs that have existed, as far as this instance must know of them without reading them. */
+  /** Returns the remembered names of logs. There are none under the family rule. */
   Set<String> remembered() {
     return remembered;
   }
 
-  /** Makes it part of the next checkpoint. */
+  /** Writes the rule and the names to the state, for the next checkpoint. */
   void keep() {
     if (kept != null) {
       kept.set(byFamily ? List.of(BY_FAMILY) : List.copyOf(remembered));

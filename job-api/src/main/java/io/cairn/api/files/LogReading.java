@@ -3,20 +3,26 @@ package io.cairn.api.files;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** One file of a log, with how far it is read and what listings say of it. Of the task's thread. */
+/**
+ * One file of a tailed log: how far it has been read, and what the listings have shown of it. Only
+ * the task's thread may use this class.
+ */
 final class LogReading {
-  /** A program that is told to write elsewhere has done so by then. */
+  /** After a rotation, the writer is assumed to switch to the new file within this time. */
   static final long CLOSED_AFTER_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** A file that is only being renamed has been found again by then. */
-  private static final long TOLD_AFTER_NANOS = TimeUnit.SECONDS.toNanos(3);
+  /** A file that was only renamed is found again within this time, so a warning waits this long. */
+  private static final long WARN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** A listing may miss a file that is there, as over NFS: it counts as gone after so long. */
+  /**
+   * A listing may miss an existing file, as happens over NFS. A file counts as gone after this
+   * time.
+   */
   private static final long GONE_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   /**
-   * A file that no new one can be mistaken for is remembered longer. Its disk may only be unmounted
-   * while programs write to the mount point.
+   * A file that cannot be confused with a new one is remembered for longer. Its disk may merely be
+   * unmounted while programs write to the mount point.
    */
   private static final long DISTINCT_GONE_AFTER_NANOS = TimeUnit.DAYS.toNanos(1);
 
@@ -26,18 +32,21 @@ final class LogReading {
   private boolean missing;
   private long missingSince;
   private long forgottenFrom;
-  private boolean told;
+  private boolean warned;
   private boolean closed;
 
-  /** Whether there is a newer file, and since when. */
+  /** Whether the log has a newer file, and since when. */
   private boolean older;
 
   private long olderSince;
 
-  /** Up to this length there is nothing to read: half a line, at most. */
+  /**
+   * There is nothing to read until the file exceeds this length, because its last line is
+   * incomplete.
+   */
   private long nothingUpTo = -1;
 
-  /** The length of its {@link LeadingHole}; negative until it is measured. */
+  /** The length of the file's {@link LeadingHole}, or a negative number until it is measured. */
   private long hole = -1;
 
   LogReading(TailedFile known) {
@@ -56,16 +65,16 @@ final class LogReading {
     return missing;
   }
 
-  boolean isPacked() {
+  boolean isCompressed() {
     return known.packed() != Fingerprint.UNKNOWN;
   }
 
-  /** Whether nothing is known of it but zeros, with which other files of the log may begin too. */
+  /** Returns whether only leading zeros are known of the file, which other files may have too. */
   boolean isIndistinct() {
-    return known.read() == 0 && !isPacked() && known.start() == LeadingHole.START;
+    return known.read() == 0 && !isCompressed() && known.start() == LeadingHole.START;
   }
 
-  /** The length of its {@link LeadingHole}, which cannot change once a line is read. */
+  /** Returns the length of the file's {@link LeadingHole}, which is fixed once a line is read. */
   long hole(LogContent content) throws IOException {
     if (hole < 0 || known.read() == 0) {
       hole = content.hole();
@@ -73,16 +82,16 @@ final class LogReading {
     return hole;
   }
 
-  void noteNothingUpTo(long octet) {
-    nothingUpTo = Math.max(octet, length); // it may have been longer when it was listed
+  void noteNothingUpTo(long offset) {
+    nothingUpTo = Math.max(offset, length); // The file may have been longer when it was listed.
   }
 
-  void packedAs(long print) {
-    known = known.packedAs(print);
+  void compressedAs(long fingerprint) {
+    known = known.compressedAs(fingerprint);
     nothingUpTo = -1;
   }
 
-  /** How much there is to read; of a packed file at least so much. */
+  /** Returns the number of bytes that can be read now. For a compressed file it is an estimate. */
   long left() {
     return missing || length <= nothingUpTo ? 0 : unread();
   }
@@ -91,26 +100,26 @@ final class LogReading {
     if (known.read() == TailedFile.ALL) {
       return 0;
     }
-    return isPacked() ? length : Math.max(0, length - known.read());
+    return isCompressed() ? length : Math.max(0, length - known.read());
   }
 
-  /** A listing has it under this name. */
-  void seen(String under, long now, long nowLong) {
+  /** Records that a listing shows the file under this name and with this length. */
+  void seen(String under, long now, long newLength) {
     known = known.named(under);
-    nothingUpTo = nothingUpTo == Long.MAX_VALUE || nowLong < length ? -1 : nothingUpTo;
-    if (missing || length != nowLong) {
-      length = nowLong;
+    nothingUpTo = nothingUpTo == Long.MAX_VALUE || newLength < length ? -1 : nothingUpTo;
+    if (missing || length != newLength) {
+      length = newLength;
       lengthSince = now;
     }
     missing = false;
-    told = false;
+    warned = false;
   }
 
   /**
-   * A listing lacks it.
+   * Records that a listing lacks the file.
    *
-   * @param empty whether the directory has no log at all, as a mount point without its disk. Then
-   *     the time until the file is forgotten starts again.
+   * @param empty whether the directory has no log at all, like a mount point without its disk. In
+   *     that case the time until the file is forgotten starts again.
    */
   void notSeen(long now, boolean empty) {
     forgottenFrom = missing && !empty ? forgottenFrom : now;
@@ -118,20 +127,20 @@ final class LogReading {
     missing = true;
   }
 
-  /** Whether it has now been missing for so long that a person is to hear of it; true once. */
+  /** Returns true once, when the file has been missing for long enough to warrant a warning. */
   boolean becomesLost(long now) {
-    boolean lost = missing && !told && now - missingSince >= TOLD_AFTER_NANOS;
-    told |= lost;
+    boolean lost = missing && !warned && now - missingSince >= WARN_AFTER_NANOS;
+    warned |= lost;
     return lost;
   }
 
-  /** Whether a listing has shown more of it than was read. */
+  /** Returns whether a listing has shown more bytes than have been read. */
   boolean hasUnread() {
     return unread() > 0;
   }
 
   /**
-   * Whether it has been missing for too long to be looked for.
+   * Returns whether the file has been missing for so long that the search for it ends.
    *
    * @param crowded whether too many files of the log are missing to remember them for a day
    */
@@ -142,17 +151,17 @@ final class LogReading {
         && now - forgottenFrom >= (distinct ? DISTINCT_GONE_AFTER_NANOS : GONE_AFTER_NANOS);
   }
 
-  /** Notes whether the log has a newer file. */
+  /** Records whether the log has a newer file. */
   void ranked(boolean hasNewer, long now) {
     olderSince = hasNewer && !older ? now : olderSince;
     older = hasNewer;
     if (isClosed(now) && !closed) {
-      nothingUpTo = -1; // now half a line counts
+      nothingUpTo = -1; // From now on, a last line without a newline is read too.
     }
     closed = isClosed(now);
   }
 
-  /** Whether it is written no more, so that its last line needs no end. */
+  /** Returns whether the file is no longer written, so that its last line needs no newline. */
   boolean isClosed(long now) {
     return older
         && now - olderSince >= CLOSED_AFTER_NANOS

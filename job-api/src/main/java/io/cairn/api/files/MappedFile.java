@@ -3,7 +3,7 @@ package io.cairn.api.files;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Makes other records of those of a file. */
+/** Applies a function to each record of a file. It implements {@link ReadFormat#as}. */
 record MappedFile<T, R>(RecordFile<T> file, ReadFormat.Mapping<? super T, ? extends R> mapping)
     implements RecordFile<R> {
 
@@ -13,18 +13,18 @@ record MappedFile<T, R>(RecordFile<T> file, ReadFormat.Mapping<? super T, ? exte
   }
 
   @Override
-  public RecordReader<R> from(long octet) throws IOException {
-    return new Mapped<>(file.from(octet), mapping);
+  public RecordReader<R> from(long offset) throws IOException {
+    return new Mapped<>(file.from(offset), mapping);
   }
 
   @Override
-  public RecordReader<R> at(long octet, long index) throws IOException {
-    return new Mapped<>(file.at(octet, index), mapping);
+  public RecordReader<R> at(long offset, long index) throws IOException {
+    return new Mapped<>(file.at(offset, index), mapping);
   }
 
   @Override
-  public long lineOf(long octet) throws IOException {
-    return file.lineOf(octet);
+  public long lineOf(long offset) throws IOException {
+    return file.lineOf(offset);
   }
 
   private record Mapped<T, R>(

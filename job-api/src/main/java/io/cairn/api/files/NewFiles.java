@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the complete files of a watched directory that one instance has still to read. A file is
- * complete when no writer is known to have it open, and its length and time have stayed the same
- * for a while. Of the task's thread.
+ * Finds the complete files in a watched directory that one instance has not read yet. A file is
+ * complete when no writer is known to have it open, and its length and modification time have not
+ * changed for a while. Only the task's thread may use this class.
  */
 final class NewFiles {
   private static final Logger log = LoggerFactory.getLogger(NewFiles.class);
@@ -33,27 +33,29 @@ final class NewFiles {
   private final TakenFiles taken;
   private final FileChanges changes;
   private final FormerNames formerNames;
-  private final InputSplit part;
+  private final InputSplit inputSplit;
 
-  /** Keeps track of files that cannot be opened to compare them with earlier ones. */
+  /** Tracks failures to open a file in order to compare it with an earlier one. */
   private final Outage comparing;
 
-  /** Own files that may still grow, by path. */
+  /** This instance's files that may still be growing, by path. */
   private Map<String, Growing> growing = new HashMap<>();
 
-  /** The last file by name, and since when. */
+  /** The file whose name sorts last, and since when it has been the last. */
   private String last = "";
 
   private long lastSince;
 
-  /** Whether this instance has the newest file, for whose successor time waits. */
+  /**
+   * Whether this instance owns the last file, and so holds the watermark until the next one comes.
+   */
   private boolean ownsLast;
 
-  private boolean toldOfDirectory;
+  private boolean warnedOfDirectory;
 
   private record Growing(ForeignFile file, long sinceNanos) {}
 
-  /** Goes on from what the checkpoint knows. */
+  /** Restores the known files from the task's state. */
   NewFiles(TaskContext context, InputFiles files, DirectoryWatch watch) {
     this.context = context;
     this.files = files;
@@ -62,20 +64,20 @@ final class NewFiles {
     this.changes = new FileChanges(context, files);
     this.formerNames = new FormerNames(watch.settled().toNanos());
     this.comparing = new Outage(files.given().toString());
-    this.part = context.inputSplit("files");
+    this.inputSplit = context.inputSplit("files");
     this.ownsLast = context.instance() == 0;
   }
 
   /**
-   * Looks at what is there now.
+   * Applies a new listing.
    *
-   * @param unread the files of which this instance has splits. What has become of such a file is
-   *     judged once they are read.
-   * @return what is complete and was not read before
+   * @param unread the files of which this instance still has splits. A change to such a file is
+   *     examined only after those splits have been read.
+   * @return the splits of the complete files that have not been read before
    */
-  List<FileSplit> added(DirectoryLooks.Look look, Set<String> unread) throws IOException {
-    long now = look.nanos();
-    List<ForeignFile> there = withoutDirectories(look.files());
+  List<FileSplit> added(DirectoryLister.Listing listing, Set<String> unread) throws IOException {
+    long now = listing.nanos();
+    List<ForeignFile> there = withoutDirectories(listing.files());
     formerNames.update(there, now);
     List<Growing> complete = new ArrayList<>();
     Map<String, Growing> still = new HashMap<>();
@@ -103,10 +105,11 @@ final class NewFiles {
 
   private List<ForeignFile> withoutDirectories(List<ForeignFile> all) {
     for (ForeignFile one : all) {
-      if (one.directory() && !toldOfDirectory && context.instance() == 0) {
-        toldOfDirectory = true;
+      if (one.directory() && !warnedOfDirectory && context.instance() == 0) {
+        warnedOfDirectory = true;
         log.warn(
-            "{} is a directory; files in subdirectories are not read", files.called(one.path()));
+            "{} is a directory; files in subdirectories are not read",
+            files.displayName(one.path()));
       }
     }
     return all.stream().filter(one -> !one.directory()).toList();
@@ -117,7 +120,8 @@ final class NewFiles {
     if (before == null || before.wasMissing || before.length != file.length()) {
       return false;
     }
-    if (before.modifiedMicros == ForeignFile.UNKNOWN_TIME) { // an older release has taken it
+    // An older release has found the file, and did not store its time.
+    if (before.modifiedMicros == ForeignFile.UNKNOWN_TIME) {
       before.modifiedMicros = file.modifiedMicros();
     }
     return before.modifiedMicros == file.modifiedMicros();
@@ -161,7 +165,7 @@ final class NewFiles {
         file, former.get(), Optional.ofNullable(taken.get(SeenFile.idOf(former.get()))));
   }
 
-  /** Notes what a file holds as it is opened to be read, to tell it from later ones. */
+  /** Takes a file's fingerprint when it is opened for reading, to tell it from later versions. */
   void opened(FileSplit split, BlobInput file) throws IOException {
     Taken known = taken.get(SeenFile.idOf(split.file()));
     if (known != null
@@ -172,8 +176,9 @@ final class NewFiles {
   }
 
   /**
-   * Whoever has the newest file holds time until the next one comes. A new one has to be there for
-   * a moment first, so that its instance has seen it and holds time itself.
+   * Decides whether this instance holds the watermark, which the owner of the last file does. A new
+   * file must exist for a few seconds before its owner takes over. By then that instance has seen
+   * the file and holds the watermark itself.
    */
   private void noteLast(String name, long now) {
     if (!name.equals(last)) {
@@ -186,32 +191,32 @@ final class NewFiles {
   }
 
   /**
-   * There is nothing to read now.
+   * Reports to the runtime that there is nothing to read now.
    *
-   * @param proofAgeNanos the age of the listing that shows it; negative without one, and then the
-   *     watermark waits
+   * @param proofAgeNanos the age of the listing that shows this, or a negative number if there is
+   *     none. Without a listing the watermark waits.
    */
   void pause(long proofAgeNanos) {
     if (proofAgeNanos < 0 || !growing.isEmpty()) {
       hold();
     } else if (watch.holdsTime()) {
-      part.pause(ownsLast);
+      inputSplit.pause(ownsLast);
     } else {
-      part.idle(proofAgeNanos);
+      inputSplit.idle(proofAgeNanos);
     }
   }
 
-  /** There is something to read, but not now. */
+  /** Holds the watermark, because there is unread input that cannot be read right now. */
   void hold() {
-    part.pause(true);
+    inputSplit.pause(true);
   }
 
-  /** See {@link io.cairn.api.Source#inputTrouble}. */
+  /** Returns a problem for {@link io.cairn.api.Source#inputTrouble}, if there is one. */
   Optional<String> trouble(long now) {
     return comparing.trouble(now);
   }
 
-  /** Makes what was taken part of the next checkpoint. */
+  /** Writes the known files to the state, for the next checkpoint. */
   void keep() {
     taken.keep();
   }

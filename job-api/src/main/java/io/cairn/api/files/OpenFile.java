@@ -5,19 +5,19 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** A file of records while it is written. */
+/** A file to which a sink is writing records. This class is not thread-safe. */
 final class OpenFile<T> {
   private static final int BUFFER_BYTES = 1 << 16;
 
   private final String name;
-  private final Counted octets;
+  private final Counted counted;
   private final OutputStream buffered;
   private final RecordWriter<? super T> writer;
 
   OpenFile(String name, BlobOutput file, WriteFormat<? super T> format) throws IOException {
     this.name = name;
-    this.octets = new Counted(file);
-    this.buffered = new BufferedOutputStream(octets, BUFFER_BYTES);
+    this.counted = new Counted(file);
+    this.buffered = new BufferedOutputStream(counted, BUFFER_BYTES);
     this.writer = format.begin(buffered);
   }
 
@@ -25,24 +25,24 @@ final class OpenFile<T> {
     return name;
   }
 
-  /** How much of it has left the buffers. */
+  /** Returns the number of bytes that have left the buffers. */
   long length() {
-    return octets.length;
+    return counted.length;
   }
 
   void write(T record) throws IOException {
     writer.write(record);
   }
 
-  /** Makes it whole, and as durable as closing it does. */
+  /** Completes the file and closes its {@link BlobOutput}. */
   void end() throws IOException {
     writer.finish();
     buffered.flush();
-    octets.file.close();
+    counted.file.close();
   }
 
   void abort() {
-    octets.file.abort();
+    counted.file.abort();
   }
 
   private static final class Counted extends OutputStream {
@@ -54,8 +54,8 @@ final class OpenFile<T> {
     }
 
     @Override
-    public void write(int octet) throws IOException {
-      file.write(octet);
+    public void write(int value) throws IOException {
+      file.write(value);
       length++;
     }
 

@@ -8,12 +8,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file that a source reads now. Of the task's thread.
+ * The file that a source is reading at the moment. Only the task's thread may use this class.
  *
- * @param name as in its parts; empty for the only one
- * @param called in messages
+ * @param name the file's name in its splits, which is empty if the source reads a single file
+ * @param displayName the file's name in messages
  */
-record OpenInput<T>(String name, String called, ReopenedInput bytes, RecordFile<T> records)
+record OpenInput<T>(String name, String displayName, ReopenedInput bytes, RecordFile<T> records)
     implements Closeable {
 
   private static final Logger log = LoggerFactory.getLogger(OpenInput.class);
@@ -24,42 +24,45 @@ record OpenInput<T>(String name, String called, ReopenedInput bytes, RecordFile<
 
   static <T> OpenInput<T> open(InputFiles files, String name, ReadFormat<T> format)
       throws IOException {
-    String called = files.called(name);
+    String displayName = files.displayName(name);
     ReopenedInput bytes;
     try {
       bytes = new ReopenedInput(() -> files.open(name));
     } catch (NoSuchFileException e) {
       throw e;
     } catch (AccessDeniedException | IllegalArgumentException e) {
-      throw UnreadableFileException.of(called, e);
+      throw UnreadableFileException.of(displayName, e);
     } catch (IOException e) {
-      throw new StoreAwayException(called, e);
+      throw new StoreAwayException(displayName, e);
     }
     try {
-      return new OpenInput<>(name, called, bytes, format.open(bytes));
+      return new OpenInput<>(name, displayName, bytes, format.open(bytes));
     } catch (IOException | RuntimeException e) {
       boolean away = bytes.isAway();
       bytes.close();
-      throw away ? new StoreAwayException(called, e) : UnreadableFileException.of(called, e);
+      throw away
+          ? new StoreAwayException(displayName, e)
+          : UnreadableFileException.of(displayName, e);
     }
   }
 
   /**
-   * A part of it is what it was. What was added behind does not matter: none of it belongs to a
-   * part.
+   * Checks that the file has not changed since the split was made. Appended bytes are allowed,
+   * because they belong to no split.
    *
-   * @param watched whether the source finds out by itself what has become of the file
+   * @param watched whether the source watches the directory, and so deals with appended bytes
+   *     itself
    */
   void check(FileSplit split, boolean watched) throws IOException {
     long now = bytes.length();
-    if (now == split.fileLength() && !Fingerprint.isTaken(split.print())) {
+    if (now == split.fileLength() && !Fingerprint.isTaken(split.fingerprint())) {
       return;
     }
-    if (now < split.fileLength() || !isAsItWas(split)) {
+    if (now < split.fileLength() || !isUnchanged(split)) {
       throw new UnreadableFileException(
           "%s has changed: it had %d bytes at the checkpoint and has %s now; %s"
               .formatted(
-                  called,
+                  displayName,
                   split.fileLength(),
                   now == split.fileLength() ? "others" : now,
                   watched ? "put it back" : "the job cannot go on from there. " + WAY_OUT),
@@ -68,15 +71,15 @@ record OpenInput<T>(String name, String called, ReopenedInput bytes, RecordFile<
     if (now > split.fileLength() && !watched) {
       log.warn(
           "{} has grown by {} bytes, which are not read. {}",
-          called,
+          displayName,
           now - split.fileLength(),
           WAY_OUT);
     }
   }
 
-  private boolean isAsItWas(FileSplit split) throws IOException {
-    return split.print() == Fingerprint.OF_NOTHING
-        || split.print() == Fingerprint.upTo(bytes, split.fileLength());
+  private boolean isUnchanged(FileSplit split) throws IOException {
+    return split.fingerprint() == Fingerprint.OF_NOTHING
+        || split.fingerprint() == Fingerprint.upTo(bytes, split.fileLength());
   }
 
   @Override

@@ -9,43 +9,44 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tracks since when and why an input cannot be read. Of the task's thread. */
+/**
+ * Tracks since when and why a source's input cannot be read. Only the task's thread may use this
+ * class.
+ */
 final class Outage {
   private static final Logger log = LoggerFactory.getLogger(Outage.class);
 
-  /** After so long the task fails, so that a new attempt can try with new connections. */
+  /** The task fails after this time, so that a new attempt can try with new connections. */
   private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-  private final String called;
+  private final String displayName;
   private @Nullable String reason;
   private long sinceNanos;
 
-  /**
-   * @param called the input, in messages
-   */
-  Outage(String called) {
-    this.called = called;
+  /** Creates a tracker for the input that has this name in messages. */
+  Outage(String displayName) {
+    this.displayName = displayName;
   }
 
   /**
-   * Notes a failed try. A missing directory is waited for without a limit, as no restart helps.
+   * Records a failed read. A missing directory never fails the task, because a restart cannot help.
    *
-   * @throws IOException if the store has failed for ten minutes
+   * @throws IOException if the store has been failing for ten minutes
    */
   void failed(Throwable why, long now) throws IOException {
     boolean missing = why instanceof NoSuchFileException;
-    String told = missing ? "the directory is missing; mount or create it" : reasonOf(why);
+    String description = missing ? "the directory is missing; mount or create it" : reasonOf(why);
     if (reason == null) {
-      log.warn("{} cannot be read now; trying again: {}", called, told);
+      log.warn("{} cannot be read now; trying again: {}", displayName, description);
       sinceNanos = now;
     }
-    reason = told;
+    reason = description;
     if (!missing && now - sinceNanos > PATIENCE_NANOS) {
-      throw new IOException(called + " cannot be read: " + told, why);
+      throw new IOException(displayName + " cannot be read: " + description, why);
     }
   }
 
-  /** Notes a successful try. */
+  /** Records a successful read, which ends the outage. */
   void end() {
     reason = null;
   }
@@ -54,14 +55,17 @@ final class Outage {
     return reason != null;
   }
 
-  /** See {@link io.cairn.api.Source#inputTrouble}. */
+  /** Returns a problem for {@link io.cairn.api.Source#inputTrouble}, if there is an outage. */
   Optional<String> trouble(long now) {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(now - sinceNanos);
     return Optional.ofNullable(reason)
-        .map(why -> called + " has been unreadable for " + seconds + " s: " + why);
+        .map(why -> displayName + " has been unreadable for " + seconds + " s: " + why);
   }
 
-  /** The first line of an error. The JDK's errors of files often give only the file's name. */
+  /**
+   * Returns the first line of an error's message. The JDK's file errors often contain only a file
+   * name, so the exception's class is added to those.
+   */
   static String reasonOf(Throwable why) {
     String message = why.getMessage();
     if (message == null || (why instanceof FileSystemException file && file.getReason() == null)) {

@@ -1,12 +1,15 @@
 package io.cairn.api.files;
 
-/** Spreads records evenly over time. Pure: time comes in as nanoseconds. Not thread-safe. */
+/**
+ * Limits the rate of a file source by spreading its records evenly over time. The caller passes in
+ * the time in nanoseconds. This class is not thread-safe.
+ */
 final class Pace {
 
-  /** What was missed by a pause is made up for, but no more than this much of it. */
+  /** After a pause the source catches up, but on no more than this much time. */
   private static final long CATCH_UP_NANOS = 100_000_000;
 
-  /** Shorter waits cost more than they are worth; the catching up evens it out. */
+  /** Shorter waits cost too much. Catching up afterwards keeps the average rate. */
   private static final long MIN_WAIT_NANOS = 1_000_000;
 
   private final long nanosPerRecord;
@@ -14,15 +17,15 @@ final class Pace {
   private long due;
 
   /**
-   * Takes the pace.
+   * Creates a limiter.
    *
-   * @param perSecond 0: as fast as possible
+   * @param perSecond the number of records per second, or 0 for no limit
    */
   Pace(double perSecond) {
     this.nanosPerRecord = perSecond > 0 ? Math.max(1, Math.round(1e9 / perSecond)) : 0;
   }
 
-  /** How long to wait before the next record; 0: now. */
+  /** Returns how long to wait before the next record, or 0 if it is due. */
   long waitNanos(long now) {
     if (nanosPerRecord == 0 || !started || due - now <= 0) {
       return 0;
@@ -30,7 +33,7 @@ final class Pace {
     return Math.max(MIN_WAIT_NANOS, due - now);
   }
 
-  /** A record was emitted. */
+  /** Records that a record was emitted. */
   void emitted(long now) {
     long behind = Math.min(now - due, CATCH_UP_NANOS);
     due = (started ? now - behind : now) + nanosPerRecord;

@@ -1,5 +1,6 @@
 package io.cairn.api.files;
 
+import io.cairn.api.Internal;
 import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 
@@ -10,6 +11,7 @@ import java.io.IOException;
  * @deprecated use {@link CompressedFile}
  */
 @Deprecated(since = "0.4.0")
+@Internal
 public final class PackedFile<T> implements RecordFile<T> {
   private final RecordFile<T> file;
 

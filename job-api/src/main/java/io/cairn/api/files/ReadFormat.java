@@ -4,38 +4,40 @@ import io.cairn.storage.blob.BlobInput;
 import java.io.IOException;
 
 /**
- * How records lie in a file, for a {@link FileSource}. Immutable; used by many tasks at once.
+ * A file format that a {@link FileSource} can read. Implementations must be immutable, because many
+ * tasks use them at once. A format that knows its record type should also implement {@link
+ * io.cairn.api.TypedInput}.
  *
  * @param <T> the record type
  */
 public interface ReadFormat<T> {
 
   /**
-   * Reads what says how the file is written: its header, encoding, schema. The caller closes the
-   * bytes.
+   * Opens a file and reads its header, encoding or schema. The caller closes the input.
    *
-   * @throws IOException also if it is no file of this format; the message says so in a line
+   * @throws IOException if the file cannot be read or has another format. The message says so in
+   *     one line.
    */
   RecordFile<T> open(BlobInput bytes) throws IOException;
 
   /**
-   * Makes another record of each.
+   * Returns a format that converts each record with a function.
    *
-   * @param mapping what it throws makes the record a broken one, see {@link BrokenLines}
+   * @param mapping the function. If it throws an exception, the record is a bad record.
    */
   default <R> ReadFormat<R> as(Mapping<? super T, ? extends R> mapping) {
     return bytes -> new MappedFile<>(open(bytes), mapping);
   }
 
   /**
-   * Makes a record of another.
+   * Converts a record.
    *
-   * @param <T> what it was
-   * @param <R> what it becomes
+   * @param <T> the type of the record in the file
+   * @param <R> the type of the result
    */
   @FunctionalInterface
   interface Mapping<T, R> {
-    /** Makes one; its exception's message says what is wrong with the other. */
+    /** Returns the converted record, or throws an exception that says what is wrong with it. */
     R apply(T record) throws Exception;
   }
 }

@@ -3,25 +3,26 @@ package io.cairn.api.files;
 import java.io.IOException;
 
 /**
- * A file whose records can be read from any byte on, so that several tasks share it. Of the task's
- * thread.
+ * An open file whose records can be read starting at any byte offset, so that several tasks can
+ * share it. A {@link ReadFormat} creates it. Only the task's thread uses it.
  *
- * <p>Each record begins at a byte; those of one block may share theirs, and are told apart by their
- * index. Where a record begins depends on the file alone, not on where reading has begun.
+ * <p>Each record has a byte offset at which it begins. The records of one block may share their
+ * offset, and are then told apart by their index. A record's offset must depend only on the file,
+ * not on where reading began.
  *
  * @param <T> the record type
  */
 public interface RecordFile<T> {
 
-  /** The byte at which the first record begins, if there is any. */
+  /** Returns the byte offset at which the first record begins, if the file has any records. */
   long begin();
 
-  /** Reads from the first record on that begins at this byte or later. */
-  RecordReader<T> from(long octet) throws IOException;
+  /** Returns a reader that starts with the first record that begins at this offset or later. */
+  RecordReader<T> from(long offset) throws IOException;
 
-  /** Reads on from where another reader of the same file has stood. */
-  RecordReader<T> at(long octet, long index) throws IOException;
+  /** Returns a reader that resumes at the position and index of an earlier reader of this file. */
+  RecordReader<T> at(long offset, long index) throws IOException;
 
-  /** The number of the line in which a record begins, as an editor shows it; 0 without lines. */
-  long lineOf(long octet) throws IOException;
+  /** Returns the line number of the record at this offset, or 0 if the format has no lines. */
+  long lineOf(long offset) throws IOException;
 }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads records in the order of the file. Of the task's thread.
+ * Reads the records of a {@link RecordFile} in order. Only the task's thread uses it.
  *
  * @param <T> the record type
  */
@@ -20,16 +20,17 @@ public interface RecordReader<T> extends Closeable {
     return octet();
   }
 
-  /** How many records that begin at the same byte come before the next one. */
+  /** Returns the index of the next record among those that begin at the same byte offset. */
   default long index() {
     return 0;
   }
 
   /**
-   * Reads the next record and goes on to the one after it, also when it is broken.
+   * Reads the next record. The reader moves past the record even if it is bad.
    *
-   * @return null for what is no record, as an empty line
-   * @throws BrokenRecordException if it cannot be understood, but what follows it can be read
+   * @return the record, or null for something that is not a record, such as an empty line
+   * @throws BrokenRecordException if this record cannot be parsed, but the following ones can be
+   *     read
    */
   @Nullable T next() throws IOException, BrokenRecordException;
 

@@ -3,7 +3,7 @@ package io.cairn.api.files;
 import java.io.IOException;
 
 /**
- * Writes the records of one file. Of the task's thread.
+ * Writes the records of one file. A {@link WriteFormat} creates it. Only one thread uses it.
  *
  * @param <T> the record type
  */
@@ -11,6 +11,6 @@ public interface RecordWriter<T> {
 
   void write(T record) throws IOException;
 
-  /** Writes what is still missing, so that the file is whole; nothing follows. */
+  /** Completes the file, for example by writing a footer. No record is written afterwards. */
   void finish() throws IOException;
 }

@@ -12,8 +12,9 @@ import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file whose store may go away and come back: what could not be read is read from a file that is
- * opened anew, and whoever asks can tell that from a file that is broken. Of one thread.
+ * An input file that survives an outage of its store. After a failed read, the next read opens the
+ * file again. {@link #isAway} lets the caller tell an outage from a damaged file. This class is not
+ * thread-safe.
  */
 final class ReopenedInput implements BlobInput {
   private final Opening opening;
@@ -37,7 +38,7 @@ final class ReopenedInput implements BlobInput {
     this.length = first.length();
   }
 
-  /** Whether the store did not give what was read last, though the file may be well. */
+  /** Returns whether the last read failed because of the store, so that the file may be intact. */
   boolean isAway() {
     return away;
   }

@@ -3,11 +3,12 @@ package io.cairn.api.files;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A file of a directory that is watched, as a checkpoint knows it: its parts are in the position,
- * or read.
+ * A file in a watched directory, as checkpoints store it. The file has either been read, or its
+ * splits are in the same checkpoint.
  *
- * @param id the {@link Fingerprint} of its name; unknown: none, but the directory is watched
- * @param length when it was complete
+ * @param id the {@link Fingerprint} of the file's name. The entry {@link #NONE} stands for no file,
+ *     and shows that the directory was watched.
+ * @param length the file's length when it was found to be complete
  */
 record SeenFile(long id, long length) {
   static final SeenFile NONE = new SeenFile(Fingerprint.UNKNOWN, 0);

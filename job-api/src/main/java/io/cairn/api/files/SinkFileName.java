@@ -8,15 +8,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a transaction's file: it tells whose it is, and is never used twice. The parts are
- * separated by dots, which operator ids do not contain.
+ * The name of a file that a {@link TransactionalFileSink} writes. It identifies the writer and is
+ * never used twice. Its fields are separated by dots, which operator ids cannot contain.
  *
- * <p>The last part but one begins with the cluster. Up to 0.2.0 all of it was random. The form is
- * the same, because during an upgrade, and after a way back, older releases commit these files; so
- * what those have written looks like another cluster's, and is not deleted for being left over.
+ * <p>The second to last field begins with the cluster's id and ends with random digits. Up to
+ * release 0.2.0 the whole field was random. The form has stayed the same, because older releases
+ * commit these files during an upgrade and after a rollback. So their own files look like those of
+ * another cluster, and are not deleted as leftovers.
  *
- * @param owner which task of which job wrote it
- * @param attempt of the job that wrote it
+ * @param owner the task that wrote the file
+ * @param attempt the attempt of the job that wrote the file
  */
 record SinkFileName(Owner owner, long attempt, long sequence, String unique, String extension) {
 
@@ -31,9 +32,9 @@ record SinkFileName(Owner owner, long attempt, long sequence, String unique, Str
   private static final int CLUSTER_DIGITS = 8;
 
   /**
-   * One instance of a sink.
+   * Identifies one instance of a sink.
    *
-   * @param cluster the first digits of its id
+   * @param cluster the first digits of the cluster's id
    */
   record Owner(String cluster, long jobId, String operatorId, int instance) {
 
@@ -42,7 +43,9 @@ record SinkFileName(Owner owner, long attempt, long sequence, String unique, Str
           digits(context.clusterId()), context.jobId(), context.operatorId(), context.instance());
     }
 
-    /** A cluster's id is a UUID; of any other text, that of a UUID made from it. */
+    /**
+     * Returns the first digits of a cluster's id. An id that is no UUID is hashed into one first.
+     */
     private static String digits(String clusterId) {
       String uuid =
           UUID_FORM.matcher(clusterId).matches()
@@ -57,7 +60,7 @@ record SinkFileName(Owner owner, long attempt, long sequence, String unique, Str
     return new SinkFileName(owner, attempt, sequence, random, extension);
   }
 
-  /** Reads a name; empty if it is no transaction's. */
+  /** Parses a file name. Returns nothing if the name does not have this form. */
   static Optional<SinkFileName> parse(String name) {
     Matcher form = FORM.matcher(name);
     if (!form.matches()) {

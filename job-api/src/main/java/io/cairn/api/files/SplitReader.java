@@ -7,8 +7,8 @@ import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the file and the reader of the split that a {@link FileSource} reads, and tells a store
- * that is away from a file that cannot be read. Of the task's thread.
+ * Holds the open file and the reader for the split that a {@link FileSource} is reading. It also
+ * tells an unavailable store from an unreadable file. Only the task's thread may use this class.
  */
 final class SplitReader<T> implements Closeable {
   private final InputFiles files;
@@ -18,7 +18,9 @@ final class SplitReader<T> implements Closeable {
   private @Nullable RecordReader<T> reader;
 
   /**
-   * @param watched null if no file comes later
+   * Creates a reader with no file open.
+   *
+   * @param watched the state of the watched directory, or null if the source does not watch one
    */
   SplitReader(InputFiles files, ReadFormat<T> format, @Nullable NewFiles watched) {
     this.files = files;
@@ -26,7 +28,7 @@ final class SplitReader<T> implements Closeable {
     this.watched = watched;
   }
 
-  /** Opens a file in place of the one that is open. */
+  /** Closes the open file, if there is one, and opens another. */
   OpenInput<T> open(String name) throws IOException {
     closeFile();
     OpenInput<T> open = OpenInput.open(files, name, format);
@@ -34,7 +36,7 @@ final class SplitReader<T> implements Closeable {
     return open;
   }
 
-  /** The file of a split, checked to be the one that the split was made of. */
+  /** Returns the file of a split. When it opens the file, it checks that the file is unchanged. */
   OpenInput<T> fileOf(FileSplit split) throws IOException {
     OpenInput<T> open = file;
     if (open == null || !open.name().equals(split.file())) {
@@ -47,7 +49,7 @@ final class SplitReader<T> implements Closeable {
     return open;
   }
 
-  /** The reader that stands where the split has been read to. */
+  /** Returns a reader that is positioned at the split's next record. */
   RecordReader<T> readerOf(FileSplit split) throws IOException {
     RecordReader<T> open = reader;
     if (open == null) {
@@ -62,19 +64,19 @@ final class SplitReader<T> implements Closeable {
   }
 
   /**
-   * Classifies what was thrown while a split was opened or read. Formats wrap the errors of stores
-   * in their own.
+   * Classifies an exception from opening or reading a split. Its type alone is not enough, because
+   * formats wrap the errors of stores in their own exceptions.
    *
-   * @return a {@link StoreAwayException} or an {@link UnreadableFileException}; the failure itself
-   *     if the task was interrupted
+   * @return a {@link StoreAwayException} or an {@link UnreadableFileException}, or the given
+   *     exception if the task was interrupted
    */
   Exception classified(FileSplit split, Exception failure) {
     if (failure instanceof StoreAwayException || Thread.currentThread().isInterrupted()) {
       return failure;
     }
-    String called = called(split);
+    String displayName = displayName(split);
     if (file != null && file.bytes().isAway()) {
-      return new StoreAwayException(called, failure);
+      return new StoreAwayException(displayName, failure);
     }
     if (failure instanceof NoSuchFileException
         || failure.getCause() instanceof NoSuchFileException) {
@@ -82,31 +84,31 @@ final class SplitReader<T> implements Closeable {
     }
     return failure instanceof UnreadableFileException
         ? failure
-        : UnreadableFileException.of(called, failure);
+        : UnreadableFileException.of(displayName, failure);
   }
 
-  /** A file is deleted only if its directory is there without it. */
+  /** Classifies a missing file. It counts as deleted only if its directory can still be listed. */
   private IOException missing(FileSplit split, Exception failure) {
-    String called = called(split);
+    String displayName = displayName(split);
     try {
       var unused = files.store().listForeign("");
     } catch (IOException e) {
-      return new StoreAwayException(called, e);
+      return new StoreAwayException(displayName, e);
     }
     try {
       files.open(split.file()).close();
-      return new StoreAwayException(called, failure);
+      return new StoreAwayException(displayName, failure);
     } catch (NoSuchFileException | AccessDeniedException e) {
       return new UnreadableFileException(
-          called + " is gone, and no checkpoint has it as read; put it back", failure);
+          displayName + " is gone, and no checkpoint has it as read; put it back", failure);
     } catch (IOException e) {
-      return new StoreAwayException(called, e);
+      return new StoreAwayException(displayName, e);
     }
   }
 
-  /** What a message calls the file of a split. */
-  String called(FileSplit split) {
-    return files.called(split.file());
+  /** Returns the name under which messages refer to the split's file. */
+  String displayName(FileSplit split) {
+    return files.displayName(split.file());
   }
 
   void closeReader() throws IOException {
@@ -125,7 +127,7 @@ final class SplitReader<T> implements Closeable {
     }
   }
 
-  /** Lets go of the file after a failure, which may recur as it is closed. */
+  /** Closes the file after a failure. An error in closing is attached to that failure. */
   void abandon(Exception failure) {
     try {
       closeFile();

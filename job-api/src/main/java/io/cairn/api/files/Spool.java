@@ -17,14 +17,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Files on the agent's disk until they are in a sink's store. After a crash they are worthless, so
- * nothing is forced to the disk. One thread writes, another one sends.
+ * Keeps a file sink's output on the agent's disk until it has been uploaded to the store. The files
+ * are not needed after a crash, so they are never synced. One thread writes the files, and another
+ * uploads them.
  */
 final class Spool {
-  /** A block of HDFS. Whoever writes more begins another file, so that the first can be sent. */
+  /**
+   * The size of an HDFS block. At this size the sink begins a new file, so the last can be
+   * uploaded.
+   */
   static final long FILE_BYTES = 128L << 20;
 
-  /** What is left to the state of tasks: so much, or a tenth of a smaller disk. */
+  /**
+   * The disk space that is kept free for the state of tasks: this much, or a tenth of a smaller
+   * disk.
+   */
   private static final long MOST_RESERVED_BYTES = 10L << 30;
 
   private static final long LOOK_AGAIN_MILLIS = 1_000;
@@ -33,7 +40,7 @@ final class Spool {
 
   private final Path directory;
 
-  /** Names of whole files that the store has not taken yet. */
+  /** The names of the complete files that have not been uploaded yet. */
   private final Set<String> unsent = new HashSet<>();
 
   Spool(Path directory) {
@@ -41,8 +48,8 @@ final class Spool {
   }
 
   /**
-   * Begins a file. Waits while the disk is nearly full of what the store has not taken yet; if it
-   * is full of something else, or takes nothing, the file goes to the store at once.
+   * Creates a file. It waits while the disk is nearly full and uploads will free some space. If the
+   * disk is full of other data or cannot be written, the file is written directly to the store.
    */
   BlobOutput create(String name, SpooledOutput.Direct direct) throws IOException {
     Path file = directory.resolve(name);
@@ -60,7 +67,7 @@ final class Spool {
     return new SpooledOutput(file, local, () -> ended(name), direct);
   }
 
-  /** Whether there is some. */
+  /** Waits for disk space while uploads are pending, and returns whether there is enough. */
   private synchronized boolean awaitRoom() throws IOException {
     FileStore disk = Files.getFileStore(directory);
     long reserved = Math.min(MOST_RESERVED_BYTES, disk.getTotalSpace() / 10);
@@ -75,7 +82,7 @@ final class Spool {
     return disk.getUsableSpace() >= reserved;
   }
 
-  /** A file is whole, and waits to be sent. */
+  /** Records that a file is complete and waits to be uploaded. */
   private synchronized void ended(String name) {
     unsent.add(name);
   }
@@ -85,9 +92,9 @@ final class Spool {
   }
 
   /**
-   * Makes a whole file durable in the store; does nothing if it is there already.
+   * Uploads a complete file and makes it durable. Does nothing if the file is already in the store.
    *
-   * @throws java.nio.file.NoSuchFileException if somebody has deleted it from this disk
+   * @throws java.nio.file.NoSuchFileException if the file has been deleted from the agent's disk
    */
   void send(String name, BlobStore store, String path) throws IOException {
     if (!isUnsent(name)) {
@@ -95,7 +102,7 @@ final class Spool {
     }
     Path file = directory.resolve(name);
     try (InputStream input = Files.newInputStream(file)) {
-      copy(input, createAnew(store, path));
+      copy(input, createOrReplace(store, path));
     }
     Files.deleteIfExists(file);
     synchronized (this) {
@@ -117,8 +124,8 @@ final class Spool {
     output.close();
   }
 
-  /** What an earlier try left is of the same name, which nobody else uses. */
-  private static BlobOutput createAnew(BlobStore store, String path) throws IOException {
+  /** Creates a file in the store. An existing one can only be left over from an earlier try. */
+  private static BlobOutput createOrReplace(BlobStore store, String path) throws IOException {
     try {
       return store.create(path);
     } catch (FileAlreadyExistsException e) {

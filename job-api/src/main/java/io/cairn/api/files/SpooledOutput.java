@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file on the agent's disk, or, once that takes nothing more, in the store at once: what was
- * written until then is copied there. Of one thread.
+ * An output file on the agent's disk. If writing to the disk fails, the bytes so far are copied to
+ * the store, and the rest is written there directly. This class is not thread-safe.
  */
 final class SpooledOutput extends BlobOutput {
   private final Path file;
@@ -20,16 +20,16 @@ final class SpooledOutput extends BlobOutput {
   private @Nullable BlobOutput there;
   private long written;
 
-  /** Begins the file in the store. */
+  /** Creates the file in the store. */
   interface Direct {
     BlobOutput open() throws IOException;
   }
 
   /**
-   * Takes what is open.
+   * Wraps a file that has just been created.
    *
-   * @param local writes {@code file}; null: everything goes to the store
-   * @param kept told when the file is whole, and on this disk
+   * @param local the stream that writes {@code file}, or null to write everything to the store
+   * @param kept is called when the file is complete and is on the agent's disk
    */
   SpooledOutput(Path file, @Nullable OutputStream local, Runnable kept, Direct direct) {
     this.file = file;
@@ -62,7 +62,7 @@ final class SpooledOutput extends BlobOutput {
     return open;
   }
 
-  /** Part of the last piece may be on the disk: it does not count. */
+  /** Moves the file to the store. Bytes that the failed write has left on the disk are ignored. */
   private void leave(OutputStream here, IOException why) throws IOException {
     local = null;
     try {
@@ -107,7 +107,7 @@ final class SpooledOutput extends BlobOutput {
       }
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      // It goes with the directory.
+      // The file is deleted with the spool directory when the task ends.
     }
   }
 }

@@ -2,18 +2,20 @@ package io.cairn.api.files;
 
 import java.io.IOException;
 
-/** The store did not give a file, though the file may be well. The source tries again. */
+/**
+ * Signals that the store is unavailable, although the file may be intact. The source tries again.
+ */
 final class StoreAwayException extends IOException {
   private static final long serialVersionUID = 1L;
 
   private final Exception why;
 
-  StoreAwayException(String called, Exception why) {
-    super(called + ": " + Outage.reasonOf(why), why);
+  StoreAwayException(String displayName, Exception why) {
+    super(displayName + ": " + Outage.reasonOf(why), why);
     this.why = why;
   }
 
-  /** What the store has thrown. */
+  /** Returns the exception that the store has thrown. */
   Exception why() {
     return why;
   }

@@ -38,7 +38,7 @@ final class TailSource<T> implements Source<T> {
   private boolean stale;
 
   private record Opened(
-      InputFiles files, DirectoryLooks looks, TailedLogs logs, BrokenRecords broken) {}
+      InputFiles files, DirectoryLister lister, TailedLogs logs, BrokenRecords broken) {}
 
   TailSource(FileReading<T> settings, boolean fromNow, ListingEnvironment environment) {
     this.environment = environment;
@@ -52,10 +52,11 @@ final class TailSource<T> implements Source<T> {
   public void open(TaskContext context) throws IOException {
     WatchedLogs files = WatchedLogs.open(settings.file(), context);
     directory = files;
-    DirectoryLooks looks = new DirectoryLooks(settings.file().toString(), files::now, environment);
+    DirectoryLister lister =
+        new DirectoryLister(settings.file().toString(), files::now, environment);
     TailedLogs logs = new TailedLogs(context, files);
-    opened = new Opened(files.files(), looks, logs, new BrokenRecords(settings, context));
-    Optional<DirectoryLooks.Look> first = looks.first(environment.now());
+    opened = new Opened(files.files(), lister, logs, new BrokenRecords(settings, context));
+    Optional<DirectoryLister.Listing> first = lister.first(environment.now());
     if (first.isPresent()) {
       logs.begin(first.get(), fromNow);
     }
@@ -76,17 +77,17 @@ final class TailSource<T> implements Source<T> {
     load(open, now);
     TailedLines<T> next = lines;
     Poll result = next == null ? Poll.idle(LOOK_AGAIN) : emit(next, open, out, now);
-    open.logs().tellIdleness(outage.lasts() ? -1 : open.looks().proofAgeNanos(now));
+    open.logs().reportIdleness(outage.lasts() ? -1 : open.lister().proofAgeNanos(now));
     return result;
   }
 
   /** Applies a new listing if there is one, and loads the next lines if none are loaded. */
   private void load(Opened open, long now) throws IOException {
-    Optional<DirectoryLooks.Look> look = open.looks().next(now);
+    Optional<DirectoryLister.Listing> listing = open.lister().next(now);
     try {
-      if (look.isPresent()) {
+      if (listing.isPresent()) {
         stale = true;
-        open.logs().update(look.get());
+        open.logs().update(listing.get());
         stale = false;
       }
       if (lines == null) {
@@ -101,16 +102,16 @@ final class TailSource<T> implements Source<T> {
   }
 
   private Poll emit(TailedLines<T> next, Opened open, Output<T> out, long now) throws Exception {
-    String called = open.files().called(next.name());
+    String displayName = open.files().displayName(next.name());
     if (next.isTooLong()) {
-      var at = new BrokenRecords.Position(called, next.readTo(), 0);
+      var at = new BrokenRecords.Position(displayName, next.readTo(), 0);
       open.broken().add(at, null, WholeLines.tooLong(), out);
       return skip(next);
     }
-    next.log().part().begin();
+    next.log().split().begin();
     try {
       for (int i = 0; i < RECORDS_PER_POLL && (i == 0 || out.takesMore()); i++) {
-        RecordReader<T> reader = readerOf(next, called);
+        RecordReader<T> reader = readerOf(next, displayName);
         if (next.areOver(reader)) {
           next.emitted(reader); // The reader may have passed a header and nothing else.
           closeLines();
@@ -120,7 +121,7 @@ final class TailSource<T> implements Source<T> {
         if (wait > 0) {
           return Poll.idleNanos(wait);
         }
-        emitOne(next, reader, called, out);
+        emitOne(next, reader, displayName, out);
         pace.emitted(now);
       }
     } catch (StoreAwayException e) {
@@ -128,7 +129,7 @@ final class TailSource<T> implements Source<T> {
       outage.failed(e.why(), now);
       return Poll.idle(LOOK_AGAIN);
     } catch (UnreadableFileException e) {
-      open.broken().addFile(called, next.readTo(), e, out);
+      open.broken().addFile(displayName, next.readTo(), e, out);
       return skip(next);
     }
     if (!stale) {
@@ -137,15 +138,16 @@ final class TailSource<T> implements Source<T> {
     return Poll.more();
   }
 
-  private RecordReader<T> readerOf(TailedLines<T> next, String called) throws Exception {
+  private RecordReader<T> readerOf(TailedLines<T> next, String displayName) throws Exception {
     try {
       return next.reader(settings.format());
     } catch (IOException e) {
-      throw classified(next, called, e);
+      throw classified(next, displayName, e);
     }
   }
 
-  private void emitOne(TailedLines<T> next, RecordReader<T> reader, String called, Output<T> out)
+  private void emitOne(
+      TailedLines<T> next, RecordReader<T> reader, String displayName, Output<T> out)
       throws Exception {
     BrokenRecords broken = opened().broken();
     long offset = reader.position();
@@ -155,26 +157,27 @@ final class TailSource<T> implements Source<T> {
       try {
         record = reader.next();
       } catch (IOException e) {
-        throw classified(next, called, e);
+        throw classified(next, displayName, e);
       }
       if (record != null) {
         broken.emit(record, out);
         read++;
       }
     } catch (BrokenRecordException e) {
-      broken.add(new BrokenRecords.Position(called, offset, index), next.records(), e, out);
+      broken.add(new BrokenRecords.Position(displayName, offset, index), next.records(), e, out);
     }
     // The position advances only after the record is emitted, so a failure cannot lose it.
     next.emitted(reader);
   }
 
-  private static IOException classified(TailedLines<?> next, String called, IOException failure) {
+  private static IOException classified(
+      TailedLines<?> next, String displayName, IOException failure) {
     if (Thread.currentThread().isInterrupted()) {
       return failure;
     }
     return next.isStoreAway() || failure instanceof NoSuchFileException
-        ? new StoreAwayException(called, failure)
-        : UnreadableFileException.of(called, failure);
+        ? new StoreAwayException(displayName, failure)
+        : UnreadableFileException.of(displayName, failure);
   }
 
   private Poll skip(TailedLines<T> next) throws IOException {
@@ -205,7 +208,7 @@ final class TailSource<T> implements Source<T> {
   @Override
   public Optional<String> inputTrouble() {
     long now = environment.now();
-    return opened().looks().trouble(now).or(() -> outage.trouble(now));
+    return opened().lister().trouble(now).or(() -> outage.trouble(now));
   }
 
   @Override

@@ -7,8 +7,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The next lines of one file of a log while they are emitted: about a megabyte of a plain file, or
- * the rest of a packed one. Of the task's thread.
+ * The next lines of one file of a tailed log, while they are being emitted. They are about a
+ * megabyte of an uncompressed file, or the rest of a compressed one. Only the task's thread may use
+ * this class.
  */
 final class TailedLines<T> implements Closeable {
   private final LogFiles log;
@@ -16,7 +17,7 @@ final class TailedLines<T> implements Closeable {
   private final LogContent content;
   private final long hole;
 
-  /** Null for a packed file. */
+  /** The lines in memory, or null for a compressed file. */
   private final @Nullable WholeLines whole;
 
   private @Nullable RecordFile<T> records;
@@ -31,7 +32,10 @@ final class TailedLines<T> implements Closeable {
     this.whole = whole;
   }
 
-  /** Loads what is next in a file; empty if it has no whole line, or is another file by now. */
+  /**
+   * Loads the next lines of a file. Returns nothing if no complete line is unread, or if the name
+   * now belongs to another file.
+   */
   static <T> Optional<TailedLines<T>> load(
       InputFiles store, LogFiles log, LogReading file, long now) throws IOException {
     LogContent content;
@@ -43,7 +47,7 @@ final class TailedLines<T> implements Closeable {
     try {
       boolean same = content.is(file.known());
       long hole = same ? file.hole(content) : 0;
-      if (same && content.isPacked()) {
+      if (same && content.isCompressed()) {
         return Optional.of(new TailedLines<>(log, file, content, hole, null));
       }
       long begin = Math.max(file.known().read(), hole);
@@ -62,7 +66,9 @@ final class TailedLines<T> implements Closeable {
     }
   }
 
-  /** It was cut off or renamed since the last look; the next one finds out. */
+  /**
+   * Handles a file that was truncated or renamed since the last listing. The next one sorts it out.
+   */
   private static <T> Optional<TailedLines<T>> changed(LogFiles log, LogReading file) {
     file.noteNothingUpTo(Long.MAX_VALUE);
     log.lookAgain();
@@ -73,39 +79,39 @@ final class TailedLines<T> implements Closeable {
     return log;
   }
 
-  /** The name that the file has now. */
+  /** Returns the file's present name. */
   String name() {
     return file.known().name();
   }
 
-  /** The byte up to which the file is read. */
+  /** Returns the byte offset up to which the file has been read. */
   long readTo() {
     return Math.max(file.known().read(), hole);
   }
 
-  /** Whether it is a single line that is too long to be read. */
+  /** Returns whether the loaded input is a single line that is too long to be read. */
   boolean isTooLong() {
     return whole != null && whole.isTooLong();
   }
 
-  /** Whether the last failure was the store's, not the file's. */
+  /** Returns whether the last failure was caused by the store rather than the file. */
   boolean isStoreAway() {
     return content.isAway();
   }
 
-  /** The file as records; null until {@link #reader} was called. */
+  /** Returns the file as records, or null if {@link #reader} has not been called yet. */
   @Nullable RecordFile<T> records() {
     return records;
   }
 
-  /** The reader that stands at the next line. */
+  /** Returns a reader that is positioned at the next line. */
   RecordReader<T> reader(ReadFormat<T> format) throws IOException {
     RecordReader<T> open = reader;
     if (open == null) {
       long next = readTo() - hole;
       RecordFile<T> all =
           whole == null
-              ? content.unpacked(hole, format)
+              ? content.decompressed(hole, format)
               : format.open(LeadingHole.without(hole, whole));
       records = all;
       open = whole == null ? all.at(0, next) : all.at(Math.max(next, all.begin()), 0);
@@ -120,7 +126,7 @@ final class TailedLines<T> implements Closeable {
         : hole + at.position() >= whole.length();
   }
 
-  /** Notes that all before the reader's position is emitted. */
+  /** Records that everything before the reader's position has been emitted. */
   void emitted(RecordReader<T> at) {
     TailedFile known = file.known();
     file.set(
@@ -129,7 +135,7 @@ final class TailedLines<T> implements Closeable {
             : whole.readTo(known, Math.max(known.read(), hole + at.position())));
   }
 
-  /** Counts all of them as read. */
+  /** Marks all loaded lines as read. */
   void skip() {
     TailedFile known = file.known();
     file.set(

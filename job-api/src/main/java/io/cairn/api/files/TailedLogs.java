@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The logs that one instance reads, with their positions. Of the task's thread. */
+/**
+ * The logs that one instance of a {@link TailSource} reads, with the positions in their files. Only
+ * the task's thread may use this class.
+ */
 final class TailedLogs {
   private static final Logger log = LoggerFactory.getLogger(TailedLogs.class);
 
@@ -28,13 +31,15 @@ final class TailedLogs {
   private final LogOwners owners;
   private final NavigableMap<String, LogFiles> logs = new TreeMap<>();
 
-  /** The log that was read last. The others come first, so that a busy one starves none. */
+  /**
+   * The log that was read last. The others are tried first, so that a busy log cannot starve them.
+   */
   private String lastRead = "";
 
-  /** Holds the watermark while nobody knows which logs there are. */
+  /** A placeholder split that holds the watermark while it is unknown which logs exist. */
   private @Nullable InputSplit unknownLogs;
 
-  /** Goes on from what the checkpoint knows. */
+  /** Restores the positions from the task's state. */
   TailedLogs(TaskContext context, WatchedLogs directory) {
     this.context = context;
     this.directory = directory;
@@ -61,13 +66,13 @@ final class TailedLogs {
   }
 
   /**
-   * Takes the first listing.
+   * Applies the first listing.
    *
-   * @param fromNow whether a job that starts from nothing leaves out what is there
+   * @param fromNow whether a job without a checkpoint skips the lines that already exist
    */
-  void begin(DirectoryLooks.Look look, boolean fromNow) throws IOException {
+  void begin(DirectoryLister.Listing listing, boolean fromNow) throws IOException {
     boolean skips = fromNow && owners.isFresh();
-    update(look, !skips);
+    update(listing, !skips);
     if (skips) {
       for (LogFiles one : logs.values()) {
         one.skip();
@@ -75,15 +80,15 @@ final class TailedLogs {
     }
   }
 
-  /** Takes a later listing. */
-  void update(DirectoryLooks.Look look) throws IOException {
-    update(look, true);
+  /** Applies a later listing. */
+  void update(DirectoryLister.Listing listing) throws IOException {
+    update(listing, true);
   }
 
-  private void update(DirectoryLooks.Look look, boolean patient) throws IOException {
+  private void update(DirectoryLister.Listing listing, boolean patient) throws IOException {
     Set<String> known = new HashSet<>(logs.keySet());
     known.addAll(owners.remembered());
-    Map<String, List<ForeignFile>> byLog = directory.byLog(look.files(), known);
+    Map<String, List<ForeignFile>> byLog = directory.byLog(listing.files(), known);
     owners.remember(byLog.keySet());
     known.addAll(byLog.keySet());
     byLog.keySet().stream().filter(owners::isOwn).forEach(this::logOf);
@@ -97,8 +102,8 @@ final class TailedLogs {
     for (Map.Entry<String, LogFiles> one : logs.entrySet()) {
       List<ForeignFile> files = byLog.getOrDefault(one.getKey(), List.of());
       try {
-        one.getValue().update(files, look.nanos(), byLog.isEmpty(), patient);
-      } catch (IOException e) { // One log that cannot be read does not stop the others.
+        one.getValue().update(files, listing.nanos(), byLog.isEmpty(), patient);
+      } catch (IOException e) { // An unreadable log must not stop the others.
         failure = e;
       }
     }
@@ -108,29 +113,31 @@ final class TailedLogs {
   }
 
   /**
-   * {@code app-2026-12-01.log} was taken for a log of its own, and now there is {@code app.log}.
+   * Merges a log into its parent. For example, {@code app-2026-12-01.log} counts as a log of its
+   * own until {@code app.log} appears.
    */
   private void merge(String name, String parent) {
     LogFiles dated = logOf(name);
     if (owners.isOwn(parent)) {
       dated.readings().forEach(logOf(parent)::add);
     } else if (logs.size() == 1) {
-      unknownLogs = dated.part(); // An instance without any split would hold the watermark.
+      // The split is reused, because an instance without any split would hold the watermark.
+      unknownLogs = dated.split();
     }
     if (!owners.isOwn(parent) && !dated.readings().isEmpty()) {
       log.warn(
           "{} belongs to {}, whose instance reads it again. To prevent that from now on, run this"
               + " source once with parallelism 1",
-          directory.files().called(name),
+          directory.files().displayName(name),
           parent);
     }
     logs.remove(name);
     if (!logs.isEmpty()) {
-      dated.part().end();
+      dated.split().end();
     }
   }
 
-  /** Loads the next lines of any log. */
+  /** Loads the next lines, taking the logs in turn. Returns nothing if no log has any. */
   <T> Optional<TailedLines<T>> load(long now) throws IOException {
     List<String> inTurn = new ArrayList<>(logs.tailMap(lastRead, false).keySet());
     inTurn.addAll(logs.headMap(lastRead, true).keySet());
@@ -148,32 +155,33 @@ final class TailedLogs {
   }
 
   /**
-   * Says of each log whether it is idle. The watermark waits for all others.
+   * Reports for each log whether it is idle. The watermark waits for the logs that are not.
    *
-   * @param proofAgeNanos the age of the listing that shows what there is; negative without one
+   * @param proofAgeNanos the age of the last listing, or a negative number if there is no recent
+   *     one
    */
-  void tellIdleness(long proofAgeNanos) {
+  void reportIdleness(long proofAgeNanos) {
     boolean proved = proofAgeNanos >= 0;
     if (!proved && logs.isEmpty() && unknownLogs == null) {
       unknownLogs = context.inputSplit("/");
     }
     if (unknownLogs != null) {
-      tell(unknownLogs, proved, proofAgeNanos);
+      report(unknownLogs, proved, proofAgeNanos);
     }
     for (LogFiles one : logs.values()) {
-      tell(one.part(), proved && one.isReadToItsEnd(), proofAgeNanos);
+      report(one.split(), proved && one.isReadToItsEnd(), proofAgeNanos);
     }
   }
 
-  private static void tell(InputSplit part, boolean idle, long proofAgeNanos) {
+  private static void report(InputSplit split, boolean idle, long proofAgeNanos) {
     if (idle) {
-      part.idle(proofAgeNanos);
+      split.idle(proofAgeNanos);
     } else {
-      part.pause(true);
+      split.pause(true);
     }
   }
 
-  /** Makes the positions part of the next checkpoint. */
+  /** Writes the positions to the state, for the next checkpoint. */
   void keep() {
     kept.set(
         logs.values().stream()
@@ -183,7 +191,7 @@ final class TailedLogs {
     owners.keep();
   }
 
-  /** Bytes that the last listing has shown and that are not read. */
+  /** Returns how many of the bytes in the last listing are unread. */
   long left() {
     return logs.values().stream()
         .flatMap(one -> one.readings().stream())

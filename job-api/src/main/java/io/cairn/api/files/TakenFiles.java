@@ -12,18 +12,25 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files of a watched directory that one instance has read or is about to read. Each name
- * belongs to one instance, by a rule that all know. Of the task's thread.
+ * The files in a watched directory that one instance has <em>taken</em>, which means that it has
+ * read them or is about to. The hash of a file's name decides which instance takes it. Only the
+ * task's thread may use this class.
  *
- * <p>A listing that lacks a file does not prove that it was deleted: a mount point without its disk
- * is an empty directory. So time alone never makes a file forgotten. Other files must have come
- * too, which bounds what a checkpoint holds.
+ * <p>A listing that lacks a file does not prove that the file was deleted, because a mount point
+ * without its disk looks like an empty directory. So a missing file is never forgotten because of
+ * time alone. It is forgotten only when many other files have been taken as well, which still
+ * limits the size of a checkpoint.
  */
 final class TakenFiles {
-  /** A file that is missing for so long was not merely overlooked by a listing, as over NFS. */
+  /**
+   * A file that is missing for this long was not just overlooked by a listing, as can happen over
+   * NFS.
+   */
   private static final long GONE_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-  /** A missing file is remembered until so many others are taken: about 50 KB in a checkpoint. */
+  /**
+   * A missing file is remembered until this many others are taken. That is about 50 KB of state.
+   */
   static final int LATER_FILES = 1_000;
 
   private final TaskContext context;
@@ -31,16 +38,16 @@ final class TakenFiles {
   private final @Nullable OperatorState<FileVersion> keptVersions;
   private final Map<Long, Taken> taken = new HashMap<>();
 
-  /** What is known of one file. */
+  /** What is known about one file. */
   static final class Taken {
     long length;
     long modifiedMicros;
     long content;
 
-    /** Whether a listing has lacked it since it was last recognized. */
+    /** Whether a listing has lacked the file since it was last recognized. */
     boolean wasMissing;
 
-    /** Whether that has lasted for ten minutes. */
+    /** Whether the file has been missing for ten minutes or more. */
     boolean wasGone;
 
     private boolean missing;
@@ -55,8 +62,8 @@ final class TakenFiles {
     }
   }
 
-  /** Goes on from what the checkpoint knows. */
-  TakenFiles(TaskContext context, String called) {
+  /** Restores the taken files from the task's state. */
+  TakenFiles(TaskContext context, String displayName) {
     this.context = context;
     this.keptFiles =
         context.operatorState(
@@ -73,8 +80,8 @@ final class TakenFiles {
     List<SeenFile> restored = keptFiles.get();
     if (restored.isEmpty() && context.restoredSplits().isPresent()) {
       throw new IllegalStateException(
-          called
-              + " was not watched before: nobody knows which of its files came later. Submit the"
+          displayName
+              + " was not watched before: it is unknown which of its files are unread. Submit the"
               + " job with --drop-state "
               + context.operatorId()
               + " to read all that are there now");
@@ -99,13 +106,13 @@ final class TakenFiles {
     return taken.get(id);
   }
 
-  /** Remembers a file as it is now, in place of an earlier one of its name. */
+  /** Remembers a file in its present version, replacing any earlier file with the same name. */
   void put(long id, long length, long modifiedMicros, long content) {
     taken.put(id, new Taken(length, new FileVersion(id, modifiedMicros, content, 0)));
   }
 
   /**
-   * Notes which files a listing has, and forgets those that are long gone.
+   * Records which files a listing contains, and forgets those that are long gone.
    *
    * @param added how many files were taken from this listing
    */
@@ -122,7 +129,7 @@ final class TakenFiles {
     taken.values().removeIf(file -> file.wasGone && file.laterFiles >= LATER_FILES);
   }
 
-  /** Makes what was taken part of the next checkpoint. */
+  /** Writes the taken files to the state, for the next checkpoint. */
   void keep() {
     List<SeenFile> files = new ArrayList<>();
     List<FileVersion> versions = new ArrayList<>();

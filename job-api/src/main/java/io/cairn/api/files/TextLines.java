@@ -75,27 +75,27 @@ record TextLines<T>(LineParser<T> parser, int headerLines) implements ReadFormat
       implements RecordFile<T> {
 
     @Override
-    public RecordReader<T> from(long octet) throws IOException {
-      if (octet <= begin) {
+    public RecordReader<T> from(long offset) throws IOException {
+      if (offset <= begin) {
         return at(begin, 0);
       }
       // Starts one byte early. If that byte is a newline, the next line begins exactly here.
-      try (LineReader lines = new LineReader(bytes.stream(octet - 1), octet - 1)) {
+      try (LineReader lines = new LineReader(bytes.stream(offset - 1), offset - 1)) {
         var unused = lines.skipLine();
         return at(lines.position(), 0);
       }
     }
 
     @Override
-    public RecordReader<T> at(long octet, long index) throws IOException {
-      return new Reader<>(bytes, new LineReader(bytes.stream(octet), octet), parser);
+    public RecordReader<T> at(long offset, long index) throws IOException {
+      return new Reader<>(bytes, new LineReader(bytes.stream(offset), offset), parser);
     }
 
     @Override
-    public long lineOf(long octet) throws IOException {
+    public long lineOf(long offset) throws IOException {
       try (LineReader lines = new LineReader(bytes.stream(0), 0)) {
         long number = 1;
-        while (lines.position() < octet && lines.skipLine()) {
+        while (lines.position() < offset && lines.skipLine()) {
           number++;
         }
         return number;

@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
-/** One line of UTF-8 for each record. */
+/** The format that writes each record as one line of UTF-8 text. */
 record TextWriting<T>(Function<? super T, String> format) implements WriteFormat<T> {
 
   @Override

@@ -3,12 +3,15 @@ package io.cairn.api.files;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** By their names, files that somebody is still writing, and notes beside the others. Pure. */
+/**
+ * Recognizes hidden files, and files that are still being written, by their names. This class has
+ * no side effects.
+ */
 final class UnfinishedFiles {
 
   /**
-   * Editors, browsers, {@code scp} clients and {@code hadoop fs -put} name them so, and rename them
-   * when they are complete. Others begin the name with a point or an underscore.
+   * Matches the temporary names that editors, browsers, {@code scp} clients and {@code hadoop fs
+   * -put} use until a file is complete. Other programs use hidden names instead.
    */
   private static final Pattern ENDING =
       Pattern.compile(
@@ -17,21 +20,22 @@ final class UnfinishedFiles {
 
   private UnfinishedFiles() {}
 
-  /** Whether its name begins so. */
-  static boolean isNote(String name) {
+  /** Returns whether a name begins with a dot or an underscore. */
+  static boolean isHidden(String name) {
     return name.startsWith("_") || name.startsWith(".");
   }
 
   /**
-   * Whether a file is not to be read yet.
+   * Returns whether a file must not be read under this name.
    *
-   * @param pattern that the job's author has given; who names such files means them
+   * @param pattern the job's pattern for file names. If it has a temporary suffix itself, the job
+   *     wants such files.
    */
   static boolean has(String name, String pattern) {
-    return isNote(name) || (endsSo(name) && !endsSo(pattern));
+    return isHidden(name) || (hasTemporarySuffix(name) && !hasTemporarySuffix(pattern));
   }
 
-  private static boolean endsSo(String name) {
+  private static boolean hasTemporarySuffix(String name) {
     return ENDING.matcher(name.toLowerCase(Locale.ROOT)).matches();
   }
 }

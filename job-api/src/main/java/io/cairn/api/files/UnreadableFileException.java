@@ -4,8 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store answers, but one file cannot be read: it is deleted, changed, damaged or of another
- * format. Waiting does not help. The message names the file.
+ * Signals that one file cannot be read although its store is available. The file was deleted, has
+ * changed, is damaged or has another format, so waiting does not help. The message names the file.
  */
 final class UnreadableFileException extends IOException {
   private static final long serialVersionUID = 1L;
@@ -14,8 +14,8 @@ final class UnreadableFileException extends IOException {
     super(message, cause);
   }
 
-  /** A file that its format or its store has refused. */
-  static UnreadableFileException of(String called, Exception cause) {
-    return new UnreadableFileException(called + ": " + Outage.reasonOf(cause), cause);
+  /** Wraps the error with which a format or a store has refused a file. */
+  static UnreadableFileException of(String displayName, Exception cause) {
+    return new UnreadableFileException(displayName + ": " + Outage.reasonOf(cause), cause);
   }
 }

@@ -10,13 +10,15 @@ import java.util.regex.Pattern;
 
 /**
  * Recognizes compressed files for which there may be no {@link Compression}, so that they are not
- * read as text. Any thread.
+ * read as text. This class is thread-safe.
  */
 final class UnsupportedCompression {
   private static final int HEAD_BYTES = 10;
 
   /**
-   * @param magic matches the first bytes of a file, in hexadecimal digits
+   * One compression format.
+   *
+   * @param magic the pattern for the first bytes of such a file, in hexadecimal digits
    */
   private record Kind(String name, Pattern magic) {
     Kind(String name, String magic) {
@@ -37,7 +39,7 @@ final class UnsupportedCompression {
 
   private UnsupportedCompression() {}
 
-  /** The name of the program that has compressed a file; empty if it is none of these. */
+  /** Returns the name of a file's compression format, or nothing if it is none of these. */
   static Optional<String> of(BlobInput file) throws IOException {
     String head;
     try (InputStream in = file.stream(0)) {

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Where logs are: all files of a directory, those that fit a pattern, or one; each with its older
- * files beside it.
+ * The directory in which a tailing source finds its logs. The source reads all logs there, those
+ * that match a pattern, or a single one. The rotated files of a log are in the same directory.
  *
- * @param pattern of a log's name; empty: any
+ * @param pattern the pattern for the names of logs, or an empty string for all
  */
 record WatchedLogs(InputFiles files, String pattern) {
 
@@ -35,7 +35,7 @@ record WatchedLogs(InputFiles files, String pattern) {
     return new WatchedLogs(new InputFiles(given, store, "", List.of()), directory ? "" : name);
   }
 
-  /** All files that may be of a log. Any thread. */
+  /** Lists all files that may belong to a log. Any thread may call this method. */
   List<ForeignFile> now() throws IOException {
     List<ForeignFile> there = files.store().listForeign("");
     if (there.stream().anyMatch(one -> one.directory() && one.name().equals(pattern))) {
@@ -49,20 +49,20 @@ record WatchedLogs(InputFiles files, String pattern) {
   }
 
   /**
-   * Those that are of a log, by its name.
+   * Groups listed files by the name of their log, and drops those that belong to none.
    *
-   * @param known logs that were seen before
+   * @param known the logs that have been seen before
    */
   Map<String, List<ForeignFile>> byLog(List<ForeignFile> there, Collection<String> known) {
     Set<String> logs = new HashSet<>(known);
     for (ForeignFile one : there) {
-      String name = LogNames.unpacked(one.name());
+      String name = LogNames.withoutCompression(one.name());
       if (LogNames.older(name).isEmpty() && InputFiles.fits(name, pattern)) {
         logs.add(name);
       }
     }
     if (!pattern.isEmpty() && pattern.indexOf('*') < 0) {
-      logs.add(pattern); // renamed just now, perhaps
+      logs.add(pattern); // The named log counts even if it is missing, as it is during a rotation.
     }
     Map<String, List<ForeignFile>> byLog = new HashMap<>();
     for (ForeignFile one : there) {

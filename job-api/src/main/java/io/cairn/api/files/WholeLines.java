@@ -9,41 +9,43 @@ import java.io.SequenceInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The next lines of a file that grows, as if it ended with them. They are in memory, and were taken
- * before it was seen to begin as it did: what is cut off later does no harm. Of the task's thread.
+ * A view of a growing file that ends after its next complete lines. The lines are copied into
+ * memory first, and the file's identity is checked afterwards. So the lines are known to come from
+ * the right file, and a later truncation does not affect them. Only the task's thread may use this
+ * class.
  */
 final class WholeLines implements BlobInput {
-  /** So much is read at once, if there are that many lines. */
+  /** The number of bytes that are loaded at once, unless a single line is longer. */
   private static final int MOST_BYTES = 1 << 20;
 
-  /** A longer line is surely none. */
+  /** A longer line is treated as a bad record. */
   private static final int MAX_LINE_BYTES = 16 << 20;
 
   private final LogContent content;
 
-  /** Where the bytes in memory begin: a bit before the lines, for the next fingerprint. */
+  /** The file offset of the buffer. It lies a little before the lines, for the next fingerprint. */
   private final long from;
 
-  private final byte[] octets;
+  private final byte[] buffer;
   private final long end;
 
-  /** Whether it is one line that is too long, of which only the end is in memory. */
+  /** Whether the view holds a single line that is too long. Only its end is in memory then. */
   private final boolean tooLong;
 
-  private WholeLines(LogContent content, long from, byte[] octets, long end, boolean tooLong) {
+  private WholeLines(LogContent content, long from, byte[] buffer, long end, boolean tooLong) {
     this.content = content;
     this.from = from;
-    this.octets = octets;
+    this.buffer = buffer;
     this.end = end;
     this.tooLong = tooLong;
   }
 
   /**
-   * Reads them.
+   * Loads the next complete lines of a file.
    *
-   * @param begin where the next line begins
-   * @param closed whether the last line needs no end
-   * @return null if this is not the file that is known, or not any more
+   * @param begin the offset at which the next line begins
+   * @param closed whether the file is no longer written, so that its last line needs no newline
+   * @return the lines, or null if the content does not belong to the known file
    */
   static @Nullable WholeLines after(
       TailedFile known, long begin, LogContent content, boolean closed) throws IOException {
@@ -54,19 +56,19 @@ final class WholeLines implements BlobInput {
       return null;
     }
     for (int most = MOST_BYTES; ; most *= 4) {
-      byte[] octets = new byte[before + (int) Math.min(left, most)];
+      byte[] buffer = new byte[before + (int) Math.min(left, most)];
       try {
-        content.file().readFully(from, octets, 0, octets.length);
-      } catch (EOFException e) { // cut off since it was opened
+        content.file().readFully(from, buffer, 0, buffer.length);
+      } catch (EOFException e) { // The file has been truncated since it was opened.
         return null;
       }
-      int end = octets.length;
-      while (end > before && octets[end - 1] != '\n') {
+      int end = buffer.length;
+      while (end > before && buffer[end - 1] != '\n') {
         end--;
       }
       if (end > before || left <= most) {
-        long to = end > before || !closed ? from + end : from + octets.length;
-        return content.is(known) ? new WholeLines(content, from, octets, to, false) : null;
+        long to = end > before || !closed ? from + end : from + buffer.length;
+        return content.is(known) ? new WholeLines(content, from, buffer, to, false) : null;
       }
       if (most >= MAX_LINE_BYTES) {
         return longLine(known, begin, content, closed);
@@ -74,7 +76,7 @@ final class WholeLines implements BlobInput {
     }
   }
 
-  /** Finds the end of a line that is too long; nothing is next as long as it has none. */
+  /** Finds the end of a line that is too long. The result is empty until that line is complete. */
   private static @Nullable WholeLines longLine(
       TailedFile known, long begin, LogContent content, boolean closed) throws IOException {
     byte[] block = new byte[MOST_BYTES];
@@ -91,7 +93,7 @@ final class WholeLines implements BlobInput {
       byte[] last = new byte[(int) Math.min(end, Fingerprint.END_BYTES)];
       content.file().readFully(end - last.length, last, 0, last.length);
       return content.is(known) ? new WholeLines(content, end - last.length, last, end, true) : null;
-    } catch (EOFException e) { // cut off since it was opened
+    } catch (EOFException e) { // The file has been truncated since it was opened.
       return null;
     }
   }
@@ -100,16 +102,16 @@ final class WholeLines implements BlobInput {
     return tooLong;
   }
 
-  /** What is wrong with a line that {@linkplain #isTooLong is too long}. */
+  /** Returns the exception for a line that {@linkplain #isTooLong is too long}. */
   static BrokenRecordException tooLong() {
     return new BrokenRecordException("it is longer than " + MAX_LINE_BYTES + " bytes");
   }
 
-  /** How far the file is read once this is. */
-  TailedFile readTo(TailedFile known, long octet) {
-    int to = (int) (octet - from);
-    int count = (int) Math.min(octet, Fingerprint.END_BYTES);
-    return known.readTo(octet, Fingerprint.of(octets, to - count, count));
+  /** Returns the file's position after reading up to an offset within these lines. */
+  TailedFile readTo(TailedFile known, long offset) {
+    int to = (int) (offset - from);
+    int count = (int) Math.min(offset, Fingerprint.END_BYTES);
+    return known.readTo(offset, Fingerprint.of(buffer, to - count, count));
   }
 
   @Override
@@ -129,11 +131,13 @@ final class WholeLines implements BlobInput {
   @Override
   public InputStream stream(long position) throws IOException {
     int skipped = (int) Math.max(0, Math.min(position, end) - from);
-    InputStream lines = new ByteArrayInputStream(octets, skipped, (int) (end - from) - skipped);
+    InputStream lines = new ByteArrayInputStream(buffer, skipped, (int) (end - from) - skipped);
     return position >= from ? lines : new SequenceInputStream(new Before(position), lines);
   }
 
-  /** What is in the file before that. */
+  /**
+   * Streams the bytes before the buffer from the file itself. A format needs them for its header.
+   */
   private final class Before extends InputStream {
     private long position;
 

@@ -4,33 +4,35 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * How records are written to files, for a {@link TransactionalFileSink}. Immutable; used by many
- * tasks at once.
+ * A file format that a {@link TransactionalFileSink} can write. Implementations must be immutable,
+ * because many tasks use them at once.
  *
  * @param <T> the record type
  */
 public interface WriteFormat<T> {
 
-  /** How names of such files end: small letters and digits, without a dot. */
+  /**
+   * Returns the file name extension without a dot. It consists of lower-case letters and digits.
+   */
   String extension();
 
-  /** Grows when files get columns of other types than before. */
+  /** Returns the format's version, which increases when the types of the written columns change. */
   default int version() {
     return 1;
   }
 
   /**
-   * The same records with the columns of an older version. A job goes on with those that it has
-   * begun with, so that all files of its directory are alike.
+   * Returns a format that writes the same records with the columns of an older version. A job keeps
+   * the version with which it began, so that all files in its directory have the same columns.
    */
   default WriteFormat<T> ofVersion(int version) {
     return this;
   }
 
   /**
-   * Begins a file.
+   * Begins a file, and returns the writer for its records.
    *
-   * @param bytes closed by the caller
+   * @param bytes the file's stream, which the caller closes
    */
   RecordWriter<T> begin(OutputStream bytes) throws IOException;
 }

@@ -30,7 +30,7 @@ public final class GeneratorSource<T> implements SplitSource<T> {
   private final long count;
   private final double perSecond;
   private Rate rate;
-  private final List<NumberSplit> parts = new ArrayList<>();
+  private final List<NumberSplit> splits = new ArrayList<>();
   private int turn;
   private int parallelism = 1;
 
@@ -61,13 +61,13 @@ public final class GeneratorSource<T> implements SplitSource<T> {
     parallelism = context.parallelism();
     Optional<List<byte[]>> restored = context.restoredSplits();
     if (restored.isPresent()) {
-      restored.get().forEach(bytes -> parts.add(NumberSplit.decode(bytes)));
-      NumberSplit.join(parts);
+      restored.get().forEach(bytes -> splits.add(NumberSplit.decode(bytes)));
+      NumberSplit.join(splits);
     } else {
-      parts.add(new NumberSplit(context.instance(), parallelism));
+      splits.add(new NumberSplit(context.instance(), parallelism));
     }
-    parts.removeIf(part -> part.next() >= count);
-    parts.forEach(part -> part.of(context.inputSplit(part.name())));
+    splits.removeIf(split -> split.next() >= count);
+    splits.forEach(split -> split.attach(context.inputSplit(split.name())));
     rate = new Rate(perSecond / parallelism);
   }
 
@@ -75,20 +75,20 @@ public final class GeneratorSource<T> implements SplitSource<T> {
   public Poll poll(Output<T> out) throws Exception {
     int due = rate.due(System.nanoTime(), RECORDS_PER_POLL);
     for (int emitted = 0;
-        emitted < due && !parts.isEmpty() && (emitted == 0 || out.takesMore());
+        emitted < due && !splits.isEmpty() && (emitted == 0 || out.takesMore());
         emitted++) {
-      turn = turn < parts.size() ? turn : 0;
-      NumberSplit part = parts.get(turn);
-      part.input().begin();
-      out.emit(records.apply(part.next()));
-      if (part.advance() < count) {
+      turn = turn < splits.size() ? turn : 0;
+      NumberSplit split = splits.get(turn);
+      split.input().begin();
+      out.emit(records.apply(split.next()));
+      if (split.advance() < count) {
         turn++;
       } else {
-        part.input().end();
-        parts.remove(turn);
+        split.input().end();
+        splits.remove(turn);
       }
     }
-    if (parts.isEmpty()) {
+    if (splits.isEmpty()) {
       return Poll.end();
     }
     return due > 0 ? Poll.more() : Poll.idleNanos(rate.waitNanos(System.nanoTime()));
@@ -100,7 +100,7 @@ public final class GeneratorSource<T> implements SplitSource<T> {
     if (count == Long.MAX_VALUE) {
       return Optional.empty();
     }
-    long left = parts.stream().mapToLong(part -> part.left(count)).sum();
+    long left = splits.stream().mapToLong(split -> split.left(count)).sum();
     return Optional.of(new InputProgress(Math.max(0, count / parallelism - left), left));
   }
 
@@ -110,6 +110,6 @@ public final class GeneratorSource<T> implements SplitSource<T> {
    */
   @Override
   public List<byte[]> splits() {
-    return NumberSplit.divided(parts).stream().map(NumberSplit::encode).toList();
+    return NumberSplit.divided(splits).stream().map(NumberSplit::encode).toList();
   }
 }

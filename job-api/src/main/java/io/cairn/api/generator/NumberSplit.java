@@ -6,10 +6,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The numbers next, next + step, next + 2 step and so on. Of the task's thread. */
+/**
+ * A split of a {@link GeneratorSource}: the numbers next, next + step, next + 2 * step and so on.
+ * Only the task's thread may use this class.
+ */
 final class NumberSplit {
 
-  /** Into so many parts a checkpoint divides what an instance has left. */
+  /** A checkpoint divides the remaining numbers of an instance into this many splits. */
   static final int SPLITS = 8;
 
   private final long step;
@@ -25,27 +28,30 @@ final class NumberSplit {
     return next;
   }
 
-  /** For the time of its records. */
+  /** Returns the runtime's handle for this split, which tracks its watermark. */
   InputSplit input() {
     return input;
   }
 
-  void of(InputSplit part) {
-    input = part;
+  void attach(InputSplit handle) {
+    input = handle;
   }
 
-  /** The same while it goes on. */
+  /** Returns a name that does not change as the split advances. */
   String name() {
     return next % step + " of " + step;
   }
 
-  /** Goes to the next number, and gives it; the largest one at the end of all numbers. */
+  /**
+   * Moves to the next number and returns it. The result stays at the maximum instead of
+   * overflowing.
+   */
   long advance() {
     next = next > Long.MAX_VALUE - step ? Long.MAX_VALUE : next + step;
     return next;
   }
 
-  /** How many of its numbers are below this one. */
+  /** Returns how many of the remaining numbers are less than the given count. */
   long left(long count) {
     return next >= count ? 0 : (count - 1 - next) / step + 1;
   }
@@ -57,21 +63,23 @@ final class NumberSplit {
   static NumberSplit decode(byte[] bytes) {
     if (bytes.length == 2 * Long.BYTES) {
       ByteBuffer in = ByteBuffer.wrap(bytes);
-      NumberSplit part = new NumberSplit(in.getLong(), in.getLong());
-      if (part.next >= 0 && part.step > 0) {
-        return part;
+      NumberSplit split = new NumberSplit(in.getLong(), in.getLong());
+      if (split.next >= 0 && split.step > 0) {
+        return split;
       }
     }
     throw new IllegalArgumentException(
-        "not a part of a generator's numbers: " + bytes.length + " bytes");
+        "not a split of a generator's numbers: " + bytes.length + " bytes");
   }
 
-  /** One part as several, which together have the same numbers; several parts stay as they are. */
-  static List<NumberSplit> divided(List<NumberSplit> parts) {
-    if (parts.size() != 1 || parts.get(0).step > Long.MAX_VALUE / SPLITS) {
-      return parts;
+  /**
+   * Divides a single split into several with the same numbers. Several splits are left unchanged.
+   */
+  static List<NumberSplit> divided(List<NumberSplit> splits) {
+    if (splits.size() != 1 || splits.get(0).step > Long.MAX_VALUE / SPLITS) {
+      return splits;
     }
-    NumberSplit whole = parts.get(0);
+    NumberSplit whole = splits.get(0);
     List<NumberSplit> divided = new ArrayList<>();
     NumberSplit first = new NumberSplit(whole.next, whole.step);
     for (int i = 0; i < SPLITS; i++) {
@@ -81,21 +89,23 @@ final class NumberSplit {
     return divided;
   }
 
-  /** The reverse, when all parts of one are there again: then the numbers come in order. */
-  static void join(List<NumberSplit> parts) {
-    parts.sort(Comparator.comparingLong(NumberSplit::next));
-    if (parts.size() != SPLITS || parts.get(0).step % SPLITS != 0) {
+  /**
+   * Reverses {@link #divided} if the list has all the pieces, so that the numbers come in order.
+   */
+  static void join(List<NumberSplit> splits) {
+    splits.sort(Comparator.comparingLong(NumberSplit::next));
+    if (splits.size() != SPLITS || splits.get(0).step % SPLITS != 0) {
       return;
     }
-    NumberSplit first = parts.get(0);
+    NumberSplit first = splits.get(0);
     long step = first.step / SPLITS;
     for (int i = 0; i < SPLITS; i++) {
-      NumberSplit part = parts.get(i);
-      if (part.step != first.step || part.next != first.next + i * step) {
+      NumberSplit split = splits.get(i);
+      if (split.step != first.step || split.next != first.next + i * step) {
         return;
       }
     }
-    parts.clear();
-    parts.add(new NumberSplit(first.next, step));
+    splits.clear();
+    splits.add(new NumberSplit(first.next, step));
   }
 }

@@ -1,15 +1,18 @@
 package io.cairn.api.generator;
 
-/** Says how many records are due. Pure: time comes in as nanoseconds. Not thread-safe. */
+/**
+ * Limits the rate of a generator by computing how many records are due. The caller passes in the
+ * time in nanoseconds. This class is not thread-safe.
+ */
 final class Rate {
 
-  /** A record for each nanosecond. */
+  /** The highest rate, which is one record per nanosecond. */
   static final double MAX_PER_SECOND = 1e9;
 
-  /** What was missed by a pause is made up for, but no more than this much of it. */
+  /** After a pause the source catches up, but on no more than this much time. */
   private static final long CATCH_UP_NANOS = 100_000_000;
 
-  /** Shorter waits cost more than they are worth; the catching up evens it out. */
+  /** Shorter waits cost too much. Catching up afterwards keeps the average rate. */
   private static final long MIN_WAIT_NANOS = 1_000_000;
 
   private final double nanosPerRecord;
@@ -17,14 +20,12 @@ final class Rate {
   private double due;
   private long origin;
 
-  /**
-   * @param perSecond 0: as many as are taken
-   */
+  /** Creates a limiter for this many records per second, or without a limit for 0. */
   Rate(double perSecond) {
     this.nanosPerRecord = perSecond > 0 ? 1e9 / perSecond : 0;
   }
 
-  /** How many records are due now, at most so many; they count as emitted. */
+  /** Returns how many records are due now, up to a maximum, and counts them as emitted. */
   int due(long now, int atMost) {
     if (nanosPerRecord == 0) {
       return atMost;
@@ -43,7 +44,7 @@ final class Rate {
     return count;
   }
 
-  /** How long until the next record is due. */
+  /** Returns the time until the next record is due. */
   long waitNanos(long now) {
     return Math.max(MIN_WAIT_NANOS, (long) (due - (now - origin)));
   }

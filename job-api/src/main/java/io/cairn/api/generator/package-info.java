@@ -1,8 +1,8 @@
 /**
- * A source that makes its records up: for tests, demonstrations and measurements.
+ * A source that generates its records, for tests, demonstrations and benchmarks.
  *
- * <p>Its position is in the checkpoint like that of any other source. Begin reading at {@link
- * io.cairn.api.generator.GeneratorSource}.
+ * <p>Its position is stored in checkpoints like that of any other source. Begin reading at {@link
+ * io.cairn.api.generator.Generator}.
  */
 @NullMarked
 package io.cairn.api.generator;

@@ -1,5 +1,6 @@
 package io.cairn.encoding.bytes;
 
+import io.cairn.api.Internal;
 import java.io.DataInput;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -11,9 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * Reads from a part of an array. The same as a {@link DataInputStream} on it, but a number is one
- * load and not a call for each byte, and nothing is allocated. Of one thread.
+ * A {@link DataInput} that reads from a range of a byte array. It behaves like a {@link
+ * DataInputStream} but is faster: it reads a number with one memory access, and allocates nothing
+ * for it. This class is not thread-safe.
  */
+@Internal
 public final class ByteReader implements DataInput {
   private static final VarHandle SHORTS =
       MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.BIG_ENDIAN);
@@ -26,13 +29,13 @@ public final class ByteReader implements DataInput {
   private int at;
   private int end;
 
-  /** Reads {@code bytes} from {@code from} up to {@code end}, exclusive. */
+  /** Creates a reader for the bytes from {@code from} up to, but excluding, {@code end}. */
   public ByteReader(byte[] bytes, int from, int end) {
     this.bytes = bytes;
     reset(bytes, from, end);
   }
 
-  /** Goes on with another part of an array. */
+  /** Points the reader at another range, which may be in another array. */
   public void reset(byte[] next, int from, int until) {
     Objects.checkFromToIndex(from, until, next.length);
     bytes = next;
@@ -40,7 +43,7 @@ public final class ByteReader implements DataInput {
     end = until;
   }
 
-  /** How many bytes have not been read. */
+  /** Returns the number of unread bytes. */
   public int remaining() {
     return end - at;
   }
@@ -113,12 +116,12 @@ public final class ByteReader implements DataInput {
     return Double.longBitsToDouble(readLong());
   }
 
-  /** So many bytes as text in UTF-8. */
+  /** Reads the given number of bytes as UTF-8 text. */
   String readText(int length) throws IOException {
     return new String(bytes, take(length), length, StandardCharsets.UTF_8);
   }
 
-  /** Not offered: it takes bytes for characters. */
+  /** Always throws, because {@link DataInput#readLine} would treat each byte as a character. */
   @Override
   public String readLine() {
     throw new UnsupportedOperationException("readLine takes bytes for characters; use readUTF");

@@ -1,5 +1,6 @@
 package io.cairn.encoding.bytes;
 
+import io.cairn.api.Internal;
 import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -11,9 +12,11 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * Writes into an array that grows and is used again. The same bytes as a {@link DataOutputStream},
- * but a number is one store. Of one thread.
+ * A {@link DataOutput} that writes into a growing, reusable byte array. It produces the same bytes
+ * as a {@link DataOutputStream}, but writes a number with one memory access. This class is not
+ * thread-safe.
  */
+@Internal
 public final class ByteWriter implements DataOutput {
   private static final int MOST_UTF_BYTES = 0xffff;
   private static final VarHandle SHORTS =
@@ -25,13 +28,13 @@ public final class ByteWriter implements DataOutput {
 
   private static final int FIRST_BYTES = 256;
 
-  /** An array that one huge value has made larger than this is not kept. */
+  /** {@link #clear} drops an array that a huge value has made larger than this. */
   private static final int KEPT_BYTES = 64 * 1024;
 
   private byte[] bytes = new byte[FIRST_BYTES];
   private int length;
 
-  /** Begins again. */
+  /** Discards what has been written. */
   public void clear() {
     length = 0;
     if (bytes.length > KEPT_BYTES) {
@@ -39,25 +42,27 @@ public final class ByteWriter implements DataOutput {
     }
   }
 
-  /** What is written, in its first {@link #length} bytes; until the next call. */
+  /**
+   * Returns the internal array, whose first {@link #length} bytes are valid until the next write.
+   */
   public byte[] bytes() {
     return bytes;
   }
 
-  /** How many bytes are written. */
+  /** Returns the number of bytes written. */
   public int length() {
     return length;
   }
 
-  /** What is written, in an array of its own. */
+  /** Returns a copy of the bytes written. */
   public byte[] copy() {
     return Arrays.copyOf(bytes, length);
   }
 
   @Override
-  public void write(int octet) {
-    int to = room(1); // bytes may be another array now
-    bytes[to] = (byte) octet;
+  public void write(int value) {
+    int to = room(1); // This may replace the array, so it must come before the array access.
+    bytes[to] = (byte) value;
   }
 
   @Override
@@ -98,7 +103,7 @@ public final class ByteWriter implements DataOutput {
     INTS.set(bytes, to, value);
   }
 
-  /** Writes a number over what was written before. */
+  /** Overwrites four bytes that have already been written. */
   public void setInt(int at, int value) {
     Objects.checkFromIndexSize(at, Integer.BYTES, length);
     INTS.set(bytes, at, value);
@@ -134,7 +139,7 @@ public final class ByteWriter implements DataOutput {
     }
   }
 
-  /** In the form of {@link DataOutputStream#writeUTF}; by that, unless it is plain ASCII. */
+  /** Writes the format of {@link DataOutputStream#writeUTF}, with a fast path for plain ASCII. */
   @Override
   public void writeUTF(String text) throws IOException {
     int begin = length;
@@ -163,11 +168,11 @@ public final class ByteWriter implements DataOutput {
     return from;
   }
 
-  /** This writer as a stream. */
+  /** Adapts this writer to an {@link OutputStream}. */
   private final class ToHere extends OutputStream {
     @Override
-    public void write(int octet) {
-      ByteWriter.this.write(octet);
+    public void write(int value) {
+      ByteWriter.this.write(value);
     }
 
     @Override

@@ -1,22 +1,29 @@
 package io.cairn.encoding.bytes;
 
+import io.cairn.api.Internal;
 import java.io.DataInput;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Bytes behind their number: a damaged number must not take memory that nothing stands for. */
+/**
+ * Reads bytes whose length the input itself declares. Memory is allocated only as the bytes arrive,
+ * so a damaged length cannot exhaust the heap.
+ */
+@Internal
 public final class DeclaredBytes {
-  /** So much is taken before any of it is read; then never more than was there already. */
+  /**
+   * The size of the first allocation. After that, the array at most doubles each time it is full.
+   */
   private static final int CHUNK_BYTES = 1 << 16;
 
   private DeclaredBytes() {}
 
   /**
-   * Reads so many.
+   * Reads the given number of bytes.
    *
-   * @throws java.io.EOFException if there are fewer
-   * @throws IOException if the number is negative
+   * @throws java.io.EOFException if the input has fewer
+   * @throws IOException if the length is negative
    */
   public static byte[] read(DataInput in, int length) throws IOException {
     if (length < 0) {
@@ -32,7 +39,7 @@ public final class DeclaredBytes {
     return bytes;
   }
 
-  /** The same as text in UTF-8; from an array it is not copied before. */
+  /** Reads the given number of bytes as UTF-8 text. It avoids a copy for a {@link ByteReader}. */
   public static String readText(DataInput in, int length) throws IOException {
     return in instanceof ByteReader here && length >= 0
         ? here.readText(length)

@@ -1,26 +1,30 @@
 package io.cairn.encoding.format;
 
+import io.cairn.api.Internal;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Something that a newer release has written: whole, but not to be understood here. The cure is
- * that release, where damage wants another copy. Any thread.
+ * Detects data that a newer release has written, and builds the error message for it. Such data
+ * must not be reported as damaged, because the remedy differs: it needs the newer release, not
+ * another copy. This class is thread-safe.
  */
+@Internal
 public final class NewerFormat {
-  /** The letters name the format, the digits its version. */
+  /** In a file's magic, the letters name the format and the digits give its version. */
   private static final Pattern MAGIC = Pattern.compile("([A-Z]+)(\\d+)");
 
   private NewerFormat() {}
 
   /**
-   * What to say of a file that does not begin with the magic that it should.
+   * Checks whether a file's magic is a newer version of the expected one.
    *
-   * @param magic the newest that this release knows, such as {@code CRNVOTE1}
-   * @param file its first bytes, or all
-   * @return what goes on with "the file … "; empty when it is no newer version of the same format
+   * @param magic the newest magic that this release knows, such as {@code CRNVOTE1}
+   * @param file the whole file or its first bytes
+   * @return the end of an error message that begins with the file's name, or nothing if the file is
+   *     not a newer version of the same format
    */
   public static Optional<String> of(String magic, byte[] file) {
     int length = Math.min(magic.length(), file.length);
@@ -35,7 +39,7 @@ public final class NewerFormat {
         : Optional.empty();
   }
 
-  /** The same of something that tells its version as an unsigned number. */
+  /** Checks a version that is stored as an unsigned number, as {@link #of(String, byte[])} does. */
   public static Optional<String> of(int known, int version) {
     return Integer.compareUnsigned(version, known) > 0
         ? Optional.of(say("version " + Integer.toUnsignedString(version), "version " + known))
@@ -43,15 +47,15 @@ public final class NewerFormat {
   }
 
   /**
-   * Refuses it, if it is newer.
+   * Throws an exception if a file's magic is a newer version of the expected one.
    *
-   * @param what with which the line begins
+   * @param what names the file at the start of the message
    */
   public static void refuse(String what, String magic, byte[] file) throws NewerFormatException {
     refuse(what, of(magic, file));
   }
 
-  /** Refuses it, if it is newer. */
+  /** Throws an exception if a version is newer than the known one. */
   public static void refuse(String what, int known, int version) throws NewerFormatException {
     refuse(what, of(known, version));
   }

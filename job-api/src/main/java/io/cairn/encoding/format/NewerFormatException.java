@@ -1,12 +1,17 @@
 package io.cairn.encoding.format;
 
+import io.cairn.api.Internal;
 import java.io.IOException;
 
-/** A file is whole, but a newer release has written it. The message says which, in one line. */
+/**
+ * Thrown for an intact file that a newer release has written. The one-line message names the file
+ * and its version.
+ */
+@Internal
 public final class NewerFormatException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /** With the file, and {@linkplain NewerFormat what is said of it}. */
+  /** Creates the exception with a message from {@link NewerFormat}. */
   public NewerFormatException(String line) {
     super(line);
   }

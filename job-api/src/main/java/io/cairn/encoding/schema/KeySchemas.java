@@ -1,5 +1,6 @@
 package io.cairn.encoding.schema;
 
+import io.cairn.api.Internal;
 import io.cairn.encoding.schema.Schema.EnumType;
 import io.cairn.encoding.schema.Schema.Plain;
 import io.cairn.encoding.schema.Schema.ProtobufType;
@@ -7,12 +8,16 @@ import io.cairn.encoding.schema.Schema.RecordType;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Which schemas can be those of keys: equal keys must have equal bytes. Pure. */
+/**
+ * Decides whether a schema is suitable for keys. Equal keys must have equal bytes, which rules out
+ * maps and sets inside a key. This class has no side effects.
+ */
+@Internal
 public final class KeySchemas {
 
   private KeySchemas() {}
 
-  /** Why values of a schema cannot be keys; empty if they can, as far as can be known. */
+  /** Returns why values of a schema cannot be keys, or nothing if no reason is known. */
   public static Optional<String> problem(Schema schema) {
     return problem(schema, false);
   }

@@ -10,9 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Compares two versions of a protobuf message field by field, by their numbers; names mean nothing
- * on the wire. See "Updating a message type" in the protobuf language guide; changes that it allows
- * at the price of truncated values are refused. Of one thread.
+ * Checks whether a new version of a protobuf message can read the bytes of an old one. Fields are
+ * compared by number, because names are not encoded. The rules follow "Updating a message type" in
+ * the protobuf language guide, except that changes which may truncate values are refused. This
+ * class is not thread-safe.
  */
 final class ProtobufEvolution {
 
@@ -32,7 +33,7 @@ final class ProtobufEvolution {
 
   private Optional<String> difference(String oldMessage, String newMessage) {
     if (!compared.add(Map.entry(oldMessage, newMessage))) {
-      return Optional.empty(); // A message that holds itself: this pair is being compared already.
+      return Optional.empty(); // The message is recursive, and this pair is already being compared.
     }
     SortedMap<Integer, Field> before = old.fields(oldMessage);
     for (Map.Entry<Integer, Field> entry : now.fields(newMessage).entrySet()) {
@@ -62,14 +63,17 @@ final class ProtobufEvolution {
     return Optional.empty();
   }
 
-  /** Labels optional and required are the same bytes; all values of before have a required one. */
+  /** Returns whether two fields are encoded alike. A required field may become optional. */
   private static boolean sameForm(Field was, Field is) {
     boolean optional = was.label().equals("optional") || was.label().equals("required");
     return was.kind().equals(is.kind())
         && (was.label().equals(is.label()) || (optional && is.label().equals("optional")));
   }
 
-  /** Of two fields that could both be set, one would be lost in a common oneof. */
+  /**
+   * Returns whether a field now shares a oneof with a field that could be set at the same time in
+   * old values. One of the two would be lost.
+   */
   private static boolean joinsOthers(
       int number, Field was, SortedMap<Integer, Field> before, SortedMap<Integer, Field> after) {
     Field is = after.getOrDefault(number, was);

@@ -1,5 +1,6 @@
 package io.cairn.encoding.schema;
 
+import io.cairn.api.Internal;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -10,51 +11,53 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the bytes of a value mean. Its text is kept beside the values, so it is part of the format
- * of stored state: {@link #parse} of {@link #text} gives the same schema again.
+ * Describes how a value is encoded as bytes. The schema's text is stored together with the values,
+ * so it belongs to the format of stored state. Parsing {@link #text} with {@link #parse} gives the
+ * same schema again.
  */
+@Internal
 public sealed interface Schema {
 
-  /** The longest text that is kept: room for some thousand fields of protobuf messages. */
+  /** The maximum length of a stored text. It is enough for a few thousand protobuf fields. */
   int MAX_CHARS = 64 << 10;
 
-  /** The text, as described in docs/formats.md. */
+  /** Returns the schema as text, in the syntax that docs/formats.md describes. */
   String text();
 
-  /** What to do with each kind of schema. */
+  /** A visitor with one method for each kind of schema. */
   interface Cases<R> {
-    /** Of {@link Plain}. */
+    /** Handles a {@link Plain} schema. */
     R plain(Plain plain);
 
-    /** Of {@link RecordType}. */
+    /** Handles a {@link RecordType}. */
     R record(RecordType record);
 
-    /** Of {@link EnumType}. */
+    /** Handles an {@link EnumType}. */
     R enumeration(EnumType enumeration);
 
-    /** Of {@link ProtobufType}. */
+    /** Handles a {@link ProtobufType}. */
     R protobuf(ProtobufType protobuf);
   }
 
-  /** Calls the case of this kind. */
+  /** Calls the visitor's method for this kind of schema, and returns its result. */
   <R> R match(Cases<R> cases);
 
   /**
-   * Reads a text. One that is not built by the rules is a {@link Plain} word of its own: its author
-   * chose it freely, and it is compatible with itself alone.
+   * Parses a schema's text. A custom serializer may use any text. A text that does not follow the
+   * syntax becomes a {@link Plain} schema without arguments, which is compatible only with itself.
    */
   static Schema parse(String text) {
     @Nullable Schema parsed = SchemaParser.parse(text);
     return parsed == null ? new Plain(text, Brackets.NONE, List.of()) : parsed;
   }
 
-  /** How the arguments of a {@link Plain} schema are enclosed. */
+  /** The brackets around the arguments of a {@link Plain} schema. */
   enum Brackets {
-    /** No arguments. */
+    /** The schema has no arguments. */
     NONE("", ""),
-    /** The kinds of state: {@code value<long>}. */
+    /** Used for kinds of state, as in {@code value<long>}. */
     ANGLE("<", ">"),
-    /** Containers within a value: {@code list(long)}. */
+    /** Used for containers within a value, as in {@code list(long)}. */
     ROUND("(", ")");
 
     final String open;
@@ -66,7 +69,7 @@ public sealed interface Schema {
     }
   }
 
-  /** A named format, perhaps with formats inside: {@code long}, {@code list(string)}. */
+  /** A named encoding with optional arguments, such as {@code long} or {@code list(string)}. */
   record Plain(String word, Brackets brackets, List<Schema> arguments) implements Schema {
 
     /** Copies the arguments. */
@@ -88,7 +91,7 @@ public sealed interface Schema {
   /** A component of a record. */
   record Component(String name, Schema type) {
 
-    /** Whether rows without it can be read: it is then empty. */
+    /** Returns whether older values that lack this component can be read. It is then empty. */
     boolean isOptional() {
       return type instanceof Plain plain
           && plain.word().equals("optional")
@@ -96,7 +99,7 @@ public sealed interface Schema {
     }
   }
 
-  /** A Java record, written component by component in their order. */
+  /** A Java record, whose components are written in their order. */
   record RecordType(String name, List<Component> components) implements Schema {
 
     /** Copies the components. */
@@ -119,7 +122,7 @@ public sealed interface Schema {
     }
   }
 
-  /** A Java enum, written as the place of the constant. */
+  /** A Java enum, which is written as the ordinal of its constant. */
   record EnumType(String name, List<String> constants) implements Schema {
 
     /** Copies the constants. */
@@ -142,10 +145,10 @@ public sealed interface Schema {
    * A field of a protobuf message.
    *
    * @param label {@code optional}, {@code required}, {@code repeated} or {@code map}
-   * @param kind as in a .proto file, such as {@code sint32}; {@code message}, {@code group}, or
-   *     {@code enum}
-   * @param message the type of a message or group by its full name; else empty
-   * @param oneof the group of fields of which one at most is set; empty if it is in none
+   * @param kind a scalar type as in a .proto file, such as {@code sint32}, or else {@code message},
+   *     {@code group} or {@code enum}
+   * @param message the full name of the message or group type, or an empty string for other kinds
+   * @param oneof the oneof that contains the field, or an empty string if there is none
    */
   record Field(String label, String kind, String message, String oneof) {
 
@@ -159,17 +162,17 @@ public sealed interface Schema {
           + (oneof.isEmpty() ? "" : " in " + oneof);
     }
 
-    /** Label, kind and message, for people. */
+    /** Returns the label, the kind and the message type, for error messages. */
     String shown() {
       return label + " " + kind + (message.isEmpty() ? "" : " " + message);
     }
   }
 
   /**
-   * A protobuf message with all the messages in it.
+   * A protobuf message type, together with all message types that it contains.
    *
-   * @param root full name of the message
-   * @param types the fields of each message by number, by the messages' full names
+   * @param root the full name of the outermost message type
+   * @param types for the full name of each message type, its fields by number
    */
   record ProtobufType(String root, SortedMap<String, SortedMap<Integer, Field>> types)
       implements Schema {
@@ -186,7 +189,7 @@ public sealed interface Schema {
       }
     }
 
-    /** The fields of a message; none if it is unknown. */
+    /** Returns the fields of a message type, or an empty map if the type is unknown. */
     SortedMap<Integer, Field> fields(String message) {
       return types.getOrDefault(message, Collections.emptySortedMap());
     }

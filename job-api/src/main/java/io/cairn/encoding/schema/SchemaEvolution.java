@@ -1,5 +1,6 @@
 package io.cairn.encoding.schema;
 
+import io.cairn.api.Internal;
 import io.cairn.encoding.schema.Schema.Brackets;
 import io.cairn.encoding.schema.Schema.Component;
 import io.cairn.encoding.schema.Schema.EnumType;
@@ -11,18 +12,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether bytes that were written under one schema are read rightly under another. Pure.
+ * Decides whether bytes that were written with one schema can be read correctly with another. This
+ * class has no side effects.
  *
- * <p>Records may gain {@code Optional} components at their end, enums constants at their end,
- * protobuf messages may gain and lose fields. All else is refused, and so is any change of a key:
- * the same key must give the same bytes for ever. The reasons are in
+ * <p>A record may gain {@code Optional} components at its end, an enum may gain constants at its
+ * end, and a protobuf message may gain and lose fields. All other changes are refused. So is any
+ * change to a key, because the same key must always have the same bytes. The reasons are in
  * docs/decisions/0016-recorded-schemas.md.
  */
+@Internal
 public final class SchemaEvolution {
 
   private SchemaEvolution() {}
 
-  /** Why the stored bytes cannot be read under the requested schema; empty if they can. */
+  /**
+   * Returns why the stored bytes cannot be read with the requested schema, or nothing if they can.
+   */
   public static Optional<String> difference(Schema stored, Schema requested) {
     if (stored.equals(requested)) {
       return Optional.empty();
@@ -56,10 +61,9 @@ public final class SchemaEvolution {
   }
 
   /**
-   * What is recorded once bytes of both schemas lie beside each other. For protobuf it keeps the
-   * fields that the requested one has lost: their numbers still stand in old bytes.
-   *
-   * @param stored as in {@link #difference}, which has found none
+   * Returns the schema to store once the state contains values of both schemas. For protobuf, it
+   * keeps the fields that the requested schema has dropped, because their numbers still occur in
+   * old values. Call it only if {@link #difference} has found no problem.
    */
   public static Schema merged(Schema stored, Schema requested) {
     if (stored instanceof ProtobufType old && requested instanceof ProtobufType now) {
@@ -111,7 +115,9 @@ public final class SchemaEvolution {
     return Optional.empty();
   }
 
-  /** Whether it is the schema of a state whose first type is that of keys in it. */
+  /**
+   * Returns whether this is the schema of a map-like state, whose first argument is its key type.
+   */
   public static boolean hasMapKeys(Plain plain) {
     return plain.brackets() == Brackets.ANGLE
         && (plain.word().equals("map") || plain.word().equals("spans"))

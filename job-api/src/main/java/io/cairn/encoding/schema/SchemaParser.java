@@ -9,10 +9,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a schema's text by recursive descent. Of one thread. */
+/** Parses the text of a {@link Schema} by recursive descent. This class is not thread-safe. */
 final class SchemaParser {
 
-  /** Nested deeper than this, a text is not one of ours: it must not exhaust the stack. */
+  /**
+   * A text that is nested more deeply counts as malformed, so that it cannot overflow the stack.
+   */
   private static final int MAX_DEPTH = 64;
 
   private static final String DELIMITERS = "<>(){},";
@@ -25,12 +27,12 @@ final class SchemaParser {
     this.text = text;
   }
 
-  /** The text is not built by the rules. */
+  /** Signals that the text does not follow the syntax. */
   private static final class Malformed extends Exception {
     private static final long serialVersionUID = 1L;
   }
 
-  /** The schema, or null if the text is not built by the rules. */
+  /** Returns the schema, or null if the text does not follow the syntax. */
   static @Nullable Schema parse(String text) {
     SchemaParser parser = new SchemaParser(text);
     try {

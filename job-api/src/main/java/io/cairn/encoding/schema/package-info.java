@@ -1,10 +1,13 @@
 /**
- * What stored bytes mean: schemas as values, their text, and which may follow which.
+ * Schemas, which describe how stored values are encoded. This package represents them as values,
+ * converts them to and from text, and decides which changes to a schema are compatible.
  *
- * <p>Knows nothing of state, RocksDB or serializers. Begin reading at {@link
+ * <p>It knows nothing about state, RocksDB or serializers. Begin reading at {@link
  * io.cairn.encoding.schema.Schema}, then {@link io.cairn.encoding.schema.SchemaEvolution}.
  */
+@Internal
 @NullMarked
 package io.cairn.encoding.schema;
 
+import io.cairn.api.Internal;
 import org.jspecify.annotations.NullMarked;

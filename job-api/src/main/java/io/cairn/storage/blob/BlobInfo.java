@@ -1,14 +1,14 @@
 package io.cairn.storage.blob;
 
 /**
- * An entry of a directory.
+ * A file or directory in a listing of a {@link BlobStore}.
  *
- * @param path relative to the root of the store
- * @param length in bytes; 0 for a directory
+ * @param path the path relative to the root of the store
+ * @param length the length in bytes, or 0 for a directory
  */
 public record BlobInfo(String path, long length, boolean directory) {
 
-  /** The last part of the path. */
+  /** Returns the last segment of the path. */
   public String name() {
     return path.substring(path.lastIndexOf('/') + 1);
   }

@@ -5,23 +5,23 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** A file open for reading at any position; may be used by several threads at once. */
+/** A file that is open for reading at any position. Several threads may use it at once. */
 public interface BlobInput extends Closeable {
 
-  /** Length in bytes when it was opened. */
+  /** Returns the file's length in bytes at the time when it was opened. */
   long length();
 
   /**
-   * Reads exactly {@code length} bytes that begin at {@code position} of the file.
+   * Reads exactly {@code length} bytes, starting at {@code position} in the file.
    *
-   * @throws java.io.EOFException if the file ends before that
+   * @throws java.io.EOFException if the file ends before all bytes are read
    */
   void readFully(long position, byte[] bytes, int offset, int length) throws IOException;
 
   /**
-   * Fills what remains of a buffer with the bytes that begin at {@code position} of the file.
+   * Fills the rest of a buffer with bytes, starting at {@code position} in the file.
    *
-   * @throws java.io.EOFException if the file ends before that
+   * @throws java.io.EOFException if the file ends before the buffer is full
    */
   default void readFully(long position, ByteBuffer target) throws IOException {
     byte[] bytes = new byte[target.remaining()];
@@ -29,6 +29,9 @@ public interface BlobInput extends Closeable {
     target.put(bytes);
   }
 
-  /** A stream from a position to the end. The caller closes it; it is of one thread at a time. */
+  /**
+   * Returns a stream from a position to the end of the file. The caller closes the stream, which is
+   * not thread-safe.
+   */
   InputStream stream(long from) throws IOException;
 }

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * A file being written; of one thread at a time.
+ * A file that is being written to a {@link BlobStore}. Only one thread may use it at a time.
  *
- * <p>{@link #close} makes it durable: when it returns, the bytes survive the loss of power of the
- * machines that hold them. When it throws, the file may or may not be there, whole or in part. A
- * writer that fails midway calls {@link #abort} <em>instead of</em> close.
+ * <p>{@link #close} makes the file durable: once it returns, the bytes survive a power failure of
+ * the machines that hold them. If it throws, the file may be missing, incomplete or complete. A
+ * writer that fails midway calls {@link #abort} <em>instead of</em> {@code close}.
  */
 public abstract class BlobOutput extends OutputStream {
 
@@ -20,13 +20,13 @@ public abstract class BlobOutput extends OutputStream {
   @Override
   public abstract void write(byte[] bytes, int offset, int length) throws IOException;
 
-  /** Makes the file durable and closes it. Does nothing when closed or aborted already. */
+  /** Makes the file durable and closes it. Does nothing if it is already closed or aborted. */
   @Override
   public abstract void close() throws IOException;
 
   /**
-   * Closes and removes the file as well as it can; for failures, so it throws nothing. Does nothing
-   * when closed or aborted already.
+   * Closes the file and tries to delete it. This method is meant for handling failures, so it never
+   * throws. It does nothing if the file is already closed or aborted.
    */
   public abstract void abort();
 }

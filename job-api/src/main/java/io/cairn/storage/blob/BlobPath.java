@@ -3,15 +3,16 @@ package io.cairn.storage.blob;
 import java.util.regex.Pattern;
 
 /**
- * What a path in a blob store may be: parts of {@code [A-Za-z0-9._=@+,-]}, separated by single
- * slashes, none of them {@code .} or {@code ..}, at most {@value #MAX_LENGTH} characters.
+ * Validates the paths in a blob store. A path consists of segments of {@code [A-Za-z0-9._=@+,-]}
+ * that are separated by single slashes. No segment may be {@code .} or {@code ..}, and the path has
+ * at most {@value #MAX_LENGTH} characters.
  *
- * <p>An allow list, because Hadoop gives a meaning to several other characters (a colon begins a
- * URI, braces and stars are patterns).
+ * <p>Only these characters are allowed because Hadoop gives several others a special meaning. A
+ * colon begins a URI, and braces and asterisks form patterns.
  */
 public final class BlobPath {
 
-  /** Longest path in characters; HDFS allows 8,000 for the whole path. */
+  /** The maximum length of a path in characters. HDFS allows 8,000 including the store's root. */
   public static final int MAX_LENGTH = 1024;
 
   private static final Pattern ALLOWED =
@@ -20,7 +21,7 @@ public final class BlobPath {
   private BlobPath() {}
 
   /**
-   * Returns the path if it is allowed.
+   * Returns the path if it is valid.
    *
    * @throws IllegalArgumentException if it is not
    */
@@ -35,10 +36,10 @@ public final class BlobPath {
   }
 
   /**
-   * Returns the path of a file that somebody else has named, to be read: any characters but control
-   * characters, as long as it leads nowhere else.
+   * Returns the path if it is valid for reading a file that another program has named. Such a path
+   * may contain any characters except control characters, as long as it stays below the root.
    *
-   * @throws IllegalArgumentException if it is not allowed
+   * @throws IllegalArgumentException if it is not valid
    */
   public static String checkForeign(String path) {
     if (path.isEmpty()
@@ -54,12 +55,12 @@ public final class BlobPath {
     return path;
   }
 
-  /** Like {@link #check}, but the empty string, which means the root, is allowed. */
+  /** Validates a path as {@link #check} does, but also accepts the empty string for the root. */
   public static String checkDirectory(String path) {
     return path.isEmpty() ? path : check(path);
   }
 
-  /** Joins a directory, which may be empty, and a path below it. */
+  /** Joins a directory and a path below it. The directory may be the empty string for the root. */
   public static String join(String directory, String path) {
     return checkDirectory(directory).isEmpty() ? check(path) : check(directory + "/" + path);
   }

@@ -6,24 +6,25 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /**
- * Files below one root that are written once and never overwritten.
+ * A store of files below one root, such as a directory in HDFS or S3. Files are written once and
+ * never overwritten.
  *
- * <p>Paths are relative to the root and {@code /}-separated; see {@link BlobPath} for what is
- * allowed. A path that is not allowed is an {@link IllegalArgumentException}, so nothing can leave
- * the root. Directories need not be made and have no meaning beyond {@link #list}.
+ * <p>Paths are relative to the root and separated by {@code /}. {@link BlobPath} defines which are
+ * valid. An invalid path causes an {@link IllegalArgumentException}, so no path can lead outside
+ * the root. Directories are created implicitly, and matter only to {@link #list}.
  *
- * <p>Thread rule: a store may be used by any number of threads; a {@link BlobOutput} belongs to one
- * thread at a time. Every method may block for as long as the file system's timeouts allow.
+ * <p>A store is thread-safe, but only one thread may use a {@link BlobOutput} at a time. Every
+ * method may block for as long as the file system's timeouts allow.
  *
- * <p>Errors: unless a method says more, an {@link IOException} lets the caller conclude nothing:
- * the action may have happened or not.
+ * <p>Unless a method says otherwise, the action may or may not have happened when it throws an
+ * {@link IOException}.
  */
 public interface BlobStore extends AutoCloseable {
 
   /**
-   * Creates a file for writing. Readers may see it before it is closed.
+   * Creates a file for writing. Readers may see the file before it is closed.
    *
-   * @throws FileAlreadyExistsException if the path exists; it is left as it was
+   * @throws FileAlreadyExistsException if the path exists. The existing file is unchanged.
    */
   BlobOutput create(String path) throws IOException;
 
@@ -35,8 +36,9 @@ public interface BlobStore extends AutoCloseable {
   BlobInput open(String path) throws IOException;
 
   /**
-   * Opens a file that somebody else has named, with spaces, umlauts and whatever {@link
-   * BlobPath#checkForeign} allows. Keep it open for as long as one of its streams is read.
+   * Opens a file that another program has named. Its path may contain spaces and all other
+   * characters that {@link BlobPath#checkForeign} allows. Keep the file open while any of its
+   * streams is being read.
    *
    * @throws NoSuchFileException if there is no such file
    */
@@ -45,9 +47,9 @@ public interface BlobStore extends AutoCloseable {
   }
 
   /**
-   * Opens a file whose content has checksums that the caller compares: the store need not compare
-   * its own. So what is read may be of a damaged replica although there is a sound one; {@link
-   * #open} finds that.
+   * Opens a file whose content has its own checksums, which the caller verifies. The store may then
+   * skip its own verification. So the bytes may come from a damaged replica even though an intact
+   * one exists. In that case, use {@link #open} to read the intact one.
    *
    * @throws NoSuchFileException if there is no such file
    */
@@ -55,23 +57,24 @@ public interface BlobStore extends AutoCloseable {
     return open(path);
   }
 
-  /** Whether a file or a directory is at the path. */
+  /** Returns whether a file or a directory exists at the path. */
   boolean exists(String path) throws IOException;
 
   /**
-   * Renames a file atomically and durably, and never replaces one.
+   * Renames a file atomically and durably. It never replaces an existing file.
    *
-   * @throws FileAlreadyExistsException if {@code to} exists; nothing was changed
-   * @throws NoSuchFileException if {@code from} is missing; nothing was changed
+   * @throws FileAlreadyExistsException if {@code to} exists. Nothing was changed.
+   * @throws NoSuchFileException if {@code from} is missing. Nothing was changed.
    */
   void publish(String from, String to) throws IOException;
 
   /**
-   * As {@link #publish}, for who may have done it before, wholly or in part: then {@code to} holds
-   * what {@code from} does, and only {@code from} is removed. Both are read to find that out.
+   * Renames a file as {@link #publish} does, but may be repeated after an earlier call has
+   * succeeded or was interrupted. If both files exist, they are compared byte by byte. If they are
+   * equal, {@code from} is deleted.
    *
-   * @throws FileAlreadyExistsException if {@code to} holds something else; nothing was changed
-   * @throws NoSuchFileException if both are missing
+   * @throws FileAlreadyExistsException if {@code to} has other content. Nothing was changed.
+   * @throws NoSuchFileException if both files are missing
    */
   default void publishOnce(String from, String to) throws IOException {
     try {
@@ -94,35 +97,39 @@ public interface BlobStore extends AutoCloseable {
   /**
    * Deletes a file.
    *
-   * @return false if there was none
-   * @throws IOException also if the path is a directory with something in it
+   * @return false if there was no such file
+   * @throws IOException if the store fails, or if the path is a directory that is not empty
    */
   boolean delete(String path) throws IOException;
 
-  /** Whether nobody can see a tree that {@link #deleteTree} has deleted in part. */
+  /**
+   * Returns whether {@link #deleteTree} is atomic, so that no reader sees a partly deleted tree.
+   */
   default boolean deletesTreesAtOnce() {
     return false;
   }
 
   /**
-   * Deletes a file or a directory with all that is in it. The root itself cannot be deleted.
+   * Deletes a file, or a directory with all its contents. The root itself cannot be deleted.
    *
-   * @return false if there was nothing
+   * @return false if nothing existed at the path
    */
   boolean deleteTree(String path) throws IOException;
 
   /**
-   * The files and directories directly in a directory, sorted by path; empty when it is missing.
+   * Lists the files and directories directly in a directory, sorted by path. The list is empty if
+   * the directory is missing.
    *
    * @param directory a path, or the empty string for the root
    */
   List<BlobInfo> list(String directory) throws IOException;
 
   /**
-   * Like {@link #list}, for a directory that other programs write to while it is read. It tells a
-   * missing directory from an empty one, where the store has directories.
+   * Lists a directory that other programs write to. Unlike {@link #list}, it distinguishes a
+   * missing directory from an empty one, if the store has real directories.
    *
-   * @throws NoSuchFileException if the directory is missing, as when its disk is not mounted
+   * @throws NoSuchFileException if the directory is missing, for example because its disk is not
+   *     mounted
    */
   default List<ForeignFile> listForeign(String directory) throws IOException {
     return list(directory).stream()
@@ -133,7 +140,7 @@ public interface BlobStore extends AutoCloseable {
         .toList();
   }
 
-  /** Lets go of connections. Open files of this store fail from then on. */
+  /** Releases the store's connections. Files that are still open can no longer be used. */
   @Override
   void close() throws IOException;
 }

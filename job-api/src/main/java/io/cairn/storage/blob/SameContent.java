@@ -5,14 +5,14 @@ import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 
-/** Whether two files of a store hold the same, byte by byte. */
+/** Compares two files of a store byte by byte, for {@link BlobStore#publishOnce}. */
 final class SameContent {
 
   private static final int BUFFER_BYTES = 1 << 18;
 
   private SameContent() {}
 
-  /** False also when one of them is missing. */
+  /** Returns whether both files exist and have the same content. */
   static boolean of(BlobStore store, String one, String other) throws IOException {
     try (BlobInput first = store.open(one);
         BlobInput second = store.open(other)) {

@@ -94,9 +94,9 @@ class GeneratorSourceTest {
 
   @Test
   void aPositionOfCommit80786f0IsRead() throws Exception {
-    byte[] part = HexFormat.of().parseHex("00000000000000110000000000000008");
+    byte[] split = HexFormat.of().parseHex("00000000000000110000000000000008");
     GeneratorSource<Long> source = new GeneratorSource<>(n -> n, 40, 0);
-    source.open(context(0, 1, Optional.of(List.of(part))));
+    source.open(context(0, 1, Optional.of(List.of(split))));
     List<Long> emitted = new ArrayList<>();
     assertEquals(Poll.State.END, source.poll(emitted::add).state());
     assertEquals(List.of(17L, 25L, 33L), emitted);

@@ -16,9 +16,9 @@ final class NumberSplitFuzzTest {
       NumberSplit read = NumberSplit.decode(bytes);
       assertArrayEquals(bytes, read.encode());
       List<NumberSplit> divided = new ArrayList<>(NumberSplit.divided(List.of(read)));
-      assertTrue(divided.stream().allMatch(part -> part.next() >= read.next()));
+      assertTrue(divided.stream().allMatch(split -> split.next() >= read.next()));
     } catch (IllegalArgumentException refused) {
-      assertTrue(String.valueOf(refused.getMessage()).startsWith("not a part of a generator"));
+      assertTrue(String.valueOf(refused.getMessage()).startsWith("not a split of a generator"));
     }
   }
 }

@@ -123,14 +123,18 @@ class BadLinesAndFilesTest {
       run.checkpoint();
       Path away = Files.move(inbox, root.resolve("away"));
       run.start(1).run(20);
-      assertEquals("holds", run.said.get("files"));
+      assertEquals("holds", run.splitStates.get("files"));
       Files.move(away, inbox);
       assertEquals(1_000, run.run(2).read.size());
     }
   }
 
   @ParameterizedTest
-  @CsvSource({"watch, xz, compressed with xz", "watch, gz, breaks off", "tail, gz, breaks off"})
+  @CsvSource({
+    "watch, xz, compressed with xz",
+    "watch, gz, gzip data is truncated",
+    "tail, gz, gzip data is truncated"
+  })
   void aFileThatCannotBeReadDoesNotBlockTheOthersForGood(String mode, String kind, String reason)
       throws Exception {
     Files.write(

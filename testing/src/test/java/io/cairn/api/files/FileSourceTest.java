@@ -133,7 +133,7 @@ class FileSourceTest {
     boolean ended = false;
     for (int round = 0; !ended; round++) {
       int parallelism = round > 20 ? 1 : 1 + random.nextInt(6);
-      List<byte[]> parts = new ArrayList<>();
+      List<byte[]> splits = new ArrayList<>();
       ended = true;
       for (int instance = 0; instance < parallelism; instance++) {
         try (FileSource<String> source = source(file).headerLines(1).repeat(passes).build()) {
@@ -145,11 +145,11 @@ class FileSourceTest {
             end = source.poll(read::add).state() == Poll.State.END;
           }
           ended &= end;
-          parts.addAll(source.splits());
+          splits.addAll(source.splits());
           source.poll(record -> {}); // lost with the attempt
         }
       }
-      positions = List.of(parts);
+      positions = List.of(splits);
     }
     List<String> expected = new ArrayList<>();
     for (int pass = 0; pass < passes; pass++) {

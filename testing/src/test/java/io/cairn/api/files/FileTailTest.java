@@ -52,7 +52,7 @@ class FileTailTest {
       return directory.resolve(generation == 0 ? name : name + "." + generation);
     }
 
-    private Path packed(int generation) {
+    private Path compressed(int generation) {
       return directory.resolve(name + "." + generation + ".gz");
     }
 
@@ -91,8 +91,8 @@ class FileTailTest {
         if (Files.exists(file(older))) {
           Files.move(file(older), file(older + 1));
         }
-        if (Files.exists(packed(older))) {
-          Files.move(packed(older), packed(older + 1));
+        if (Files.exists(compressed(older))) {
+          Files.move(compressed(older), compressed(older + 1));
         }
       }
     }
@@ -121,7 +121,7 @@ class FileTailTest {
 
     void pack(Reader reader) throws Exception {
       int older = 2 + random.nextInt(3);
-      if (!Files.exists(file(older)) || Files.exists(packed(older))) {
+      if (!Files.exists(file(older)) || Files.exists(compressed(older))) {
         return;
       }
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -129,9 +129,9 @@ class FileTailTest {
         out.write(Files.readAllBytes(file(older)));
       }
       byte[] all = bytes.toByteArray();
-      Files.write(packed(older), Arrays.copyOf(all, all.length / 2));
+      Files.write(compressed(older), Arrays.copyOf(all, all.length / 2));
       reader.maybePoll();
-      Files.write(packed(older), all, StandardOpenOption.TRUNCATE_EXISTING);
+      Files.write(compressed(older), all, StandardOpenOption.TRUNCATE_EXISTING);
       reader.maybePoll();
       Files.delete(file(older));
     }
@@ -220,7 +220,7 @@ class FileTailTest {
 
     /** Until nothing comes for so long, by the source's clock. */
     void toTheEnd(int seconds) throws Exception {
-      for (int quiet = 0; quiet < seconds; quiet++) {
+      for (int idleSeconds = 0; idleSeconds < seconds; idleSeconds++) {
         clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
         int before = read.size();
         for (Source<String> source : sources) {
@@ -228,7 +228,7 @@ class FileTailTest {
             idle += poll(source) == Poll.State.MORE ? 0 : 1;
           }
         }
-        quiet = read.size() > before ? 0 : quiet;
+        idleSeconds = read.size() > before ? 0 : idleSeconds;
       }
     }
   }

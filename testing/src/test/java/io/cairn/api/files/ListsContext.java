@@ -48,7 +48,7 @@ final class ListsContext {
     return kept;
   }
 
-  /** What the source is told of itself. */
+  /** Returns the context for the source. */
   TaskContext of(TestContext context, boolean restored) {
     return (TaskContext)
         Proxy.newProxyInstance(

@@ -122,7 +122,7 @@ class LogRotationTest {
     "app.log.1.zip, 504b03041400000008000a",
     "app.log.1.gz, 04224d186440a70a"
   })
-  void aFileThatCannotBeUnpackedIsLeftOutAndNamed(String name, String bytes) throws Exception {
+  void aFileThatCannotBeDecompressedIsLeftOutAndNamed(String name, String bytes) throws Exception {
     write("app.log", "1\n");
     run.start(1).run(2);
     Files.write(logs.resolve(name), HexFormat.of().parseHex(bytes));
@@ -179,14 +179,14 @@ class LogRotationTest {
   void aLogIsNotReadAgainAfterItsDiskWasAway(boolean mountPointStays) throws Exception {
     write("app.log", "1\n");
     run.start(1).run(2);
-    assertEquals("idle", run.said.get("app.log"));
+    assertEquals("idle", run.splitStates.get("app.log"));
     Path away = Files.move(logs, root.resolve("away"));
     if (mountPointStays) {
       Files.createDirectory(logs);
     }
     run.run(700);
     if (!mountPointStays) {
-      assertEquals("holds", run.said.get("app.log"));
+      assertEquals("holds", run.splitStates.get("app.log"));
       assertTrue(run.trouble().orElseThrow().contains("the directory is missing"));
     }
     Files.deleteIfExists(logs);

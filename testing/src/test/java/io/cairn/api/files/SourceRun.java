@@ -37,8 +37,8 @@ final class SourceRun implements AutoCloseable {
   final List<BrokenLine> brokenLines = new ArrayList<>();
   final List<DeadLetter> deadLetters = new ArrayList<>();
 
-  /** What was last said of each split: {@code idle}, {@code holds} or {@code paused}. */
-  final Map<String, String> said = new TreeMap<>();
+  /** The last reported state of each split: {@code idle}, {@code holds} or {@code paused}. */
+  final Map<String, String> splitStates = new TreeMap<>();
 
   /** These hold for the next {@link #start}. */
   Optional<BadRecordPolicy> policy = Optional.empty();
@@ -101,7 +101,7 @@ final class SourceRun implements AutoCloseable {
                 switch (method.getName()) {
                   case "badRecordPolicy" -> set;
                   case "hasDeadLetterSink" -> hasDeadLetterSink;
-                  case "inputSplit" -> new Part((String) arguments[0]);
+                  case "inputSplit" -> new ObservedSplit((String) arguments[0]);
                   default -> method.invoke(context, arguments);
                 });
   }
@@ -187,10 +187,10 @@ final class SourceRun implements AutoCloseable {
     }
   }
 
-  private final class Part implements InputSplit {
+  private final class ObservedSplit implements InputSplit {
     private final String id;
 
-    Part(String id) {
+    ObservedSplit(String id) {
       this.id = id;
     }
 
@@ -199,7 +199,7 @@ final class SourceRun implements AutoCloseable {
 
     @Override
     public void idle() {
-      said.put(id, "idle");
+      splitStates.put(id, "idle");
     }
 
     @Override
@@ -207,12 +207,12 @@ final class SourceRun implements AutoCloseable {
 
     @Override
     public void end() {
-      said.remove(id);
+      splitStates.remove(id);
     }
 
     @Override
     public void pause(boolean holds) {
-      said.put(id, holds ? "holds" : "paused");
+      splitStates.put(id, holds ? "holds" : "paused");
     }
   }
 }

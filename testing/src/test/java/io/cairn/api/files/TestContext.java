@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What user code is told about itself, in these tests. */
+/** The task context for these tests. */
 record TestContext(
     String clusterId,
     int instance,
@@ -32,7 +32,7 @@ record TestContext(
         FormatLevel.NEWEST);
   }
 
-  /** With parts of a position; null: it starts from nothing. */
+  /** Returns a copy with restored splits, or without a checkpoint for null. */
   TestContext goingOnWith(List<byte[]> splits) {
     return new TestContext(
         clusterId, instance, parallelism, attempt, Optional.ofNullable(splits), formatLevel);

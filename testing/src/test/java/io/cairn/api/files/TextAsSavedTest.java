@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lines of files that are packed, or in another encoding than UTF-8. */
+/** Lines of files that are compressed, or in another encoding than UTF-8. */
 class TextAsSavedTest {
 
   @TempDir Path directory;
@@ -47,18 +47,18 @@ class TextAsSavedTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void packedLinesAreReadOnceWhateverTheParallelism(long seed) throws Exception {
+  void compressedLinesAreReadOnceWhateverTheParallelism(long seed) throws Exception {
     Random random = new Random(seed);
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < 5_000; i++) {
       lines.add(i + "x".repeat(random.nextInt(20)));
     }
-    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    ByteArrayOutputStream compressed = new ByteArrayOutputStream();
     try (OutputStream out =
-        seed % 2 == 0 ? new GZIPOutputStream(packed) : new ZstdOutputStream(packed)) {
+        seed % 2 == 0 ? new GZIPOutputStream(compressed) : new ZstdOutputStream(compressed)) {
       out.write(("head\n" + String.join("\n", lines)).getBytes(StandardCharsets.UTF_8));
     }
-    URI file = write(packed.toByteArray());
+    URI file = write(compressed.toByteArray());
     List<String> read = new ArrayList<>();
     List<byte[]> positions = null;
     for (int left = 6; left >= 0; left--) {

@@ -30,7 +30,7 @@ class WatchedDirectoryTest {
   private final List<ListsContext> lists = new ArrayList<>();
   private final List<String> read = new ArrayList<>();
 
-  /** Of the last checkpoint: the parts of all instances, their lists, and what was read. */
+  /** Of the last checkpoint: the splits of all instances, their lists, and what was read. */
   private List<byte[]> splits = new ArrayList<>();
 
   private List<ListsContext> kept = List.of();
@@ -104,7 +104,7 @@ class WatchedDirectoryTest {
         written.stream().sorted().toList(), read.stream().sorted().toList(), "seed " + seed);
   }
 
-  /** Under another name, or slowly under its own, packed or not. */
+  /** Under another name, or slowly under its own, compressed or not. */
   private void write(String name, List<String> lines, Random random) throws Exception {
     Path file = directory.resolve(name);
     String text = String.join("\n", lines);
@@ -117,13 +117,13 @@ class WatchedDirectoryTest {
     String before =
         List.of("." + name, "_" + name, name + ".part", name + ".TMP").get(random.nextInt(4));
     Path half = directory.resolve(before);
-    boolean packed = random.nextBoolean();
+    boolean compressed = random.nextBoolean();
     try (OutputStream out = Files.newOutputStream(half);
-        OutputStream packing = packed ? new GZIPOutputStream(out) : out) {
-      packing.write(text.getBytes(StandardCharsets.UTF_8));
+        OutputStream compressing = compressed ? new GZIPOutputStream(out) : out) {
+      compressing.write(text.getBytes(StandardCharsets.UTF_8));
       poll(8);
     }
-    Files.move(half, packed ? directory.resolve(name + ".gz") : file);
+    Files.move(half, compressed ? directory.resolve(name + ".gz") : file);
   }
 
   @Test

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 
 /** How far a file source has come is read from a checkpoint, or refused with one clear error. */
-final class FilePartsFuzzTest {
+final class FileSplitsFuzzTest {
 
   @FuzzTest(maxDuration = "2m")
   void aPartOfAFileIsReadOrRefused(byte[] bytes) {
@@ -15,7 +15,7 @@ final class FilePartsFuzzTest {
       assertArrayEquals(bytes, read.encode());
       assertTrue(read.left() >= 0);
     } catch (IllegalArgumentException refused) {
-      assertTrue(String.valueOf(refused.getMessage()).startsWith("not a part of a file source"));
+      assertTrue(String.valueOf(refused.getMessage()).startsWith("not a split of a file source"));
     }
   }
 }

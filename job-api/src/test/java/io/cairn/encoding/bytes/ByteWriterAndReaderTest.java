@@ -18,7 +18,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Against the streams of the JDK, whose bytes they must give and take. */
-class OctetsTest {
+class ByteWriterAndReaderTest {
   private static final long SEED = 20_261_123;
   private static final int VALUES = 2_000;
 

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Kills whatever {@link CopyJob} needs, one after the other, and rescales it now and then. */
-final class Strikes {
-  private static final Logger log = LoggerFactory.getLogger(Strikes.class);
+final class Faults {
+  private static final Logger log = LoggerFactory.getLogger(Faults.class);
   private static final Duration BOUND = Duration.ofMinutes(2);
 
   /** A checkpoint, and the commit behind it, takes about as long: a strike may hit either. */
@@ -47,8 +47,7 @@ final class Strikes {
   }
 
   /** Submits the job. */
-  Strikes(
-      LocalCluster cluster, KafkaServer server, PostgresServer database, Topics topics, Path jar)
+  Faults(LocalCluster cluster, KafkaServer server, PostgresServer database, Topics topics, Path jar)
       throws Exception {
     this.cluster = cluster;
     this.server = server;
