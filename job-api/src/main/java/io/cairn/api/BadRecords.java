@@ -37,6 +37,7 @@ public final class BadRecords {
    * Returns the policy of a source or sink for which the job has chosen none. Any number of bad
    * records go to the job's dead-letter sink. Without such a sink, the first one fails the task.
    */
+  @Internal
   public static BadRecordPolicy defaultPolicy(boolean hasDeadLetterSink) {
     return hasDeadLetterSink
         ? BadRecordPolicy.deadLetter().upTo(Long.MAX_VALUE)
@@ -48,6 +49,7 @@ public final class BadRecords {
    * binary, and PostgreSQL refuses text with a NUL character. So NUL characters and unpaired
    * surrogates are replaced by U+FFFD, and the reason is cut off after 2,000 characters.
    */
+  @Internal
   public static DeadLetter deadLetter(
       DeadLetter.Kind kind, String operator, String position, String text, String reason) {
     return new DeadLetter(

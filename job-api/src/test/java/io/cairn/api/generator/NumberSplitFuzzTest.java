@@ -11,7 +11,7 @@ import java.util.List;
 final class NumberSplitFuzzTest {
 
   @FuzzTest(maxDuration = "2m")
-  void aPartOfTheNumbersIsReadOrRefused(byte[] bytes) {
+  void aSplitOfTheNumbersIsReadOrRefused(byte[] bytes) {
     try {
       NumberSplit read = NumberSplit.decode(bytes);
       assertArrayEquals(bytes, read.encode());

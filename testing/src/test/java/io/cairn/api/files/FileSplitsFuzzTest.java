@@ -9,7 +9,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 final class FileSplitsFuzzTest {
 
   @FuzzTest(maxDuration = "2m")
-  void aPartOfAFileIsReadOrRefused(byte[] bytes) {
+  void aSplitOfAFileIsReadOrRefused(byte[] bytes) {
     try {
       FileSplit read = FileSplit.decode(bytes);
       assertArrayEquals(bytes, read.encode());
