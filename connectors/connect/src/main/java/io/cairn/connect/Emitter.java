@@ -35,10 +35,7 @@ final class Emitter<T> {
     this.deadLetters = connector.deadLetters();
     boolean hasDeadLetters = deadLetters.isPresent() || context.hasDeadLetterSink();
     boolean usesJobSink = deadLetters.isEmpty() && context.hasDeadLetterSink();
-    BadRecordPolicy chosen =
-        connector
-            .policy()
-            .orElse(usesJobSink ? BadRecordPolicy.deadLetter() : BadRecordPolicy.fail());
+    BadRecordPolicy chosen = connector.policy().orElse(BadRecords.defaultPolicy(usesJobSink));
     this.policy = new BadRecords(context, chosen, hasDeadLetters);
     if (chosen.action() == BadRecordPolicy.Action.DEAD_LETTER
         && policy.action() == BadRecordPolicy.Action.DEAD_LETTER

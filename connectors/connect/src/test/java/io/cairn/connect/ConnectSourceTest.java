@@ -196,7 +196,7 @@ class ConnectSourceTest {
   }
 
   @Test
-  void badRecordsGoToTheDeadLetterSinkOfTheJobUpToTheDefaultLimit() throws Exception {
+  void badRecordsGoToTheDeadLetterSinkOfTheJobWithoutALimit() throws Exception {
     put(1, "many");
     put(2, 5);
     try (var run = new SourceRun<>(QUEUE.source(Order.class), withDeadLetterSink())) {
@@ -211,8 +211,9 @@ class ConnectSourceTest {
       for (int i = 0; i <= BadRecordPolicy.DEFAULT_LIMIT; i++) {
         put(3 + i, "many");
       }
-      assertSays("more than 100 in a row are bad", run.untilFailure());
-      assertEquals(1 + BadRecordPolicy.DEFAULT_LIMIT, run.side.size());
+      put(1_000, 6);
+      run.untilRead(2);
+      assertEquals(2 + BadRecordPolicy.DEFAULT_LIMIT, run.side.size());
     }
   }
 
