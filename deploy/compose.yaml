@@ -3,31 +3,32 @@
 #   deploy/docker/build [BASE_IMAGE]
 #   docker compose -f deploy/compose.yaml up -d          (or docker-compose)
 #
-# deploy/README.md walks through it. The addresses are fixed, because a JVM remembers for a while
-# that the name of a stopped container could not be found. The names have no underscores, which Java
-# does not take in the name of a host.
+# deploy/README.md explains how to use this file. The addresses are fixed, because a JVM caches a
+# failed lookup of a stopped container's name. The names have no underscores, because Java rejects
+# them in host names.
 #
-# Cairn's ports speak TLS and ask who comes; HDFS does neither, and can be reached from this network
-# only. What they prove it with is made by the container cairn-keys, once.
+# Cairn's ports use TLS and require authentication. HDFS does neither, and can be reached only from
+# this network. The container cairn-keys creates the certificates and the token once.
 x-cairn: &cairn
   image: ${CAIRN_IMAGE:-cairn:latest}
   stop_grace_period: 30s
   restart: "no"
-  # When HDFS can be written, so that the first job finds it; stopped before it, so that the last
-  # uploads find it too.
+  # Cairn starts once HDFS is writable, so that the first job can use it. Cairn is stopped before
+  # HDFS, so that the last uploads succeed.
   depends_on:
     namenode: {condition: service_healthy}
     datanode: {condition: service_started}
     keys: {condition: service_completed_successfully}
 
-# So that the command line works in the containers of coordinators as it is.
+# These settings let the CLI work in the coordinators' containers without options.
 x-coordinators: &coordinators
   CAIRN_COORDINATORS: "172.30.77.11:7301,172.30.77.12:7301,172.30.77.13:7301"
   CAIRN_AUTHORITIES: /var/lib/cairn/keys/authorities.pem
   CAIRN_TOKEN_FILE: /var/lib/cairn/keys/admin.token
   CAIRN_HEALTH_TLS: "true"
 
-# Agents are stopped before the coordinators too: an upload is done when these have confirmed it.
+# Agents are also stopped before the coordinators, because the coordinators must confirm the last
+# uploads.
 x-before-agents: &before-agents
   namenode: {condition: service_healthy}
   datanode: {condition: service_started}

@@ -6,7 +6,7 @@
 ARG BASE_IMAGE=eclipse-temurin:17-jre
 FROM ${BASE_IMAGE}
 
-# Adds and unpacks; the build script gives the archive this name.
+# ADD unpacks the archive. The build script gives the archive this name.
 ADD cairn.tar /opt/
 COPY healthcheck /opt/cairn/bin/healthcheck
 # A volume that is mounted at an empty /var/lib/cairn takes its owner from here.
@@ -21,7 +21,8 @@ ENV PATH=/opt/cairn/bin:$PATH
 USER 10001:10001
 WORKDIR /var/lib/cairn
 VOLUME /var/lib/cairn
-# Raft, sessions, administration and dashboard; data of agents.
+# These are the ports for Raft, agent sessions, the admin API with the dashboard, and the agents'
+# data.
 EXPOSE 7101 7201 7301 7401
 
 HEALTHCHECK --interval=5s --timeout=3s --start-period=60s --retries=3 CMD ["/opt/cairn/bin/healthcheck"]

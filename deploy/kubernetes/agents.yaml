@@ -23,7 +23,8 @@ spec:
   serviceName: agent
   replicas: 2
   podManagementPolicy: Parallel
-  # One by one; a job restarts for each, unless the agent is drained before.
+  # Agents are updated one by one. Each update restarts the agent's jobs, unless the agent is
+  # drained first.
   updateStrategy: {type: RollingUpdate}
   minReadySeconds: 30 # jobs run again before the next one goes
   selector: {matchLabels: {app: cairn-agent}}
@@ -55,7 +56,8 @@ spec:
           ports:
             - {name: data, containerPort: 7401}
             - {name: metrics, containerPort: 7501}
-          # Does the process answer? Without a leader its tasks go on, so that does not count.
+          # This probe checks only that the process responds. An agent's tasks keep running without
+          # a leader.
           startupProbe:
             httpGet: {scheme: HTTPS, path: /metrics, port: metrics}
             periodSeconds: 5

@@ -23,8 +23,8 @@ metadata: {name: coordinator}
 spec:
   serviceName: coordinator
   replicas: 3
-  # All begin at once, as a cluster is founded by all. An update still goes one by one, and waits
-  # until the last one is ready.
+  # All pods start at once, because founding a cluster needs all members. An update still replaces
+  # them one by one, and waits until each is ready.
   podManagementPolicy: Parallel
   updateStrategy: {type: RollingUpdate}
   selector: {matchLabels: {app: cairn-coordinator}}
@@ -57,7 +57,8 @@ spec:
             - {name: raft, containerPort: 7101}
             - {name: session, containerPort: 7201}
             - {name: admin, containerPort: 7301}
-          # Does the process answer? Not whether there is a leader: a restart would not bring one.
+          # This probe checks only that the process responds. A restart would not bring back a
+          # missing leader.
           startupProbe:
             httpGet: {scheme: HTTPS, path: /, port: admin}
             periodSeconds: 5
@@ -67,13 +68,14 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # Has it caught up with a leader? Only then may the next one go.
+          # A coordinator is ready once it has caught up with a leader. Only then may the next one
+          # be restarted.
           readinessProbe:
             exec: {command: [bash, -c, 'cairn leader show --coordinators "$POD.coordinator:7301"']}
             periodSeconds: 30
             timeoutSeconds: 15
             failureThreshold: 2
-          # Who leads hands that over first. Whatever comes of it, the process ends then.
+          # A leader transfers leadership first. The process is stopped even if the transfer fails.
           lifecycle:
             preStop:
               exec:

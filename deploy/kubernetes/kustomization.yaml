@@ -20,7 +20,7 @@ kind: Kustomization
 namespace: cairn
 resources: [coordinators.yaml, agents.yaml]
 images: [{name: cairn, newName: registry.example/cairn, newTag: 0.4.0}]
-# Their names bear a hash: who changes a file and applies it again restarts the pods, one by one.
+# The generated names contain a hash. So applying a changed file restarts the pods, one by one.
 configMapGenerator:
   - {name: coordinator, files: [config/coordinator.yaml, config/client.yaml]}
   - {name: agent, files: [config/agent.yaml]}

@@ -39,7 +39,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, job: cairn-coordinators}
             exp_annotations:
-              summary: "Prometheus knows no coordinator of Cairn, so no other alarm can come"
+              summary: "Prometheus scrapes no Cairn coordinator, so no other Cairn alert can fire"
               next: "look for the scrape job cairn-coordinators at /targets"
 
   - name: c3 is cut off and thinks that all is lost; then the others lose their leader, too
@@ -58,7 +58,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, cluster: main}
             exp_annotations:
-              summary: "Cairn main: no coordinator leads, so nothing is decided"
+              summary: "Cairn main: there is no leader, so no checkpoint can complete"
               next: "cairn member list; docs/troubleshooting.md#the-majority-is-lost"
 
   - name: redundancy is lost in one cluster, and users lose something in another
@@ -74,14 +74,14 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, cluster: other}
             exp_annotations:
-              summary: "Cairn other: users lose something now"
+              summary: "Cairn other: a critical alarm affects users now"
               next: "cairn status: the first line says what, and what to do"
       - eval_time: 11m
         alertname: CairnRedundancyLost
         exp_alerts:
           - exp_labels: {severity: ticket, cluster: main}
             exp_annotations:
-              summary: "Cairn main: one failure more, and users lose something"
+              summary: "Cairn main: there is a warning; one more failure may affect users"
               next: "cairn status: the first line says what, and what to do"
 
   - name: an agent without a session
@@ -111,7 +111,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, cluster: main, instance: c1}
             exp_annotations: &one
-              summary: "Cairn main: the certificate of c1 ends in 1d 0h 0m 0s"
+              summary: "Cairn main: the certificate of c1 expires in 1d 0h 0m 0s"
               next: "cairn tls issue, and replace its two files: docs/security.md#make-and-renew-certificates"
       - eval_time: 0m
         alertname: CairnCertificateEnds
@@ -120,7 +120,7 @@ tests:
             exp_annotations: *one
           - exp_labels: {severity: ticket, cluster: main, instance: c2}
             exp_annotations:
-              summary: "Cairn main: the certificate of c2 ends in 10d 0h 0m 0s"
+              summary: "Cairn main: the certificate of c2 expires in 10d 0h 0m 0s"
               next: "cairn tls issue, and replace its two files: docs/security.md#make-and-renew-certificates"
 
   # Prometheus' own clock may be wrong as well: here it is ten seconds behind all of them.
@@ -159,8 +159,8 @@ tests:
               summary: "Cairn main: a1 needs nearly all of its Java heap"
               next: "a larger -Xmx in its CAIRN_JAVA_OPTS: docs/configuration.md#memory"
 
-  # "stuck" stands still from the 20th minute on; "slow" has an interval of an hour; "new" runs since
-  # the 50th minute; "ended" has no task.
+  # The job "stuck" makes no progress from minute 20 on. "slow" has a checkpoint interval of one
+  # hour. "new" starts in minute 50. "ended" has no tasks.
   - name: a job without checkpoints, told by two coordinators
     interval: 1m
     input_series:
@@ -210,7 +210,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, cluster: main, job: flights, job_id: 2}
             exp_annotations:
-              summary: "Cairn main: job flights fails and restarts, again and again"
+              summary: "Cairn main: job flights keeps failing and restarting"
               next: "cairn job show flights"
 
   - name: the leader raises output-waits for a while for one job, and never for another with the same measure
@@ -263,7 +263,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, cluster: main, job: orders, job_id: "7"}
             exp_annotations:
-              summary: "Cairn main: the watermark of job orders has stood still for 1m 30s while records come"
+              summary: "Cairn main: the watermark of job orders has been stalled for 1m 30s while records arrive"
               next: "cairn job show orders; docs/troubleshooting.md#the-watermark-stands-still"
       - {eval_time: 5m, alertname: CairnWatermarkStalled}
 

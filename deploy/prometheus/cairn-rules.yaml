@@ -1,4 +1,5 @@
-# What to be told of Cairn. Severity "page" wakes somebody, "ticket" waits for the morning.
+# Alerting rules for Cairn. The severity "page" needs action at once, and "ticket" can wait until
+# the morning.
 #
 #   promtool test rules cairn-rules-test.yaml
 #
@@ -6,7 +7,7 @@
 groups:
   - name: cairn-cluster
     rules:
-      # By "up", which Prometheus writes itself: the dead have no figures that could be compared.
+      # This rule uses "up", which Prometheus writes itself, because a dead process has no metrics.
       - alert: CairnCoordinatorsSilent
         expr: max by (cluster) (up{job="cairn-coordinators"}) == 0
         for: 1m
@@ -20,7 +21,7 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "Prometheus knows no coordinator of Cairn, so no other alarm can come"
+          summary: "Prometheus scrapes no Cairn coordinator, so no other Cairn alert can fire"
           next: "look for the scrape job cairn-coordinators at /targets"
 
       - alert: CairnNoLeader
@@ -28,16 +29,16 @@ groups:
         for: 30s
         labels: {severity: page}
         annotations:
-          summary: "Cairn {{ $labels.cluster }}: no coordinator leads, so nothing is decided"
+          summary: "Cairn {{ $labels.cluster }}: there is no leader, so no checkpoint can complete"
           next: "cairn member list; docs/troubleshooting.md#the-majority-is-lost"
 
-      # Who knows no leader judges by what it alone sees.
+      # Coordinators without a leader are left out, because their view may be out of date.
       - alert: CairnUsersLose
         expr: max by (cluster) (cairn_verdict and cairn_raft_led == 1) == 2
         for: 30s
         labels: {severity: page}
         annotations:
-          summary: "Cairn {{ $labels.cluster }}: users lose something now"
+          summary: "Cairn {{ $labels.cluster }}: a critical alarm affects users now"
           next: "cairn status: the first line says what, and what to do"
 
       - alert: CairnRedundancyLost
@@ -45,7 +46,7 @@ groups:
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "Cairn {{ $labels.cluster }}: one failure more, and users lose something"
+          summary: "Cairn {{ $labels.cluster }}: there is a warning; one more failure may affect users"
           next: "cairn status: the first line says what, and what to do"
 
   - name: cairn-processes
@@ -70,7 +71,7 @@ groups:
         expr: cairn_certificate_end_seconds - time() < 14 * 86400
         labels: {severity: ticket}
         annotations: &certificate
-          summary: "Cairn {{ $labels.cluster }}: the certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}"
+          summary: "Cairn {{ $labels.cluster }}: the certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           next: "cairn tls issue, and replace its two files: docs/security.md#make-and-renew-certificates"
 
       - alert: CairnCertificateEndsNow
@@ -78,7 +79,8 @@ groups:
         labels: {severity: page}
         annotations: *certificate
 
-      # Against the median of the cluster, each as it was when it was scraped.
+      # Each clock's offset at the time of its scrape is compared with the median offset of the
+      # cluster.
       - record: cairn:clock_ahead:seconds
         expr: |
           (cairn_clock_seconds - timestamp(cairn_clock_seconds))
@@ -101,12 +103,13 @@ groups:
           summary: "Cairn {{ $labels.cluster }}: {{ $labels.instance }} needs nearly all of its Java heap"
           next: "a larger -Xmx in its CAIRN_JAVA_OPTS: docs/configuration.md#memory"
 
-  # Every coordinator tells the same of a job. Its team can be told by the label "job"; what users
-  # lose by it has already woken somebody above.
+  # All coordinators report the same values for a job. The label "job" can route an alert to the
+  # job's team. If users are affected, a rule above has already paged.
   - name: cairn-jobs
     rules:
-      # By the ids, not by the time of the last: no clock decides. Half an hour has three intervals
-      # of the jobs that this is for; "cairn status" judges each job by its own.
+      # This rule watches checkpoint ids instead of times, so wrong clocks do not matter. It is
+      # meant for jobs with at least three intervals in half an hour. "cairn status" uses each job's
+      # own interval.
       - alert: CairnJobWithoutCheckpoint
         expr: |
           max by (cluster, job, job_id) (changes(cairn_job_lastCompletedCheckpointId[30m])) == 0
@@ -129,12 +132,12 @@ groups:
         expr: max by (cluster, job, job_id) (delta(cairn_job_numRestarts[15m])) > 3
         labels: {severity: ticket}
         annotations:
-          summary: "Cairn {{ $labels.cluster }}: job {{ $labels.job }} fails and restarts, again and again"
+          summary: "Cairn {{ $labels.cluster }}: job {{ $labels.job }} keeps failing and restarting"
           next: "cairn job show {{ $labels.job }}"
 
-  # Only the leader has these metrics. Each rule takes its value from a measure, and leaves it to
-  # the leader whether that is an alarm: it knows the job's checkpoint interval, and tells a replay
-  # from a stall. The critical ones have already woken somebody by CairnUsersLose.
+  # Only the leader has these metrics. Each rule takes its value from a metric, but fires only if
+  # the leader has raised an alarm. The leader knows the job's checkpoint interval, and can tell a
+  # replay from a stall. For critical alarms, CairnUsersLose has already paged.
   - name: cairn-output
     rules:
       - alert: CairnOutputWaits
@@ -161,7 +164,7 @@ groups:
             and on (cluster, job_id) cairn_job_alarm{kind="watermark-stalled"} > 0
         labels: {severity: ticket}
         annotations:
-          summary: "Cairn {{ $labels.cluster }}: the watermark of job {{ $labels.job }} has stood still for {{ $value | humanizeDuration }} while records come"
+          summary: "Cairn {{ $labels.cluster }}: the watermark of job {{ $labels.job }} has been stalled for {{ $value | humanizeDuration }} while records arrive"
           next: "cairn job show {{ $labels.job }}; docs/troubleshooting.md#the-watermark-stands-still"
 
       - alert: CairnWatermarkAhead

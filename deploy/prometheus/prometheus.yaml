@@ -1,9 +1,10 @@
-# How Prometheus asks Cairn: a whole configuration, or two jobs for yours. Other names of the jobs
-# need other rules. The token is any viewer's:
+# A scrape configuration for Cairn. Use it as it is, or copy its two jobs into yours. If you rename
+# the jobs, adapt the rules. Any token with the viewer role works:
 #
 #   cairn token create prometheus --role viewer --file tokens
 #
-# Its file goes to the coordinators and to the agents (security.tokens), else these answer 401.
+# Give the token file to the coordinators and the agents (security.tokens), or they respond with
+# 401.
 # "cairn cluster new" makes such a token, client/metrics.token, and gives its agents a token file of
 # their own, agent.tokens.
 # Without TLS and tokens leave out scheme, authorization and tls_config.
@@ -15,8 +16,8 @@ rule_files: [cairn-rules.yaml]
 
 scrape_configs:
   - job_name: cairn-coordinators
-    # Figures of a job have a label "job" of their own. Without this line Prometheus replaces it, and
-    # mixes all jobs.
+    # The metrics of a Cairn job have their own label "job". Without this line, Prometheus would
+    # overwrite that label and mix up all jobs.
     honor_labels: true
     scheme: https
     authorization: {credentials_file: /etc/prometheus/cairn.token}

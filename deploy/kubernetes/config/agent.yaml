@@ -1,4 +1,4 @@
-# One file for all: POD is the pod's name.
+# All agents share this file. POD is the pod's name.
 id: ${POD}
 dataDir: /var/lib/cairn/data
 data: {bind: "0.0.0.0:7401", advertisedHost: "${POD}.agent"}
@@ -7,6 +7,7 @@ slots: 8
 blobStore: s3a://BUCKET/cairn
 metrics: {bind: "0.0.0.0:7501"}
 tls: {certificate: "/keys/${POD}.pem", key: "/keys/${POD}.key", authorities: /keys/authorities.pem}
-# Figures are for everybody in the cluster: the probe has no token, and jobs shall find none here.
+# The metrics need no token. The probe has none, and a job must not be able to find one on its
+# agent.
 security: {agentSecret: /keys/agent.secret, openMetrics: true}
 log: {format: json}

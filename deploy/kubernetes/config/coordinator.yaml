@@ -1,7 +1,7 @@
-# One file for all: POD is the pod's name.
+# All coordinators share this file. POD is the pod's name.
 id: ${POD}
 dataDir: /var/lib/cairn/data
-# A cluster is founded only when all answer that they are empty: this stays.
+# This setting can stay, because a cluster is founded only if all members report an empty log.
 bootstrap: true
 members:
   - {id: coordinator-0, raft: "coordinator-0.coordinator:7101", session: "coordinator-0.coordinator:7201", admin: "coordinator-0.coordinator:7301"}

@@ -74,8 +74,8 @@ class DashboardForLongIT {
     return new Look(held.bytes(), held.nodes(), cores);
   }
 
-  private static double median(List<Look> looks, java.util.function.ToDoubleFunction<Look> figure) {
-    return looks.stream().mapToDouble(figure).sorted().skip(looks.size() / 2).findFirst().orElse(0);
+  private static double median(List<Look> looks, java.util.function.ToDoubleFunction<Look> metric) {
+    return looks.stream().mapToDouble(metric).sorted().skip(looks.size() / 2).findFirst().orElse(0);
   }
 
   @Test
@@ -119,7 +119,7 @@ class DashboardForLongIT {
 
   /**
    * A browser ends the process of the page before and starts a spare one, on the cores that it
-   * shares with the cluster here. On a machine that stays busy the figure is taken all the same.
+   * shares with the cluster here. On a machine that stays busy the metric is taken all the same.
    */
   private static void awaitCalm() {
     var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);

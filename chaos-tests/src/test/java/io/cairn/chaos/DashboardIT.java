@@ -84,8 +84,8 @@ class DashboardIT {
   }
 
   @AfterEach
-  void nobodyLoadedThePageAnew() {
-    assertTrue(browser.isMarked(), "a page never loads itself anew");
+  void thePageWasNeverReloaded() {
+    assertTrue(browser.isMarked(), "a page never reloads itself");
   }
 
   /** But for what had no leader for a moment: a busy machine may need another one. */
@@ -328,7 +328,7 @@ class DashboardIT {
     browser.awaitText("Nothing.");
   }
 
-  /** Something happens more often than a load takes: it is not begun anew each time. */
+  /** Something happens more often than a load takes: the load is not restarted each time. */
   @Test
   @Tag("full")
   void aPageOpensOnASlowLine() throws Exception {

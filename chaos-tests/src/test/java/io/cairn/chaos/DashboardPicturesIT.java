@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Every page of the dashboard in every state, on a phone, a tablet and a desktop, in both themes:
  * as pictures in {@code target/screenshots/pages}, for whoever has changed something. Each must
  * have its text, fit its screen, and complain about nothing. With {@code -Dcairn.reference=write}
- * those of the manual are written anew.
+ * those of the manual are regenerated.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("full")

@@ -4,7 +4,7 @@ import io.cairn.agent.app.AgentMain;
 import io.cairn.cli.admin.AgentDrainCommand;
 import io.cairn.cli.admin.AgentListCommand;
 import io.cairn.cli.admin.AgentVerbs;
-import io.cairn.cli.classes.ArchiveBeside;
+import io.cairn.cli.classes.BackgroundArchive;
 import io.cairn.process.ParentWatch;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -43,7 +43,7 @@ final class AgentCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "Missing required option: '--config=FILE'");
     }
     ParentWatch.startIfEnabled();
-    ArchiveBeside.begin();
+    BackgroundArchive.begin();
     return AgentMain.run(file);
   }
 }

@@ -1,6 +1,6 @@
 package io.cairn.cli;
 
-import io.cairn.cli.classes.ArchiveBeside;
+import io.cairn.cli.classes.BackgroundArchive;
 import io.cairn.coordinator.app.CoordinatorMain;
 import io.cairn.process.ParentWatch;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class CoordinatorCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     ParentWatch.startIfEnabled();
-    ArchiveBeside.begin();
+    BackgroundArchive.begin();
     return CoordinatorMain.run(config);
   }
 }

@@ -64,9 +64,9 @@ class LauncherTest {
     List<String> own = options("coordinator", Map.of("CAIRN_JAVA_OPTS", "-Xmx3g"));
     assertEquals(List.of("-Xmx3g"), own.stream().filter(o -> o.startsWith("-Xmx")).toList());
     for (String variable : List.of("CAIRN_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
-      for (String said : List.of("-Xms2g", "-XX:MaxRAMPercentage=60", "-XX:MaxHeapSize=2g")) {
-        List<String> options = options("coordinator", Map.of(variable, "-Da=b " + said));
-        assertEquals(false, hasHeap(options), variable + " " + said + ": " + options);
+      for (String output : List.of("-Xms2g", "-XX:MaxRAMPercentage=60", "-XX:MaxHeapSize=2g")) {
+        List<String> options = options("coordinator", Map.of(variable, "-Da=b " + output));
+        assertEquals(false, hasHeap(options), variable + " " + output + ": " + options);
       }
     }
   }

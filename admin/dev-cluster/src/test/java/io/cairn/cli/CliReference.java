@@ -29,18 +29,18 @@ final class CliReference {
   private final List<CommandSpec> commands;
 
   /** How many commands say it of an argument, in the order of the commands. */
-  private final Map<String, Integer> said = new LinkedHashMap<>();
+  private final Map<String, Integer> uses = new LinkedHashMap<>();
 
   /** The same for those that ask a cluster. */
-  private final Map<String, Integer> saidOfClusters = new LinkedHashMap<>();
+  private final Map<String, Integer> usesWithCluster = new LinkedHashMap<>();
 
   CliReference(CommandLine main) {
     commands = doers(main).map(CommandLine::getCommandSpec).toList();
     for (CommandSpec command : commands) {
       for (ArgSpec argument : shown(command)) {
-        said.merge(line(argument), 1, Integer::sum);
+        uses.merge(line(argument), 1, Integer::sum);
         if (asksCluster(command)) {
-          saidOfClusters.merge(line(argument), 1, Integer::sum);
+          usesWithCluster.merge(line(argument), 1, Integer::sum);
         }
       }
     }
@@ -63,17 +63,17 @@ final class CliReference {
   }
 
   private boolean isOfAll(String line) {
-    return said.getOrDefault(line, 0) == commands.size();
+    return uses.getOrDefault(line, 0) == commands.size();
   }
 
   private boolean isOfClusters(String line) {
     return !isOfAll(line)
-        && saidOfClusters.getOrDefault(line, 0)
+        && usesWithCluster.getOrDefault(line, 0)
             == commands.stream().filter(CliReference::asksCluster).count();
   }
 
   private boolean isOfMany(String line) {
-    return !isOfAll(line) && !isOfClusters(line) && said.getOrDefault(line, 0) >= MANY;
+    return !isOfAll(line) && !isOfClusters(line) && uses.getOrDefault(line, 0) >= MANY;
   }
 
   String text() {
@@ -94,7 +94,7 @@ final class CliReference {
   }
 
   private void head(StringBuilder text, Predicate<String> which) {
-    said.keySet().stream().filter(which).forEach(line -> text.append(line).append('\n'));
+    uses.keySet().stream().filter(which).forEach(line -> text.append(line).append('\n'));
   }
 
   private void section(StringBuilder text, CommandSpec command) {

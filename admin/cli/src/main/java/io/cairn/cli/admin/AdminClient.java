@@ -193,7 +193,7 @@ public final class AdminClient {
 
   /**
    * Works like {@link #get}, but waits as long as the coordinator needs to read from blob stores.
-   * See {@link PatientCall}.
+   * See {@link SlowCall}.
    */
   public JsonNode getSlow(String path) throws InterruptedException {
     return patient(path, HttpRequest.newBuilder(), HttpRequest.BodyPublishers.noBody());
@@ -201,7 +201,7 @@ public final class AdminClient {
 
   /**
    * Works like {@link #post}, but waits as long as the coordinator needs to read and write blob
-   * stores. See {@link PatientCall}.
+   * stores. See {@link SlowCall}.
    */
   public JsonNode postSlow(String path, JsonNode body) throws InterruptedException {
     return patient(
@@ -228,12 +228,12 @@ public final class AdminClient {
     HttpRequest.Builder living = HttpRequest.newBuilder().timeout(limits.longest());
     token.ifPresent(known -> request.header("Authorization", "Bearer " + known));
     token.ifPresent(known -> living.header("Authorization", "Bearer " + known));
-    PatientCall call =
-        new PatientCall(
+    SlowCall call =
+        new SlowCall(
             http.connectingWithin(limits.bound()),
             address -> at(address, path, request.copy()),
             address -> at(address, "replica", living.copy()),
-            PatientCall.Patience.USUAL.atLeast(limits.bound()),
+            SlowCall.Patience.USUAL.atLeast(limits.bound()),
             () -> http.startClock(limits.maxUncounted()));
     return read(call.send(coordinators, body));
   }
@@ -276,7 +276,9 @@ public final class AdminClient {
     JsonNode json = json(answer.body());
     if (json.isMissingNode()) {
       throw new AdminException(
-          "the answer of " + answer.from() + " is no JSON; is that a coordinator's admin address?");
+          "the answer of "
+              + answer.from()
+              + " is not JSON; is that a coordinator's admin address?");
     }
     if (answer.status() >= 300) {
       String detail = json.path("detail").asText("HTTP status " + answer.status());

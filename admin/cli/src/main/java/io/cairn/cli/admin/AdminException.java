@@ -35,7 +35,7 @@ public final class AdminException extends RuntimeException {
    * Returns whether a retry may succeed, because the cluster has no leader right now or the leader
    * is slow.
    */
-  public boolean mayComeTrue() {
+  public boolean isRetryable() {
     return code.equals(NO_LEADER) || code.equals(NO_ANSWER);
   }
 

@@ -163,7 +163,7 @@ public final class AdminOptions {
     if (!typed.matches("[A-Za-z0-9_-]{1,80}")) {
       throw new CliException(
           ExitCode.USAGE,
-          "'" + typed + "' is no " + what + ", which has 1 to 80 of A-Z a-z 0-9 _ -");
+          "'" + typed + "' is not a valid " + what + "; use 1 to 80 of A-Z a-z 0-9 _ -");
     }
     return typed;
   }

@@ -79,7 +79,7 @@ public final class AgentDrainCommand implements Callable<Integer> {
                 + tasks(found)
                 + " tasks after "
                 + bound.seconds()
-                + " s, and goes on draining; are there slots enough on other agents?");
+                + " s, and keeps draining; do the other agents have enough free slots?");
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
       found = find(agent);

@@ -42,7 +42,8 @@ public final class Confirmation {
     if (answer == null) {
       spec.commandLine().getErr().println(); // This ends the line of the question.
       throw new CliException(
-          ExitCode.USAGE, "nobody answers on standard input; give --yes to go on without asking");
+          ExitCode.USAGE,
+          "standard input has no answer; give --yes to continue without confirmation");
     }
     String word = answer.strip().toLowerCase(Locale.ROOT);
     if (!word.equals("y") && !word.equals("yes")) {

@@ -101,7 +101,7 @@ public final class JobCommand implements Runnable {
       @Mixin Confirmation confirmation)
       throws InterruptedException {
     CommandLine stop = spec.subcommands().getOrDefault("stop", spec.commandLine());
-    StopWords words = StopWords.of(stop, typedJob, typedSavepoint);
+    StopArguments words = StopArguments.of(stop, typedJob, typedSavepoint);
     String job = words.job();
     String savepoint = words.savepoint();
     if (cancel && savepoint != null) {
@@ -117,18 +117,19 @@ public final class JobCommand implements Runnable {
     if (savepoint != null && !savepoint.isEmpty()) {
       body.put("savepoint", savepoint);
     }
-    String told = savepoint == null ? mode : "stop with a savepoint";
-    confirmation.require(spec, "Tell " + job + " to " + told + "?");
+    String message = savepoint == null ? mode : "stop with a savepoint";
+    confirmation.require(spec, "Tell " + job + " to " + message + "?");
     admin.show(
         spec,
         admin.ask(client -> client.post(path, body)),
-        answer -> List.of("told " + job + " to " + told));
+        answer -> List.of("told " + job + " to " + message));
     return ExitCode.OK;
   }
 
   private int takeBack(AdminOptions admin, String job, boolean stops) throws InterruptedException {
     if (stops) {
-      throw new CliException(ExitCode.USAGE, "--take-back goes without other options");
+      throw new CliException(
+          ExitCode.USAGE, "--take-back cannot be combined with --cancel or --savepoint");
     }
     ObjectNode body = RequestBodies.byPerson().put("mode", "continue");
     admin.show(

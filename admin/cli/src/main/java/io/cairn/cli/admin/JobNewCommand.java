@@ -52,16 +52,17 @@ final class JobNewCommand implements Callable<Integer> {
   public Integer call() {
     if (!NAME.matcher(name).matches() || name.length() > LONGEST_NAME) {
       throw new CliException(
-          ExitCode.USAGE, "'" + name + "' is no name for a project; give one like word-count");
+          ExitCode.USAGE, "'" + name + "' is not a valid project name; give one like word-count");
     }
     if (!SourceVersion.isName(packageName)) {
       throw new CliException(
-          ExitCode.USAGE, "'" + packageName + "' is no package; give one like com.example.words");
+          ExitCode.USAGE,
+          "'" + packageName + "' is not a valid package name; give one like com.example.words");
     }
     Path target = directory == null ? Path.of(name) : directory;
     if (Files.exists(target)) {
       throw new CliException(
-          ExitCode.USAGE, target + " is there already; give --directory with a new one");
+          ExitCode.USAGE, target + " already exists; give --directory with a new one");
     }
     Path home = Path.of(System.getProperty("cairn.home", "")).toAbsolutePath().normalize();
     try {
@@ -73,7 +74,10 @@ final class JobNewCommand implements Callable<Integer> {
     var out = spec.commandLine().getOut();
     out.println("wrote " + target);
     if (!Files.isDirectory(home.resolve("repository"))) {
-      out.println("this Cairn is a checkout; once: mvn -f " + home + " install -DskipTests");
+      out.println(
+          "this Cairn is a source checkout; first run once: mvn -f "
+              + home
+              + " install -DskipTests");
     }
     out.println("next: cd " + target + " && mvn package");
     out.flush();

@@ -122,7 +122,7 @@ final class JobRescaleCommand implements Callable<Integer> {
                 + wait.seconds()
                 + " s, it is "
                 + state
-                + "; it goes on with it, see 'cairn job show "
+                + "; the rescale continues, see 'cairn job show "
                 + job
                 + "'");
       }

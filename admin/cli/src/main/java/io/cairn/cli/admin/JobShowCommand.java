@@ -101,9 +101,9 @@ final class JobShowCommand implements Callable<Integer> {
     if (!pace.isEmpty()) {
       lines.add(pace);
     }
-    String told = job.path("movement").path("told").asText("");
-    if (!told.isEmpty()) {
-      lines.add("pace: " + told);
+    String message = job.path("movement").path("told").asText("");
+    if (!message.isEmpty()) {
+      lines.add("pace: " + message);
     }
     String time = job.path("movement").path("time").asText("");
     if (!time.isEmpty()) {
@@ -150,6 +150,6 @@ final class JobShowCommand implements Callable<Integer> {
     boolean cut = rescale.path("phase").asText().equals("CUT");
     return "being rescaled to "
         + String.join(", ", to)
-        + (cut ? "; waits for a checkpoint to go on from" : "; its tasks are starting");
+        + (cut ? "; waits for a checkpoint to continue from" : "; its tasks are starting");
   }
 }

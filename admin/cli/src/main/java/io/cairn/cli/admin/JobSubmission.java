@@ -163,7 +163,7 @@ public record JobSubmission(
     } catch (ClassNotFoundException e) {
       throw new JobDefinitionException(jar + " holds no class " + entryClass);
     } catch (ReflectiveOperationException | LinkageError e) {
-      throw new JobDefinitionException(entryClass + " cannot be made: " + e);
+      throw new JobDefinitionException(entryClass + " cannot be instantiated: " + e);
     } finally {
       thread.setContextClassLoader(before);
     }

@@ -73,11 +73,11 @@ final class JobVerbs {
                 + where
                 + "?";
       }
-      String told = "told " + job + " to begin again from " + where;
+      String message = "told " + job + " to begin again from " + where;
       confirmation.require(spec, question);
       JsonNode answer = admin.ask(client -> client.post(path, body));
       if (!answer.has("jobId")) {
-        admin.show(spec, answer, restarted -> List.of(told));
+        admin.show(spec, answer, restarted -> List.of(message));
         return ExitCode.OK;
       }
       String id = "job-" + answer.path("jobId").asLong();

@@ -19,10 +19,10 @@ import picocli.CommandLine.Model.CommandSpec;
  * completes the remaining steps. So after a timeout or an interrupt, this class reports how far the
  * change has got. Only one thread may use an instance.
  *
- * @param goes the id of the coordinator to remove, or an empty string if there is none
- * @param comes the id of the coordinator to add, or an empty string if there is none
+ * @param removed the id of the coordinator to remove, or an empty string if there is none
+ * @param added the id of the coordinator to add, or an empty string if there is none
  */
-record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String goes, String comes) {
+record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String removed, String added) {
   private static final String DONE = "DONE";
   private static final String AGAIN =
       "give the same command again: it does what is left, and 'cairn member list' shows it";
@@ -68,7 +68,7 @@ record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String goes, Stri
         }
         begun = true;
       } catch (AdminException e) {
-        boolean mayLead = e.mayComeTrue() && System.nanoTime() - election < 0;
+        boolean mayLead = e.isRetryable() && System.nanoTime() - election < 0;
         if (!e.isBusy() && !mayLead && (!begun || e.isRefusal())) {
           throw begun
               ? new CliException(ExitCode.FAILED, e.getMessage() + "; " + reached(client), e)
@@ -94,9 +94,9 @@ record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String goes, Stri
 
   private String reached(AdminClient client) {
     try {
-      return reached(client.get("members?consistency=stale").path("members"), goes, comes);
+      return reached(client.get("members?consistency=stale").path("members"), removed, added);
     } catch (AdminException e) {
-      return "no coordinator says how far it is";
+      return "no coordinator reports the progress";
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return "it goes on";
@@ -104,32 +104,32 @@ record MemberChangeWatch(CommandSpec spec, AdminOptions admin, String goes, Stri
   }
 
   /** Describes how far a change has got, based on the list of members. */
-  static String reached(JsonNode members, String goes, String comes) {
+  static String reached(JsonNode members, String removed, String added) {
     List<String> parts = new ArrayList<>();
-    if (!comes.isEmpty()) {
-      JsonNode member = find(members, comes);
+    if (!added.isEmpty()) {
+      JsonNode member = find(members, added);
       if (member.isMissingNode()) {
-        parts.add(comes + " is no member yet");
+        parts.add(added + " is no member yet");
       } else if (votes(member)) {
-        parts.add(comes + " votes");
+        parts.add(added + " votes");
       } else {
         long has = member.path("appliedIndex").asLong();
         parts.add(
             String.format(
                 Locale.ROOT,
                 "%s has %,d of %,d entries of the log, and does not vote yet",
-                comes,
+                added,
                 has,
                 has + member.path("lag").asLong()));
       }
     }
-    if (!goes.isEmpty()) {
-      JsonNode member = find(members, goes);
+    if (!removed.isEmpty()) {
+      JsonNode member = find(members, removed);
       parts.add(
-          goes
+          removed
               + (member.isMissingNode()
                   ? " is removed"
-                  : votes(member) ? " still votes" : " votes no more, and is still listed"));
+                  : votes(member) ? " still votes" : " no longer votes, but is still listed"));
     }
     return String.join("; ", parts);
   }

@@ -162,13 +162,13 @@ public final class MemberCommand implements Runnable {
               description = "The id of the coordinator to add.")
           String id)
       throws InterruptedException {
-    String goes = AdminOptions.segment("coordinator's id", old);
-    String comes = AdminOptions.segment("coordinator's id", id);
-    confirmation.require(spec, "Replace coordinator " + goes + " by " + comes + "?");
+    String removed = AdminOptions.segment("coordinator's id", old);
+    String added = AdminOptions.segment("coordinator's id", id);
+    confirmation.require(spec, "Replace coordinator " + removed + " by " + added + "?");
     JsonNode answer =
-        new MemberChangeWatch(spec, admin, goes, comes)
-            .await("members/" + goes + "/replace", member.body(comes), wait.seconds());
-    admin.show(spec, answer, done -> List.of(comes + " votes in the place of " + goes));
+        new MemberChangeWatch(spec, admin, removed, added)
+            .await("members/" + removed + "/replace", member.body(added), wait.seconds());
+    admin.show(spec, answer, done -> List.of(added + " votes in the place of " + removed));
     return ExitCode.OK;
   }
 

@@ -157,8 +157,9 @@ final class StaggeredCall {
               .thenCompose(asked -> http.sendAsync(asked, HttpResponse.BodyHandlers.ofString()))
               .thenAccept(
                   answer -> {
-                    long told = AdminClient.json(answer.body()).path("waitsLongerMillis").asLong();
-                    long millis = Math.max(0, Math.min(MAX_LONGER_MILLIS, told));
+                    long reported =
+                        AdminClient.json(answer.body()).path("waitsLongerMillis").asLong();
+                    long millis = Math.max(0, Math.min(MAX_LONGER_MILLIS, reported));
                     longerNanos.accumulateAndGet(TimeUnit.MILLISECONDS.toNanos(millis), Math::max);
                   });
     }
@@ -183,7 +184,7 @@ final class StaggeredCall {
   private AdminException unreachable(List<String> failures, boolean late) {
     long seconds = (limits.bound().toMillis() + 999) / 1_000;
     AdminException why = unreachable(failures, "no coordinator answered within " + seconds + " s");
-    return late && !why.mayComeTrue()
+    return late && !why.isRetryable()
         ? new AdminException(why.getMessage() + limits.advice(), 0, AdminException.NO_ANSWER)
         : why;
   }
@@ -220,7 +221,7 @@ final class StaggeredCall {
       return TlsWords.of(cause);
     }
     if (cause instanceof IOException && String.valueOf(cause.getMessage()).contains(NO_BYTES)) {
-      return "it answers with nothing; does it want HTTPS (--authorities)?";
+      return "the connection was closed without a response; does it need HTTPS (--authorities)?";
     }
     if (cause instanceof IOException) {
       return cause.getMessage() == null ? "connection lost" : cause.getMessage();

@@ -50,7 +50,7 @@ final class TlsOptions {
       throw wrong("a certificate and its key are given together, or neither");
     }
     if (trusted.isEmpty() && shown.isPresent()) {
-      throw wrong("a certificate is shown only to whom --authorities certify: give these too");
+      throw wrong("a client certificate needs HTTPS; give --authorities too");
     }
     Optional<ClientTls.Own> own =
         shown.flatMap(file -> secret.map(its -> new ClientTls.Own(file, its)));

@@ -1,7 +1,7 @@
 package io.cairn.cli.checkpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.cli.checkpoint.Sight.TaskSight;
+import io.cairn.cli.checkpoint.WatchedCheckpoint.WatchedTask;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
@@ -159,11 +159,11 @@ final class CheckpointLines {
     if (rows.isEmpty()) {
       return List.of("the details of its tasks are no longer kept");
     }
-    List<TaskSight> slowest = Sight.none(0).next(checkpoint, 0).tasks();
+    List<WatchedTask> slowest = WatchedCheckpoint.none(0).next(checkpoint, 0).tasks();
     int shown = Math.min(look.wide() ? slowest.size() : limit, slowest.size());
     Table table =
         new Table("TASK", "AGENT", "PHASE", "ALIGN", "LOCAL", "UPLOAD", "UPLOADED", "STATE SIZE");
-    for (TaskSight task : slowest.subList(0, shown)) {
+    for (WatchedTask task : slowest.subList(0, shown)) {
       JsonNode row = Objects.requireNonNull(rows.get(task.task()));
       table.row(
           task.name(),

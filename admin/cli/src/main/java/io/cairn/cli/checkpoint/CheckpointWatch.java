@@ -44,9 +44,9 @@ final class CheckpointWatch {
   private final LeaderFirst cluster;
   private final String job;
   private final @Nullable LiveBlock block;
-  private Sight sight = Sight.none(now());
-  private String told = "";
-  private long toldAt;
+  private WatchedCheckpoint progress = WatchedCheckpoint.none(now());
+  private String lastPrinted = "";
+  private long lastPrintedAt;
   private boolean answered;
   private String trouble = "";
   private long troubleSince;
@@ -68,20 +68,20 @@ final class CheckpointWatch {
    */
   int follow(long id) throws InterruptedException {
     String path = AdminOptions.ofJob(job, "/checkpoints/" + id);
-    while (!sight.hasEnded()) {
+    while (!progress.hasEnded()) {
       JsonNode answer = ask(path);
       if (answer != null) {
-        sight = sight.next(answer, now());
+        progress = progress.next(answer, now());
       }
-      tell(answer != null);
-      if (!sight.hasEnded()) {
+      print(answer != null);
+      if (!progress.hasEnded()) {
         Thread.sleep(POLL_MILLIS);
       }
     }
     if (!output.format().isForPrograms()) {
-      output.print(out(), List.of(WatchLines.end(job, sight)));
+      output.print(out(), List.of(WatchLines.end(job, progress)));
     }
-    return sight.hasSucceeded() ? ExitCode.OK : ExitCode.FAILED;
+    return progress.hasSucceeded() ? ExitCode.OK : ExitCode.FAILED;
   }
 
   /**
@@ -145,10 +145,10 @@ final class CheckpointWatch {
     }
   }
 
-  private void tell(boolean answered) {
+  private void print(boolean answered) {
     if (block != null) {
       Look look = output.look();
-      List<String> lines = new ArrayList<>(WatchLines.screen(job, sight, look));
+      List<String> lines = new ArrayList<>(WatchLines.screen(job, progress, look));
       if (!answered) {
         String since = Words.span(now() - troubleSince);
         // The error comes first, so that it is not lost if the screen is full.
@@ -157,14 +157,14 @@ final class CheckpointWatch {
       block.draw(lines);
       return;
     }
-    JsonNode c = sight.checkpoint();
+    JsonNode c = progress.checkpoint();
     String state =
         answered ? c.path("state").asText() + c.path("acks") + "," + c.path("local") : trouble;
-    if (state.equals(told) && now() - toldAt < LINE_MILLIS) {
+    if (state.equals(lastPrinted) && now() - lastPrintedAt < LINE_MILLIS) {
       return;
     }
-    told = state;
-    toldAt = now();
+    lastPrinted = state;
+    lastPrintedAt = now();
     if (!answered) {
       spec.commandLine().getErr().println("cairn: asking again: " + trouble);
     } else if (output.format() == Format.JSON) {
@@ -173,7 +173,7 @@ final class CheckpointWatch {
       out().println("---");
       output.show(spec, c, (tree, look) -> List.of());
     } else {
-      out().println(WatchLines.line(sight));
+      out().println(WatchLines.line(progress));
     }
     out().flush();
   }

@@ -25,7 +25,7 @@ record NextCheckpoint(long seen) {
     OptionalLong next = OptionalLong.empty();
     for (JsonNode row : list.path("checkpoints")) { // The newest comes first.
       long id = row.path("id").asLong();
-      if (!Sight.hasEnded(row) || (seen >= 0 && id > seen)) {
+      if (!WatchedCheckpoint.hasEnded(row) || (seen >= 0 && id > seen)) {
         next = OptionalLong.of(id);
       }
     }

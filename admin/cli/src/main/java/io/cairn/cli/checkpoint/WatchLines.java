@@ -1,7 +1,7 @@
 package io.cairn.cli.checkpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.cairn.cli.checkpoint.Sight.TaskSight;
+import io.cairn.cli.checkpoint.WatchedCheckpoint.WatchedTask;
 import io.cairn.cli.terminal.Look;
 import io.cairn.cli.terminal.Table;
 import io.cairn.cli.terminal.Words;
@@ -25,8 +25,8 @@ final class WatchLines {
   private WatchLines() {}
 
   /** Renders the progress for a terminal, in no more lines than the terminal has. */
-  static List<String> screen(String job, Sight sight, Look look) {
-    JsonNode c = sight.checkpoint();
+  static List<String> screen(String job, WatchedCheckpoint progress, Look look) {
+    JsonNode c = progress.checkpoint();
     List<String> lines = new ArrayList<>();
     lines.addAll(
         look.wrap(
@@ -36,7 +36,7 @@ final class WatchLines {
                 + " "
                 + c.path("kind").asText()
                 + "  "
-                + look.state(sight.state())
+                + look.state(progress.state())
                 + "  requested "
                 + look.since(c.path("requestedAt").asLong())));
     lines.addAll(
@@ -44,11 +44,11 @@ final class WatchLines {
             "["
                 + Words.bar(c.path("acks").asLong(), c.path("taskCount").asLong(), BAR)
                 + "] "
-                + counts(sight)));
-    if (sight.tasks().isEmpty()) {
+                + counts(progress)));
+    if (progress.tasks().isEmpty()) {
       return lines;
     }
-    TaskSight slowest = sight.tasks().get(0);
+    WatchedTask slowest = progress.tasks().get(0);
     if (slowest.barriers() != null) {
       lines.addAll(look.wrap(slowest.name() + " " + awaits(slowest.barriers())));
     }
@@ -57,21 +57,22 @@ final class WatchLines {
     }
     lines.add("");
     int room = Math.max(1, look.rows() - lines.size() - OTHER_LINES);
-    List<TaskSight> shown = sight.tasks().subList(0, Math.min(room, sight.tasks().size()));
+    List<WatchedTask> shown = progress.tasks().subList(0, Math.min(room, progress.tasks().size()));
     // A row of the table takes more than one line if the terminal is too narrow for it.
     while (shown.size() > 1 && table(shown, look).size() - 1 > room) {
       shown = shown.subList(0, shown.size() - 1);
     }
     lines.addAll(table(shown, look));
-    if (shown.size() < sight.tasks().size()) {
-      lines.add("and " + (sight.tasks().size() - shown.size()) + " tasks that are further");
+    if (shown.size() < progress.tasks().size()) {
+      lines.add(
+          "and " + (progress.tasks().size() - shown.size()) + " tasks that are further along");
     }
     return lines;
   }
 
-  private static List<String> table(List<TaskSight> tasks, Look look) {
+  private static List<String> table(List<WatchedTask> tasks, Look look) {
     Table table = new Table("TASK", "AGENT", "", "PHASE", "SINCE", "UPLOADED", "RATE");
-    for (TaskSight task : tasks) {
+    for (WatchedTask task : tasks) {
       table.row(
           task.name(),
           task.agent(),
@@ -87,13 +88,13 @@ final class WatchLines {
   }
 
   /** Renders the progress as one line, for a pipe or a file. */
-  static String line(Sight sight) {
-    JsonNode c = sight.checkpoint();
-    String state = c.path("id").asLong() + " " + sight.state() + "  " + counts(sight);
-    if (sight.hasEnded() || sight.tasks().isEmpty() || sight.tasks().get(0).isDone()) {
+  static String line(WatchedCheckpoint progress) {
+    JsonNode c = progress.checkpoint();
+    String state = c.path("id").asLong() + " " + progress.state() + "  " + counts(progress);
+    if (progress.hasEnded() || progress.tasks().isEmpty() || progress.tasks().get(0).isDone()) {
       return state;
     }
-    TaskSight first = sight.tasks().get(0);
+    WatchedTask first = progress.tasks().get(0);
     return state
         + "; slowest "
         + first.name()
@@ -106,7 +107,7 @@ final class WatchLines {
         + (first.trouble().isEmpty() ? "" : ", tries again: " + first.trouble());
   }
 
-  private static String awaits(Sight.Barriers barriers) {
+  private static String awaits(WatchedCheckpoint.Barriers barriers) {
     return "awaits the barrier of "
         + barriers.awaited()
         + ", "
@@ -117,15 +118,15 @@ final class WatchLines {
   }
 
   /** Renders the outcome of a checkpoint that has ended. */
-  static String end(String job, Sight sight) {
-    JsonNode c = sight.checkpoint();
+  static String end(String job, WatchedCheckpoint progress) {
+    JsonNode c = progress.checkpoint();
     String reason = c.path("reason").asText("");
     return "#"
         + c.path("id").asLong()
         + " of "
         + job
         + " "
-        + sight.state()
+        + progress.state()
         + " after "
         + Words.millis(c.path("durationMillis").asLong())
         + (reason.isEmpty()
@@ -136,8 +137,8 @@ final class WatchLines {
             : ": " + reason);
   }
 
-  private static String counts(Sight sight) {
-    JsonNode c = sight.checkpoint();
+  private static String counts(WatchedCheckpoint progress) {
+    JsonNode c = progress.checkpoint();
     return c.path("acks").asInt()
         + "/"
         + c.path("taskCount").asInt()
@@ -145,15 +146,17 @@ final class WatchLines {
         + c.path("local").asInt()
         + " local, "
         + Words.bytes(c.path("uploadedBytes").asLong())
-        + (sight.bytesPerSecond() > 0 ? ", " + Words.bytes(sight.bytesPerSecond()) + "/s" : "")
+        + (progress.bytesPerSecond() > 0
+            ? ", " + Words.bytes(progress.bytesPerSecond()) + "/s"
+            : "")
         + ", "
         + Words.millis(c.path("durationMillis").asLong());
   }
 
-  private static String since(TaskSight task) {
+  private static String since(WatchedTask task) {
     if (task.isDone()) {
       return "took " + Words.millis(task.tookMillis());
     }
-    return (task.sawIt() ? "" : "> ") + Words.span(task.phaseMillis());
+    return (task.startKnown() ? "" : "> ") + Words.span(task.phaseMillis());
   }
 }

@@ -38,7 +38,7 @@ public final class PrepareCommand implements Callable<Integer> {
     String place = System.getProperty(JavaOptions.CLASS_ARCHIVE, "");
     if (place.isEmpty()) {
       throw new CliException(
-          ExitCode.USAGE, "it is not known where to put the archive; call this by bin/cairn");
+          ExitCode.USAGE, "the archive's path is not set; run this command through bin/cairn");
     }
     Path archive = Path.of(place);
     long begun = System.nanoTime();
@@ -56,7 +56,8 @@ public final class PrepareCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new CliException(
           ExitCode.FAILED,
-          "no archive of classes was made, and Java starts without: " + e.getMessage(),
+          "the class archive could not be created, so Java will start without it: "
+              + e.getMessage(),
           e);
     }
     return ExitCode.OK;

@@ -81,7 +81,8 @@ public final class VerifyCommand implements Callable<Integer> {
                   + " is damaged: "
                   + (found.damagedTasks > 0
                       ? lost + " would not restore"
-                      : "it would restore, but its files hold more than it needs, and not whole"));
+                      : "it would restore, but its files are damaged in places that it does"
+                          + " not use"));
         });
   }
 

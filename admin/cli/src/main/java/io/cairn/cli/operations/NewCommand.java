@@ -80,9 +80,9 @@ public final class NewCommand implements Callable<Integer> {
       throw usage(
           "--coordinators-on: "
               + coordinators.size()
-              + " bear the loss of no more than "
+              + " coordinators tolerate no more failures than "
               + (coordinators.size() - 1)
-              + " do; name an odd number");
+              + "; name an odd number");
     }
     try {
       BlobStores.root(store);
@@ -104,7 +104,7 @@ public final class NewCommand implements Callable<Integer> {
   private static void check(String option, List<String> hosts) {
     for (String host : hosts) {
       if (!host.matches(HOST)) {
-        throw usage(option + ": '" + host + "' is no name or address of a machine");
+        throw usage(option + ": '" + host + "' is not a host name or an address");
       }
     }
     if (new HashSet<>(hosts).size() < hosts.size()) {

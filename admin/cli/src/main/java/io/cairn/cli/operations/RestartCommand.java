@@ -68,7 +68,7 @@ public final class RestartCommand implements Callable<Integer> {
             this::run,
             id -> {
               restarted.add(id);
-              err.println(id + " is restarted, and all is well");
+              err.println(id + " is restarted, and the cluster is healthy");
               err.flush();
             })
         .run();
@@ -92,13 +92,13 @@ public final class RestartCommand implements Callable<Integer> {
     if (code != 0) {
       throw new CliException(
           ExitCode.FAILED,
-          "what should restart "
+          "the command that should restart "
               + id
               + " on "
               + host
               + " ended with "
               + code
-              + "; cure that, see 'cairn status', and begin again");
+              + "; fix the cause, check 'cairn status', and run this command again");
     }
   }
 }

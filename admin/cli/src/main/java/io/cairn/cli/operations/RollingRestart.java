@@ -49,7 +49,8 @@ final class RollingRestart {
   void run() throws InterruptedException {
     if (!isWell()) {
       throw new CliException(
-          ExitCode.FAILED, "not all is well, and nothing was restarted; see 'cairn status'");
+          ExitCode.FAILED,
+          "the cluster is not healthy, so nothing was restarted; see 'cairn status'");
     }
     for (JsonNode agent : admin.ask(client -> client.get("agents")).path("agents")) {
       if (agent.path("state").asText().equals("REGISTERED")) {
@@ -123,7 +124,7 @@ final class RollingRestart {
   private void awaitWell(String restarted) throws InterruptedException {
     await(
         this::isWell,
-        "not all is well after "
+        "the cluster is not healthy after "
             + restarted
             + " was restarted; the others were left as they are;"
             + " see 'cairn status'");

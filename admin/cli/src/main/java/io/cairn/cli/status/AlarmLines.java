@@ -17,9 +17,9 @@ final class AlarmLines {
   private AlarmLines() {}
 
   /** Renders the problems of reading the status, and the first {@code shown} alarms. */
-  static List<String> of(Picture picture, int shown, Look look) {
-    List<String> lines = new ArrayList<>(problems(picture, look));
-    List<ReportedAlarm> alarms = picture.alarms();
+  static List<String> of(ClusterStatus status, int shown, Look look) {
+    List<String> lines = new ArrayList<>(problems(status, look));
+    List<ReportedAlarm> alarms = status.alarms();
     if (alarms.isEmpty()) {
       lines.add(look.paint(Colours.GREEN, "Nothing needs attention."));
     }
@@ -31,9 +31,9 @@ final class AlarmLines {
   }
 
   /** Renders the reasons why the status is incomplete or may be out of date. */
-  static List<String> problems(Picture picture, Look look) {
+  static List<String> problems(ClusterStatus status, Look look) {
     List<String> lines = new ArrayList<>();
-    for (String problem : picture.problems()) {
+    for (String problem : status.problems()) {
       lines.addAll(look.wrap(look.paint(Colours.YELLOW, " ? ") + problem));
     }
     return lines;

@@ -10,9 +10,9 @@ import java.util.List;
  * An alarm that the coordinators have raised. The commands, the dashboard and the metrics all show
  * the same alarms.
  *
- * @param told an element of {@code alarms} in the response of {@code GET health}
+ * @param fields an element of {@code alarms} in the response of {@code GET health}
  */
-record ReportedAlarm(JsonNode told) {
+record ReportedAlarm(JsonNode fields) {
   /** Returns all alarms in a response of {@code GET health}, the most severe first. */
   static List<ReportedAlarm> of(JsonNode health) {
     List<ReportedAlarm> alarms = new ArrayList<>();
@@ -37,11 +37,11 @@ record ReportedAlarm(JsonNode told) {
   }
 
   private static ReportedAlarm ofCluster(String severity, String kind, String what) {
-    ObjectNode told = JsonNodeFactory.instance.objectNode();
-    told.put("severity", severity).put("kind", kind).put("subject", "cluster");
-    told.putArray("subjects").add("cluster");
-    told.put("count", 1).put("what", what).put("why", "").put("detail", "").putNull("since");
-    return new ReportedAlarm(told.put("next", "cairn member list"));
+    ObjectNode fields = JsonNodeFactory.instance.objectNode();
+    fields.put("severity", severity).put("kind", kind).put("subject", "cluster");
+    fields.putArray("subjects").add("cluster");
+    fields.put("count", 1).put("what", what).put("why", "").put("detail", "").putNull("since");
+    return new ReportedAlarm(fields.put("next", "cairn member list"));
   }
 
   /** Returns whether the problem affects users now. */
@@ -74,12 +74,12 @@ record ReportedAlarm(JsonNode told) {
    * Returns when the problem began, in milliseconds since 1970, or 0 if the cluster does not know.
    */
   long since() {
-    return told.path("since").asLong(0);
+    return fields.path("since").asLong(0);
   }
 
   /** Returns whether the alarm is about the job, agent or coordinator with this name. */
   boolean concerns(String name) {
-    for (JsonNode subject : told.path("subjects")) {
+    for (JsonNode subject : fields.path("subjects")) {
       if (subject.asText().equals(name)) {
         return true;
       }
@@ -88,7 +88,7 @@ record ReportedAlarm(JsonNode told) {
   }
 
   private String text(String field) {
-    return told.path(field).asText("");
+    return fields.path(field).asText("");
   }
 
   /** Returns the alarm as JSON for programs. The keys are documented in docs/cli.md. */
@@ -104,8 +104,8 @@ record ReportedAlarm(JsonNode told) {
       json.putNull("since");
     }
     json.put("kind", text("kind"));
-    json.set("subjects", told.path("subjects"));
-    json.put("count", told.path("count").asInt());
+    json.set("subjects", fields.path("subjects"));
+    json.put("count", fields.path("count").asInt());
     json.put("detail", detail());
     json.put("next", next());
     return json;

@@ -20,17 +20,17 @@ record Rows(int alarms, int agents, int jobs) {
   /** The rows for headings, blank lines, notes such as "and 12 more", and the shell's prompt. */
   private static final int FRAME = 11;
 
-  static Rows of(Picture picture, Look look) {
+  static Rows of(ClusterStatus status, Look look) {
     if (look.wide()) {
       return new Rows(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
-    int members = Math.max(picture.members().size(), picture.cluster().path("members").size());
-    int allAgents = picture.cluster().path("agents").size();
+    int members = Math.max(status.members().size(), status.cluster().path("members").size());
+    int allAgents = status.cluster().path("agents").size();
     int agents = Math.min(allAgents, MIN_AGENTS);
-    int jobs = Math.min(picture.jobs().size(), MIN_JOBS);
+    int jobs = Math.min(status.jobs().size(), MIN_JOBS);
     int free =
-        look.rows() - FRAME - members - agents - jobs - AlarmLines.problems(picture, look).size();
-    List<ReportedAlarm> all = picture.alarms();
+        look.rows() - FRAME - members - agents - jobs - AlarmLines.problems(status, look).size();
+    List<ReportedAlarm> all = status.alarms();
     int minAlarms = look.terminal() ? 1 : MIN_ALARMS_IN_PIPE;
     int alarms = 0;
     while (alarms < Math.min(all.size(), MAX_ALARMS)) {
@@ -43,8 +43,7 @@ record Rows(int alarms, int agents, int jobs) {
     }
     int moreAgents = clamp(free / 2, Math.min(allAgents, MAX_AGENTS) - agents);
     int moreJobs =
-        clamp(
-            free - moreAgents, Math.min(picture.jobs().size(), PictureReader.MAX_DETAILED) - jobs);
+        clamp(free - moreAgents, Math.min(status.jobs().size(), StatusReader.MAX_DETAILED) - jobs);
     return new Rows(alarms, agents + moreAgents, jobs + moreJobs);
   }
 

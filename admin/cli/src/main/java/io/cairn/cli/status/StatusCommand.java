@@ -50,21 +50,21 @@ public final class StatusCommand implements Callable<Integer> {
     if (check) {
       return check();
     }
-    Picture picture;
+    ClusterStatus status;
     try {
-      picture = read();
+      status = read();
     } catch (AdminException e) {
       throw AdminOptions.failed(e);
     }
-    admin.show(spec, picture.json(), (answer, look) -> StatusLines.of(picture, look));
-    if (!picture.isComplete()) {
-      throw new CliException(ExitCode.FAILED, "this is not all, or may be old");
+    admin.show(spec, status.json(), (answer, look) -> StatusLines.of(status, look));
+    if (!status.isComplete()) {
+      throw new CliException(ExitCode.FAILED, "the status is incomplete or may be out of date");
     }
     return ExitCode.OK;
   }
 
-  private Picture read() throws InterruptedException {
-    try (PictureReader reader = new PictureReader(admin.client())) {
+  private ClusterStatus read() throws InterruptedException {
+    try (StatusReader reader = new StatusReader(admin.client())) {
       return reader.read();
     }
   }

@@ -18,21 +18,21 @@ import java.util.TreeMap;
 final class StatusLines {
   private static final int SHORT_ID = 8;
 
-  private final Picture picture;
+  private final ClusterStatus status;
   private final Rows rows;
   private final Look look;
   private final List<String> lines = new ArrayList<>();
 
-  private StatusLines(Picture picture, Look look) {
-    this.picture = picture;
+  private StatusLines(ClusterStatus status, Look look) {
+    this.status = status;
     this.look = look;
-    this.rows = Rows.of(picture, look);
+    this.rows = Rows.of(status, look);
   }
 
-  static List<String> of(Picture picture, Look look) {
-    StatusLines drawn = new StatusLines(picture, look);
+  static List<String> of(ClusterStatus status, Look look) {
+    StatusLines drawn = new StatusLines(status, look);
     drawn.head();
-    drawn.lines.addAll(AlarmLines.of(picture, drawn.rows.alarms(), look));
+    drawn.lines.addAll(AlarmLines.of(status, drawn.rows.alarms(), look));
     drawn.lines.add("");
     drawn.members();
     drawn.agents();
@@ -41,7 +41,7 @@ final class StatusLines {
   }
 
   private void head() {
-    JsonNode cluster = picture.cluster();
+    JsonNode cluster = status.cluster();
     JsonNode leader = cluster.path("leader");
     String leads =
         leader.isObject()
@@ -91,8 +91,8 @@ final class StatusLines {
             "+ADMIN",
             "+RAFT",
             "+SESSION");
-    if (picture.members().isEmpty()) {
-      for (JsonNode m : picture.cluster().path("members")) {
+    if (status.members().isEmpty()) {
+      for (JsonNode m : status.cluster().path("members")) {
         table.row(
             m.path("id").asText(),
             m.path("leader").asBoolean() ? "LEADER" : "",
@@ -106,15 +106,15 @@ final class StatusLines {
             m.path("session").asText());
       }
     }
-    for (JsonNode m : picture.members()) {
-      boolean silent = m.path("verdict").asText().equals("UNREACHABLE");
+    for (JsonNode m : status.members()) {
+      boolean unreachable = m.path("verdict").asText().equals("UNREACHABLE");
       table.row(
           m.path("id").asText(),
-          silent ? "" : m.path("role").asText(),
+          unreachable ? "" : m.path("role").asText(),
           m.path("verdict").asText(),
-          silent ? "" : m.path("lastLogIndex").asLong(),
-          silent ? "" : m.path("appliedIndex").asLong(),
-          silent ? "" : m.path("lag").asLong(),
+          unreachable ? "" : m.path("lastLogIndex").asLong(),
+          unreachable ? "" : m.path("appliedIndex").asLong(),
+          unreachable ? "" : m.path("lag").asLong(),
           m.path("stateHash").asText(),
           m.path("admin").asText(),
           m.path("raft").asText(),
@@ -126,7 +126,7 @@ final class StatusLines {
 
   private void agents() {
     List<JsonNode> agents = new ArrayList<>();
-    picture.cluster().path("agents").forEach(agents::add);
+    status.cluster().path("agents").forEach(agents::add);
     if (agents.isEmpty()) {
       lines.add("no agents");
       lines.add("");
@@ -150,15 +150,15 @@ final class StatusLines {
 
   private void jobs() {
     List<JsonNode> jobs = new ArrayList<>();
-    picture.jobs().forEach(jobs::add);
+    status.jobs().forEach(jobs::add);
     if (jobs.isEmpty()) {
       lines.add("no jobs");
       return;
     }
-    Map<Long, Picture.JobCheckpoints> recent = new TreeMap<>();
-    picture.recent().forEach(of -> recent.put(of.job().path("id").asLong(), of));
+    Map<Long, ClusterStatus.JobCheckpoints> recent = new TreeMap<>();
+    status.recent().forEach(of -> recent.put(of.job().path("id").asLong(), of));
     jobs.sort(
-        Comparator.comparing((JsonNode j) -> !PictureReader.isConcerned(j, picture.alarms()))
+        Comparator.comparing((JsonNode j) -> !StatusReader.isConcerned(j, status.alarms()))
             .thenComparing(j -> !recent.containsKey(j.path("id").asLong())));
     int shown = Math.min(jobs.size(), rows.jobs());
     Table table = jobTable(jobs.subList(0, shown), recent, true);
@@ -169,7 +169,7 @@ final class StatusLines {
 
   /** Builds the table of jobs. Leaving out the checkpoints' durations makes it narrower. */
   private Table jobTable(
-      List<JsonNode> jobs, Map<Long, Picture.JobCheckpoints> recent, boolean withDurations) {
+      List<JsonNode> jobs, Map<Long, ClusterStatus.JobCheckpoints> recent, boolean withDurations) {
     Table table =
         new Table(
             "JOB",
@@ -185,7 +185,7 @@ final class StatusLines {
             "+ABORTED",
             "+CHECKPOINTING");
     for (JsonNode j : jobs) {
-      Picture.JobCheckpoints of = recent.get(j.path("id").asLong());
+      ClusterStatus.JobCheckpoints of = recent.get(j.path("id").asLong());
       table.row(
           j.path("name").asText(),
           j.path("state").asText(),

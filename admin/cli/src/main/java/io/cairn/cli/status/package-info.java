@@ -3,7 +3,7 @@
  * first.
  *
  * <p>This package knows the paths and fields of the admin API. It does not decide what is an alarm.
- * The coordinators do that, so that all clients show the same alarms. {@code PictureReader} reads
+ * The coordinators do that, so that all clients show the same alarms. {@code StatusReader} reads
  * the status, and {@code StatusLines} renders it without side effects. Begin reading at {@link
  * io.cairn.cli.status.StatusCommand}.
  */

@@ -149,7 +149,9 @@ public final class TlsCommand implements Runnable {
     List<String> names = hosts == null ? List.of() : hosts;
     if (kind != Kind.PERSON && names.isEmpty()) {
       throw new CliException(
-          ExitCode.USAGE, "others connect to it: give every HOST by which they do");
+          ExitCode.USAGE,
+          "a coordinator or agent needs a HOST: give every name and address by which others"
+              + " connect to it");
     }
     if (!id.matches("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}")) {
       throw new CliException(

@@ -19,12 +19,12 @@ import picocli.CommandLine;
 /** What it writes is built and run by DistributionIT. */
 final class JobNewCommandTest {
   @TempDir Path directory;
-  private final StringWriter said = new StringWriter();
+  private final StringWriter output = new StringWriter();
 
   private int run(String... arguments) {
     CommandLine line = CairnMain.commandLine();
-    line.setOut(new PrintWriter(said, true));
-    line.setErr(new PrintWriter(said, true));
+    line.setOut(new PrintWriter(output, true));
+    line.setErr(new PrintWriter(output, true));
     return line.execute(
         Stream.concat(Stream.of("job", "new"), Stream.of(arguments)).toArray(String[]::new));
   }
@@ -35,7 +35,7 @@ final class JobNewCommandTest {
     assertEquals(
         ExitCode.OK,
         run("late-orders", "--package", "org.shop", "--directory", project.toString()),
-        said.toString());
+        output.toString());
     List<Path> files;
     try (Stream<Path> all = Files.walk(project)) {
       files = all.filter(Files::isRegularFile).map(project::relativize).sorted().toList();
@@ -68,9 +68,9 @@ final class JobNewCommandTest {
     assertEquals(ExitCode.USAGE, run("orders", "--package", "com.new"));
     assertEquals(
         List.of(
-            "cairn: " + directory + " is there already; give --directory with a new one",
-            "cairn: 'Orders' is no name for a project; give one like word-count",
-            "cairn: 'com.new' is no package; give one like com.example.words"),
-        said.toString().lines().toList());
+            "cairn: " + directory + " already exists; give --directory with a new one",
+            "cairn: 'Orders' is not a valid project name; give one like word-count",
+            "cairn: 'com.new' is not a valid package name; give one like com.example.words"),
+        output.toString().lines().toList());
   }
 }

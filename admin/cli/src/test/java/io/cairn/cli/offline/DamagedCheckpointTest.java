@@ -61,17 +61,17 @@ final class DamagedCheckpointTest {
 
   @Test
   void aWholeCheckpointIsFoundWhole() {
-    StringWriter said = new StringWriter();
-    assertEquals(ExitCode.OK, run(said, "verify", directory()));
-    assertTrue(said.toString().contains("is whole: 3 tasks"), said.toString());
-    assertEquals(ExitCode.OK, run(said, "verify", "--sizes", "7/2", "--root", root.toString()));
-    assertTrue(said.toString().contains("(sizes only)"), said.toString());
+    StringWriter output = new StringWriter();
+    assertEquals(ExitCode.OK, run(output, "verify", directory()));
+    assertTrue(output.toString().contains("is whole: 3 tasks"), output.toString());
+    assertEquals(ExitCode.OK, run(output, "verify", "--sizes", "7/2", "--root", root.toString()));
+    assertTrue(output.toString().contains("(sizes only)"), output.toString());
   }
 
   @Test
   void programsGetTheDocumentedKeys() throws Exception {
-    StringWriter said = new StringWriter();
-    assertEquals(ExitCode.OK, run(said, "verify", directory(), "-o", "json"));
+    StringWriter output = new StringWriter();
+    assertEquals(ExitCode.OK, run(output, "verify", directory(), "-o", "json"));
     assertEquals(
         List.of(
             "job",
@@ -83,7 +83,7 @@ final class DamagedCheckpointTest {
             "blocks",
             "stateBytes",
             "damage"),
-        keys(said));
+        keys(output));
     StringWriter inspected = new StringWriter();
     assertEquals(ExitCode.OK, run(inspected, "inspect", directory(), "-o", "json"));
     assertEquals(
@@ -109,10 +109,10 @@ final class DamagedCheckpointTest {
 
   @Test
   void inspectShowsJobTasksStatesAndKeys() {
-    StringWriter said = new StringWriter();
-    assertEquals(ExitCode.OK, run(said, "inspect", directory(), "--states"));
+    StringWriter output = new StringWriter();
+    assertEquals(ExitCode.OK, run(output, "inspect", directory(), "--states"));
     for (String part : List.of("totals (job-7)", "in/0", "count/1", "(inline)", "value<")) {
-      assertTrue(said.toString().contains(part), part + " in " + said);
+      assertTrue(output.toString().contains(part), part + " in " + output);
     }
     StringWriter keys = new StringWriter();
     String[] command = {"inspect", directory(), "--keys", "totals", "--task", "count/1"};
@@ -144,9 +144,9 @@ final class DamagedCheckpointTest {
     Files.write(segment, bad);
     isFound(segment, "flip at the end");
     assertFalse(isRefused());
-    StringWriter said = new StringWriter();
-    assertEquals(ExitCode.FAILED, run(said, "verify", directory()));
-    assertTrue(said.toString().contains("it would restore"), said.toString());
+    StringWriter output = new StringWriter();
+    assertEquals(ExitCode.FAILED, run(output, "verify", directory()));
+    assertTrue(output.toString().contains("it would restore"), output.toString());
   }
 
   @Test
@@ -160,9 +160,9 @@ final class DamagedCheckpointTest {
       }
       Files.delete(file);
       isFound(file, "deleted");
-      StringWriter said = new StringWriter();
-      assertEquals(ExitCode.FAILED, run(said, "verify", "--sizes", directory()));
-      assertTrue(said.toString().contains(file.getFileName().toString()), said.toString());
+      StringWriter output = new StringWriter();
+      assertEquals(ExitCode.FAILED, run(output, "verify", "--sizes", directory()));
+      assertTrue(output.toString().contains(file.getFileName().toString()), output.toString());
       Files.write(file, good);
     }
   }
@@ -190,10 +190,10 @@ final class DamagedCheckpointTest {
 
   /** verify names file, offset and task; a restore refuses, or gives the very bytes. */
   private void isFound(Path file, String damage) throws IOException {
-    StringWriter said = new StringWriter();
+    StringWriter output = new StringWriter();
     String name = file.getFileName().toString();
-    assertEquals(ExitCode.FAILED, run(said, "verify", directory()), name + ": " + damage);
-    String text = said.toString();
+    assertEquals(ExitCode.FAILED, run(output, "verify", directory()), name + ": " + damage);
+    String text = output.toString();
     assertTrue(text.contains(name) && text.contains("at offset "), damage + ": " + text);
     assertTrue(name.startsWith("_metadata") || text.contains("task count/"), damage + ": " + text);
     isRefused();
@@ -271,12 +271,12 @@ final class DamagedCheckpointTest {
     return root.resolve(StoredJob.DIRECTORY).toString();
   }
 
-  private static int run(StringWriter said, String... command) {
+  private static int run(StringWriter output, String... command) {
     List<String> words = new ArrayList<>(List.of("checkpoint"));
     words.addAll(List.of(command));
     CommandLine line = CairnMain.commandLine();
-    line.setOut(new PrintWriter(said, true));
-    line.setErr(new PrintWriter(said, true));
+    line.setOut(new PrintWriter(output, true));
+    line.setErr(new PrintWriter(output, true));
     return line.execute(words.toArray(String[]::new));
   }
 }

@@ -47,12 +47,12 @@ final class GoldenSavepointTest {
 
   @Test
   void itIsWhole() throws Exception {
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said, true);
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output, true);
     var line = CairnMain.commandLine().setOut(out).setErr(out);
     int code = line.execute("checkpoint", "verify", root().resolve(SAVEPOINT).toString());
-    assertEquals(ExitCode.OK, code, said::toString);
-    assertTrue(said.toString().contains("is whole: 4 tasks"), said::toString);
+    assertEquals(ExitCode.OK, code, output::toString);
+    assertTrue(output.toString().contains("is whole: 4 tasks"), output::toString);
   }
 
   @Test

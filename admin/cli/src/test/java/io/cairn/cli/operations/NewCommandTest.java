@@ -23,21 +23,21 @@ final class NewCommandTest {
 
   /** The exit code, and all that it says. */
   private String type(String... options) {
-    StringWriter said = new StringWriter();
+    StringWriter output = new StringWriter();
     int exit =
         CairnMain.commandLine()
-            .setOut(new PrintWriter(said, true))
-            .setErr(new PrintWriter(said, true))
+            .setOut(new PrintWriter(output, true))
+            .setErr(new PrintWriter(output, true))
             .execute(
                 Stream.concat(Stream.of("cluster", "new", directory + "/prod"), Stream.of(options))
                     .toArray(String[]::new));
-    return exit + " " + said.toString().strip();
+    return exit + " " + output.toString().strip();
   }
 
   @Test
   void eachProcessUnderstandsItsFile() throws Exception {
-    String said = type("--coordinators-on=m1,m2,m3", "--agents-on=m1,10.0.0.4,fd00::5", STORE);
-    assertTrue(said.startsWith("0 "), said);
+    String output = type("--coordinators-on=m1,m2,m3", "--agents-on=m1,10.0.0.4,fd00::5", STORE);
+    assertTrue(output.startsWith("0 "), output);
     Path machines = directory.resolve("prod/machines");
     for (String host : List.of("m1", "m2", "m3")) {
       CoordinatorConfig config =
@@ -61,8 +61,8 @@ final class NewCommandTest {
 
   @Test
   void agentsHaveTheirOwnTokenFileWithoutTheAdmin() throws Exception {
-    String said = type("--coordinators-on=m1", "--agents-on=m1,m2", STORE);
-    assertTrue(said.startsWith("0 "), said);
+    String output = type("--coordinators-on=m1", "--agents-on=m1,m2", STORE);
+    assertTrue(output.startsWith("0 "), output);
     Path machines = directory.resolve("prod/machines");
     assertEquals(List.of("admin", "metrics"), names(machines.resolve("m1/tokens")));
     assertEquals(List.of("metrics"), names(machines.resolve("m1/agent.tokens")));
@@ -86,13 +86,14 @@ final class NewCommandTest {
   @Test
   void whatCannotBeIsSaidInALineAndNothingIsWritten() {
     assertEquals(
-        "2 cairn: --coordinators-on: 2 bear the loss of no more than 1 do; name an odd number",
+        "2 cairn: --coordinators-on: 2 coordinators tolerate no more failures than 1; name"
+            + " an odd number",
         type("--coordinators-on=m1,m2", "--agents-on=m1", STORE));
     assertEquals(
         "2 cairn: --agents-on: a machine is named twice; it has one process of each kind",
         type("--coordinators-on=m1", "--agents-on=m1,m1", STORE));
     assertEquals(
-        "2 cairn: --agents-on: 'm 1' is no name or address of a machine",
+        "2 cairn: --agents-on: 'm 1' is not a host name or an address",
         type("--coordinators-on=m1", "--agents-on=m 1", STORE));
     String store = type("--coordinators-on=m1", "--agents-on=m1", "--store=nowhere");
     assertTrue(store.startsWith("2 cairn: --store: "), store);

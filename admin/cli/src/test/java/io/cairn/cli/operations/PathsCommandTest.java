@@ -17,13 +17,13 @@ final class PathsCommandTest {
   /** Returns the exit code and everything that the command prints. */
   private String paths(String yaml) throws IOException {
     Path file = Files.writeString(directory.resolve("coordinator.yaml"), yaml);
-    StringWriter said = new StringWriter();
+    StringWriter output = new StringWriter();
     int exit =
         CairnMain.commandLine()
-            .setOut(new PrintWriter(said, true))
-            .setErr(new PrintWriter(said, true))
+            .setOut(new PrintWriter(output, true))
+            .setErr(new PrintWriter(output, true))
             .execute("cluster", "paths", file.toString());
-    return exit + "\n" + said;
+    return exit + "\n" + output;
   }
 
   @Test

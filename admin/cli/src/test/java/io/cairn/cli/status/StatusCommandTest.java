@@ -149,7 +149,7 @@ final class StatusCommandTest {
     assertTrue(shown.contains("!! cluster: no majority answers"), shown);
     assertTrue(shown.contains(" ? no majority confirms this: c1 knows it by itself"), shown);
     assertTrue(shown.contains("flight-delays  RUNNING"), shown);
-    assertEquals("cairn: this is not all, or may be old\n", err.toString());
+    assertEquals("cairn: the status is incomplete or may be out of date\n", err.toString());
   }
 
   @Test

@@ -26,23 +26,24 @@ class StatusLinesTest {
   }
 
   private static ReportedAlarm alarm(String subject) {
-    ObjectNode told = JsonNodeFactory.instance.objectNode();
-    told.put("severity", "critical").put("subject", subject).put("what", "does not run");
-    told.put("why", "because of something that takes many words, and then many more of them");
-    told.put("since", 30_000).put("next", "cairn job show " + subject);
-    told.putArray("subjects").add(subject);
-    told.put("detail", "line\n".repeat(39));
-    return new ReportedAlarm(told);
+    ObjectNode fields = JsonNodeFactory.instance.objectNode();
+    fields.put("severity", "critical").put("subject", subject).put("what", "does not run");
+    fields.put("why", "because of something that takes many words, and then many more of them");
+    fields.put("since", 30_000).put("next", "cairn job show " + subject);
+    fields.putArray("subjects").add(subject);
+    fields.put("detail", "line\n".repeat(39));
+    return new ReportedAlarm(fields);
   }
 
-  private static Picture picture(int members, int agents, int jobs, int alarms) {
+  private static ClusterStatus status(int members, int agents, int jobs, int alarms) {
     ObjectNode cluster = JsonNodeFactory.instance.objectNode();
     cluster.set("agents", rows(agents, "agent-"));
-    List<ReportedAlarm> told = new ArrayList<>();
+    List<ReportedAlarm> fields = new ArrayList<>();
     for (int i = 1; i <= alarms; i++) {
-      told.add(alarm("a-name-that-is-so-long-that-no-table-would-hold-it-" + i));
+      fields.add(alarm("a-name-that-is-so-long-that-no-table-would-hold-it-" + i));
     }
-    return new Picture(cluster, rows(members, "c"), told, rows(jobs, "job-"), List.of(), List.of());
+    return new ClusterStatus(
+        cluster, rows(members, "c"), fields, rows(jobs, "job-"), List.of(), List.of());
   }
 
   @Test
@@ -50,7 +51,7 @@ class StatusLinesTest {
     for (int alarms : new int[] {0, 1, 3, 50}) {
       for (int agents : new int[] {0, 1, 3, 50}) {
         for (int jobs : new int[] {0, 1, 300}) {
-          List<String> lines = StatusLines.of(picture(3, agents, jobs, alarms), SCREEN);
+          List<String> lines = StatusLines.of(status(3, agents, jobs, alarms), SCREEN);
           String all = String.join("\n", lines);
           assertTrue(lines.size() < 24, lines.size() + " lines:\n" + all);
           assertTrue(lines.stream().allMatch(line -> line.length() <= 80), all);
@@ -61,7 +62,7 @@ class StatusLinesTest {
 
   @Test
   void anAlarmIsShownCompletelyOrCountedAsLeftOut() {
-    List<String> lines = StatusLines.of(picture(3, 3, 300, 5), SCREEN);
+    List<String> lines = StatusLines.of(status(3, 3, 300, 5), SCREEN);
     String text = String.join(" ", lines).replaceAll(" +", " ");
     long shown = lines.stream().filter(line -> line.startsWith("!! ")).count();
     assertTrue(shown >= 1 && text.contains("and " + (5 - shown) + " more"), text);
@@ -75,9 +76,9 @@ class StatusLinesTest {
   @Test
   void aPipeGetsEachAlarmAsTwoWholeLines() {
     Look pipe = new Look(false, false, false, 80, 24, SCREEN.now());
-    Picture picture = picture(5, 3, 300, 3);
-    List<String> lines = StatusLines.of(picture, pipe);
-    ReportedAlarm third = picture.alarms().get(2);
+    ClusterStatus status = status(5, 3, 300, 3);
+    List<String> lines = StatusLines.of(status, pipe);
+    ReportedAlarm third = status.alarms().get(2);
     assertEquals("!! " + third.subject() + ": " + third.what(), lines.get(5));
     assertTrue(lines.get(6).endsWith("; " + third.next()), lines.get(6));
   }
@@ -86,10 +87,10 @@ class StatusLinesTest {
   void aLongCommandHasALineOfItsOwnAt80Columns() {
     String command = "cairn job bad-records 12 revenue-by-shop-and-day skip";
     ReportedAlarm failing = alarm("orders");
-    ((ObjectNode) failing.told()).put("next", command);
-    Picture one = picture(3, 3, 300, 0);
-    Picture with =
-        new Picture(
+    ((ObjectNode) failing.fields()).put("next", command);
+    ClusterStatus one = status(3, 3, 300, 0);
+    ClusterStatus with =
+        new ClusterStatus(
             one.cluster(), one.members(), List.of(failing), one.jobs(), List.of(), List.of());
     List<String> lines = StatusLines.of(with, SCREEN);
     assertEquals("   " + command, lines.get(4));
@@ -97,11 +98,11 @@ class StatusLinesTest {
 
   @Test
   void anAlarmShowsItsWholeCauseAndItsJobComesFirst() {
-    List<String> lines = StatusLines.of(picture(3, 3, 300, 0), SCREEN);
+    List<String> lines = StatusLines.of(status(3, 3, 300, 0), SCREEN);
     assertEquals("Nothing needs attention.", lines.get(1));
-    Picture one = picture(3, 3, 300, 0);
-    Picture with =
-        new Picture(
+    ClusterStatus one = status(3, 3, 300, 0);
+    ClusterStatus with =
+        new ClusterStatus(
             one.cluster(),
             one.members(),
             List.of(alarm("job-300")),

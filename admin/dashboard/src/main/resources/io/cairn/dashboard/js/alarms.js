@@ -1,14 +1,14 @@
-// What a person on call must know first: as the coordinators judge it, the same as `cairn status`.
+// Prepares the alarms for the overview page. They are the alarms that the coordinators raise, and that `cairn status` shows.
 
 const ORDER = ['PENDING', 'STARTED', 'LOCAL', 'ACKED'];
 
-/** The tasks that a checkpoint waits for, the least advanced first. */
+/** Returns the tasks that a checkpoint is waiting for. The task with the least progress comes first. */
 export const waitingFor = (checkpoint) =>
   (Array.isArray(checkpoint.tasks) ? checkpoint.tasks : [])
     .filter((row) => row.phase !== 'ACKED')
     .sort((a, b) => ORDER.indexOf(a.phase) - ORDER.indexOf(b.phase) || a.task - b.task);
 
-/** Where a person reads more. */
+/** Returns the link to the page with details of an alarm, or null if there is none. */
 const linkOf = (alarm, jobs) => {
   if (alarm.count !== 1) return null;
   const job = jobs.findLast((one) => one.name === alarm.subject);
@@ -16,11 +16,11 @@ const linkOf = (alarm, jobs) => {
   return ['no-leader', 'diverged', 'store', 'coordinator', 'churn', 'clock'].includes(alarm.kind) ? '#/members' : null;
 };
 
-/** All of them, the worst first; before them what only this page can know. */
+/** Returns all alarms, the most severe first. If no majority confirmed the data, an alarm about that comes before the others. */
 export const alarmsOf = (cluster, jobs, health) => {
   const alone = cluster.stale
     ? [{ severity: 'critical', subject: 'no majority', link: '#/members', what: `${cluster.id} shows what it knows by itself, which may be old`, why: '', next: 'start the other coordinators' }]
     : [];
-  const told = health?.alarms ?? [{ severity: 'warning', subject: 'alarms', what: 'not known', why: health?.status ?? '', next: 'look at another coordinator' }];
-  return [...alone, ...told.map((alarm) => ({ ...alarm, link: linkOf(alarm, jobs) }))];
+  const reported = health?.alarms ?? [{ severity: 'warning', subject: 'alarms', what: 'not known', why: health?.status ?? '', next: 'look at another coordinator' }];
+  return [...alone, ...reported.map((alarm) => ({ ...alarm, link: linkOf(alarm, jobs) }))];
 };

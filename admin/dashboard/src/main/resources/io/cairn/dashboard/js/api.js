@@ -1,8 +1,8 @@
-// The HTTP API of the coordinator that served this page.
+// Calls the HTTP API of the coordinator that served this page.
 import { visible } from './format.js';
 import { authorization, identify } from './session.js';
 
-/** A refusal or a failure, with the words of the coordinator where there are any. */
+/** A request that was refused or failed. The message is the coordinator's own, if it sent one. */
 export class ApiError extends Error {
   constructor(status, code, detail) {
     super(detail);
@@ -14,23 +14,32 @@ export class ApiError extends Error {
 const REQUEST_MILLIS = 5000;
 const NO_QUORUM_MILLIS = 3000;
 
-/** Of what a page is being loaded with. */
+/** Aborts the requests of the page that is being loaded. */
 let loading = new AbortController();
 
-/** Gives up what an older load still waits for: a browser has six connections, and without a quorum each answer takes seconds. */
+/**
+ * Aborts the requests of the previous page. A browser has only six connections to a server, and without a quorum each
+ * request holds one for seconds.
+ */
 export const beginLoad = () => {
   loading.abort();
   loading = new AbortController();
   answers.clear();
 };
 
-/** What this page was told last, by path: who hears the same again gets the same object, and draws nothing. */
+/** The last response for each path. An identical response returns the same object, so the caller can skip redrawing. */
 const answers = new Map();
 
-/** Printable ASCII without an escape has nothing to hide either, and is parsed several times as fast. */
+/**
+ * Matches printable ASCII without escapes. Such JSON cannot contain invisible characters, so it can be parsed without
+ * `visible`, which is several times faster.
+ */
 const PLAIN = /^[\x20-\x5b\x5d-\x7e]*\n?$/;
 
-/** Every text that a page gets has passed here; names, which go back in commands, have nothing to hide. */
+/**
+ * Parses a response, and makes invisible characters in all its strings visible. Names never contain such characters, so they
+ * can be sent back in commands.
+ */
 const parse = (text) => (PLAIN.test(text) ? JSON.parse(text) : JSON.parse(text, (key, value) => (typeof value === 'string' ? visible(value) : value)));
 
 const send = async (method, path, body, given = [], millis = REQUEST_MILLIS) => {
@@ -61,7 +70,10 @@ const send = async (method, path, body, given = [], millis = REQUEST_MILLIS) => 
   return answer;
 };
 
-/** Until when nobody is asked for a quorum again, as each answer without one takes seconds. */
+/**
+ * After a read has found no quorum, reads are stale until this time. Each further read with a quorum would take seconds to
+ * fail.
+ */
 let noQuorum = { until: 0, why: '' };
 
 const readStale = async (path, why) => {
@@ -69,7 +81,7 @@ const readStale = async (path, why) => {
   return { ...(await send('GET', `${path}${separator}consistency=stale`, undefined, [loading.signal])), stale: why };
 };
 
-/** Reads; where no quorum answers, what this coordinator knows by itself, marked as stale. */
+/** Reads a path. Without a quorum, returns what this coordinator knows by itself, with the reason in the field `stale`. */
 export const read = async (path) => {
   if (performance.now() < noQuorum.until) return readStale(path, noQuorum.why);
   try {
@@ -81,7 +93,7 @@ export const read = async (path) => {
   }
 };
 
-/** Reads what an older coordinator may not serve; null then. */
+/** Reads a path that an older coordinator may not serve. Returns null in that case. */
 export const readIfServed = async (path) => {
   try {
     return await read(path);
@@ -91,19 +103,23 @@ export const readIfServed = async (path) => {
   }
 };
 
-/** A command; its request id makes it safe to send again. `millis`: how long it may take. */
+/** Sends a command with a new request id, which makes it safe to repeat. `millis` is the timeout. */
 export const command = async (method, path, body = {}, millis = REQUEST_MILLIS) => {
   const whole = { requestId: crypto.randomUUID ? crypto.randomUUID() : `${Date.now()}-${Math.random()}`, ...body };
   try {
     return await send(method, path, whole, [], millis);
   } catch (failure) {
     if (failure.code !== 'ambiguous-job') throw failure;
-    // Another job is called as this one is numbered. Not at first: a leader of before knows no "id:".
+    // Another job has this job's number as its name. The prefix "id:" is not sent at first, because older leaders do not
+    // know it.
     return send(method, path.replace(/^jobs\//, 'jobs/id:'), whole);
   }
 };
 
-/** Stores a job's jar, and tells how much of it is there, from 0 to 1; the hash of its content. A fetch cannot tell. */
+/**
+ * Uploads a job's jar, and resolves to the jar's hash. `progress` receives the uploaded fraction. This uses XMLHttpRequest,
+ * because fetch cannot report upload progress.
+ */
 export const storeJar = (file, progress) =>
   new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
@@ -116,7 +132,7 @@ export const storeJar = (file, progress) =>
       try {
         answer = parse(request.responseText);
       } catch (failure) {
-        // the status says enough
+        // The HTTP status is reported below.
       }
       if (request.status === 200) resolve(answer.sha256);
       else reject(new ApiError(request.status, answer.code ?? '', answer.detail ?? `the jar is refused with status ${request.status}`));
@@ -124,12 +140,12 @@ export const storeJar = (file, progress) =>
     request.send(file);
   });
 
-/** Asks who looks, and remembers the answer. */
+/** Asks the coordinator who the current user is, and stores the answer in the session. */
 export const whoAmI = async () => identify(await readIfServed('whoami'));
 
 const RETRY_MILLIS = 3000;
 
-/** The data of each event of a stream in the format of server-sent events. */
+/** Yields the data of each event in a stream of server-sent events. */
 async function* messages(body) {
   const reader = body.pipeThrough(new TextDecoderStream()).getReader();
   let text = '';
@@ -147,8 +163,8 @@ async function* messages(body) {
 }
 
 /**
- * Calls back at each event of the cluster, and says whether the stream is open; what it returns ends
- * it. Not an EventSource: that cannot say who asks.
+ * Follows the cluster's event stream, and returns a function that ends it. `onEvent` receives each event, and `onOpen`
+ * receives whether the stream is open. This does not use EventSource, because EventSource cannot send a token.
  */
 export const events = (onEvent, onOpen) => {
   const ended = new AbortController();
@@ -160,7 +176,7 @@ export const events = (onEvent, onOpen) => {
         for await (const data of messages(response.body)) onEvent(parse(data));
       }
     } catch (failure) {
-      // it is opened again below
+      // The stream is reopened below.
     }
     if (ended.signal.aborted) return;
     onOpen(false);

@@ -1,12 +1,12 @@
-// What can be done from the pages, each with the command line that does the same. The coordinator
-// decides who may; see docs/cli.md for the commands.
+// Defines the dialog of each action that the pages offer, with the equivalent command line. The coordinator checks the
+// user's permissions. docs/cli.md describes the commands.
 import { ask, person } from './dialogs.js';
 
 const job = (one) => one.name;
 
 export const checkpoint = (one) => ask({
   title: 'Take a checkpoint',
-  text: `Of ${one.name}, now.`,
+  text: `Takes a checkpoint of ${one.name} now.`,
   button: 'Take it',
   fields: [{ name: 'mode', label: 'What to upload', options: ['incremental', 'full'], value: 'incremental' }],
   path: () => `jobs/${one.id}/checkpoints`,
@@ -28,10 +28,10 @@ export const pause = (one) => {
   });
 };
 
-/** Of all operators, or of one. */
+/** Rescales the given operator, or all operators if none is given. */
 export const rescale = (one, operator) => ask({
   title: operator ? `Rescale ${operator.id}` : `Rescale ${one.name}`,
-  text: `A checkpoint is taken, and the job goes on from it with so many tasks of ${operator ? 'this operator' : 'each operator'}.`,
+  text: `A checkpoint is taken, and the job goes on from it with this many tasks for ${operator ? 'this operator' : 'each operator'}.`,
   button: 'Rescale it',
   fields: [{ name: 'parallelism', label: 'Parallelism', type: 'number', value: operator ? operator.parallelism : Math.max(...one.operators.map((o) => o.parallelism)), required: true }, person.field()],
   path: () => `jobs/${one.id}/rescale`,
@@ -39,7 +39,7 @@ export const rescale = (one, operator) => ask({
   line: (v) => ['job', 'rescale', ...(operator ? ['--operator', `${operator.id}=${v.parallelism}`] : ['--parallelism', String(v.parallelism)]), job(one)],
 });
 
-/** One that is HELD goes on from an older checkpoint; one that has ended begins anew. */
+/** Restarts a job. A HELD job can restart from an older checkpoint, and a job that has ended runs again under a new id. */
 export const restart = (one) => {
   const held = one.state === 'HELD';
   return ask({
@@ -47,7 +47,7 @@ export const restart = (one) => {
     text: held ? `${one.waitsFor} All checkpoints above the one that you name are given up.` : 'Every task stops and begins again from the newest completed checkpoint.',
     button: 'Restart it',
     danger: true,
-    fields: [held ? { name: 'from', label: 'Checkpoint to go on from; 0: the newest', type: 'number', value: 0, required: true } : null, person.field()],
+    fields: [held ? { name: 'from', label: 'Checkpoint to restart from (0 for the newest)', type: 'number', value: 0, required: true } : null, person.field()],
     path: () => `jobs/${one.id}/restart`,
     body: (v) => ({ who: person.remember(v.who), ...(held ? { from: v.from } : {}) }),
     line: (v) => ['job', 'restart', ...(v.from ? ['--from', String(v.from)] : []), job(one)],
@@ -70,7 +70,7 @@ export const stopWithSavepoint = (one) => ask({
   text: 'The sources stop where they are, output is committed, and the job can go on from the savepoint later.',
   button: 'Stop it',
   danger: true,
-  fields: [{ name: 'name', label: 'Name, or nothing' }, person.field()],
+  fields: [{ name: 'name', label: 'Name (optional)' }, person.field()],
   path: () => `jobs/${one.id}/stop`,
   body: (v) => ({ mode: 'savepoint', who: person.remember(v.who), ...(v.name === '' ? {} : { savepoint: v.name }) }),
   line: (v) => ['job', 'stop', v.name ? `--savepoint=${v.name}` : '--savepoint', job(one)],
@@ -78,9 +78,9 @@ export const stopWithSavepoint = (one) => ask({
 
 export const savepoint = (one) => ask({
   title: 'Take a savepoint',
-  text: `All state of ${one.name}, in files of its own. The job goes on.`,
+  text: `Saves all state of ${one.name} in self-contained files. The job keeps running.`,
   button: 'Take it',
-  fields: [{ name: 'name', label: 'Name, or nothing for one made from its number' }, person.field()],
+  fields: [{ name: 'name', label: 'Name (optional; by default savepoint-ID)' }, person.field()],
   path: () => `jobs/${one.id}/savepoints`,
   body: (v) => ({ who: person.remember(v.who), ...(v.name === '' ? {} : { name: v.name }) }),
   line: (v) => ['savepoint', 'create', job(one), ...(v.name ? [v.name] : [])],
@@ -88,7 +88,7 @@ export const savepoint = (one) => ask({
 
 export const deleteSavepoint = (one, { name }) => ask({
   title: `Delete ${name}`,
-  text: 'Its files go soon after. This cannot be undone.',
+  text: 'Its files are deleted shortly afterwards. This cannot be undone.',
   button: 'Delete it',
   danger: true,
   fields: [person.field()],
@@ -152,7 +152,7 @@ export const transfer = (members) => ask({
 
 export const removeMember = ({ id }) => ask({
   title: `Remove ${id}`,
-  text: 'It votes no more. A majority of those that stay must be well.',
+  text: 'It stops voting. A majority of the remaining coordinators must be healthy.',
   button: 'Remove it',
   danger: true,
   path: () => `members/${id}/remove`,

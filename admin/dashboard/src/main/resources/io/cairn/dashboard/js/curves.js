@@ -1,36 +1,39 @@
-// How fast jobs were in the last ten minutes: what the leader remembers, and what this page has heard
-// since. A new leader remembers nothing, and the page goes on.
+// Keeps the throughput of each job for the last ten minutes. The points come from the leader's history and from this page's
+// own polls. So a curve continues after a failover, although a new leader has no history.
 import { svg } from '../vendor/lit-html.js';
 
 const KEPT_MILLIS = 600_000;
-/** What is drawn: a little less, so that a curve begins at the edge. */
+/** The time span that is drawn. It is a little shorter than the time that is kept, so that a curve begins at the left edge. */
 const SPAN_MILLIS = 540_000;
 
 const curves = new Map();
 
-/** Points of {at, rate, left, busy}, the oldest first. */
+/** Returns a job's points {at, rate, left, busy}, the oldest first. */
 export const of = (id) => curves.get(id) ?? [];
 
 const remembered = ({ everyMillis, newestAgoMillis, recordsPerSecond, left, busyPercent }, now) =>
   recordsPerSecond.map((rate, i) => ({ at: now - newestAgoMillis - (recordsPerSecond.length - 1 - i) * everyMillis, rate, left: left[i], busy: busyPercent[i] }));
 
-/** A job as the leader tells it now; `everyMillis`: between the points that this page adds. */
-export const hear = (id, { recent, recordsPerSecond, left, busyPercent }, everyMillis) => {
+/**
+ * Adds the leader's latest report about a job to its curve. `everyMillis` is the interval between the points that this page
+ * adds.
+ */
+export const observe = (id, { recent, recordsPerSecond, left, busyPercent }, everyMillis) => {
   const now = Date.now();
-  const told = recent ? remembered(recent, now) : [];
-  const first = told[0]?.at ?? Infinity;
-  const own = of(id).filter((point) => point.at > now - KEPT_MILLIS && (point.at < first - everyMillis / 2 || point.at > (told.at(-1)?.at ?? 0) + everyMillis / 2));
-  const all = [...own, ...told].sort((a, b) => a.at - b.at);
+  const reported = recent ? remembered(recent, now) : [];
+  const first = reported[0]?.at ?? Infinity;
+  const own = of(id).filter((point) => point.at > now - KEPT_MILLIS && (point.at < first - everyMillis / 2 || point.at > (reported.at(-1)?.at ?? 0) + everyMillis / 2));
+  const all = [...own, ...reported].sort((a, b) => a.at - b.at);
   if (recordsPerSecond !== undefined && now - (all.at(-1)?.at ?? 0) >= everyMillis) all.push({ at: now, rate: recordsPerSecond, left: left ?? null, busy: busyPercent ?? 0 });
   curves.set(id, all);
 };
 
-/** Only these go on. */
+/** Deletes the curves of all jobs except these. */
 export const keepOnly = (ids) => {
   for (const id of curves.keys()) if (!ids.has(id)) curves.delete(id);
 };
 
-/** All jobs together; their points are about as far apart as `everyMillis`. */
+/** Returns the sum of all jobs' rates, with one point every `everyMillis`. */
 export const sum = (everyMillis) => {
   const slots = new Map();
   for (const points of curves.values()) {
@@ -41,13 +44,13 @@ export const sum = (everyMillis) => {
   return [...slots].filter(([slot]) => slot < newest).sort(([a], [b]) => a - b).map(([slot, rate]) => ({ at: slot * everyMillis, rate }));
 };
 
-const picture = (points, figure, width, height) => {
-  const known = points.filter((point) => point[figure] !== null && point[figure] !== undefined);
+const picture = (points, metric, width, height) => {
+  const known = points.filter((point) => point[metric] !== null && point[metric] !== undefined);
   if (known.length < 2) return svg`<svg class="spark" viewBox="0 0 ${width} ${height}" aria-hidden="true"></svg>`;
   const end = known.at(-1).at;
-  const most = Math.max(...known.map((point) => point[figure]), 1);
+  const most = Math.max(...known.map((point) => point[metric]), 1);
   const x = ({ at }) => (width * (1 - (end - at) / SPAN_MILLIS)).toFixed(1);
-  const y = (point) => (height - 1.5 - ((height - 4) * point[figure]) / most).toFixed(1);
+  const y = (point) => (height - 1.5 - ((height - 4) * point[metric]) / most).toFixed(1);
   const line = known.map((point) => `${x(point)},${y(point)}`).join(' L');
   return svg`<svg class="spark" viewBox="0 0 ${width} ${height}" preserveAspectRatio="none" aria-hidden="true">
     <path class="area" d="M${x(known[0])},${height} L${line} L${width},${height} Z"></path>
@@ -55,10 +58,10 @@ const picture = (points, figure, width, height) => {
   </svg>`;
 };
 
-/** A page is drawn far more often than its curves change. */
+/** Caches the sparklines, because a page is drawn far more often than its curves change. */
 const pictures = new WeakMap();
 
-/** A small picture of one figure; people read the number beside it. */
+/** Draws a sparkline of one metric. It has no axes, because the current value is shown beside it. */
 export const spark = (points, ...how) => {
   if (pictures.get(points)?.how !== how.join()) pictures.set(points, { how: how.join(), drawn: picture(points, ...how) });
   return pictures.get(points).drawn;

@@ -1,4 +1,4 @@
-// What arrives at a job's stores, what waits for them, and which records the job leaves out.
+// Shows how much output a job's stores have accepted, how much is waiting for them, and which records the job has dropped.
 import { html } from '../vendor/lit-html.js';
 import { table } from './parts.js';
 import { bytes, compact, count, duration } from './format.js';
@@ -24,12 +24,12 @@ const LEFT_OUT = [
 const counts = (health) => LEFT_OUT.flatMap(([field, name]) =>
   health[field].map((of) => html`<p><strong>${name}:</strong> ${count(of.total)} at ${of.operator}, now ${compact(of.perSecond)}/s</p>`));
 
-/** The job's alarms about its output, each with what to do. A coordinator of an older release tells none. */
+/** Draws the job's alarms about its output, each with its remedy. Coordinators of older releases report no such alarms. */
 export const troubles = (movement) => (movement?.troubles?.length
   ? html`<ul class="alarms">${movement.troubles.map((trouble) => html`<li class=${trouble.severity}><div>${trouble.what}: ${trouble.why}</div><div class="then">${trouble.next}</div></li>`)}</ul>`
   : '');
 
-/** A card with a row for each sink, and the counts of records that were left out. */
+/** Draws a card with a row for each sink, and the counts of records that were left out. */
 export const delivery = (movement) => {
   const health = movement?.health;
   const lines = health ? counts(health) : [];

@@ -1,5 +1,5 @@
-// Questions before something is changed, with the command line that does the same, and the answers
-// of the coordinator after it.
+// Shows a confirmation dialog before each change. The dialog includes the equivalent command line, and shows the
+// coordinator's error if the change fails.
 import { html, render } from '../vendor/lit-html.js';
 import { command } from './api.js';
 import { known } from './session.js';
@@ -26,12 +26,12 @@ const fieldView = (field) => html`
       : html`<input name=${field.name} type=${field.type ?? 'text'} .value=${String(field.value ?? '')} ?required=${field.required}>`}
   </label>`;
 
-/** A word as a shell reads it. */
+/** Quotes a word for a shell if it needs quoting. */
 const word = (text) => (/^[\w./:=@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 
 export const shellLine = (words) => ['cairn', ...words].map(word).join(' ');
 
-/** A command line, to be copied. */
+/** Draws a command line with a button that copies it. */
 export const lineView = (line) => html`
   <div class="line">
     <code>${line}</code>
@@ -39,10 +39,10 @@ export const lineView = (line) => html`
   </div>`;
 
 /**
- * Asks, and sends the command when the person agrees.
+ * Shows a dialog, and sends its command if the user confirms.
  *
- * @param question {title, text, button, danger, fields, method, path, body(values), line(values): words after `cairn`,
- *   done(answer)}
+ * @param question an object {title, text, button, danger, fields, method, path, body, line, done}. `path`, `body` and `line`
+ *   are functions of the fields' values, and `line` returns the words after `cairn`. `done` receives the response.
  */
 export const ask = (question) => {
   if (!holder) {
@@ -91,7 +91,10 @@ export const ask = (question) => {
   draw('', false);
 };
 
-/** How a person is called in the history: by the proved name, else by one that this browser keeps. */
+/**
+ * Provides the user's name for the history. That is the authenticated name, or else a name that the user enters and the
+ * browser remembers.
+ */
 export const person = {
   field: () => (known().authenticated ? null : { name: 'who', label: 'Your name, for the history', value: localStorage.getItem('cairn-who') ?? '', required: true }),
   remember: (who) => {

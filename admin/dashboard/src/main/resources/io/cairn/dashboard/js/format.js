@@ -1,6 +1,7 @@
-// Numbers, times, states and people's texts as people read them.
+// Formats numbers, times, states and users' texts for display.
 
-// Scripts of Asia and emoji are written with joiners; between Latin letters nobody would see them.
+// Asian scripts and emoji need joiner characters. Between Latin letters a joiner would be invisible, so there it is shown by
+// its code.
 const LETTER = '(?![\\0-\\u05ff])[\\p{L}\\p{M}\\p{Extended_Pictographic}]';
 const JOINED = `(?<=${LETTER})[\\u200c\\u200d](?=${LETTER})`;
 const SIGNS = '[\\u0600-\\u0605\\u06dd\\u070f\\u08e2]';
@@ -17,8 +18,8 @@ const code = (hidden) => {
 };
 
 /**
- * A text of the API as it is shown: what one would not see of it stands there by its code, as VisibleText.java does it
- * for terminals. Hebrew and Arabic are isolated, so that they do not turn round what stands beside them.
+ * Returns a text from the API with its invisible characters replaced by their codes, as VisibleText.java does for terminals.
+ * Hebrew and Arabic are isolated, so that they do not reorder the text around them.
  */
 export const visible = (text) => {
   const shown = text.replace(HIDDEN, code);
@@ -41,7 +42,7 @@ const NUMBERS = new Intl.NumberFormat('en-US');
 
 export const count = (value) => NUMBERS.format(Number(value ?? 0));
 
-/** As short as one reads it at a glance: 950, 12.4 k, 1.24 M. */
+/** Formats a number briefly, such as 950, 12.4 k or 1.24 M. */
 export const compact = (value) => {
   const units = ['', ' k', ' M', ' G', ' T'];
   let size = value;
@@ -72,7 +73,7 @@ export const ago = (wallMillis) => {
   return seconds < 60 ? `${seconds} s ago` : `${duration(seconds * 1000)} ago`;
 };
 
-/** Local time as 14:05:09; by hand, since a browser takes long to load what it knows of calendars. */
+/** Formats a local time as 14:05:09. This avoids Intl, because a browser takes long to load its calendar data. */
 export const clock = (wallMillis) => {
   const time = new Date(wallMillis);
   return [time.getHours(), time.getMinutes(), time.getSeconds()].map((part) => String(part).padStart(2, '0')).join(':');
@@ -89,5 +90,5 @@ const TONES = {
 
 export const tone = (state) => Object.keys(TONES).find((name) => TONES[name].includes(state)) ?? '';
 
-/** A watermark counts as ahead of the clock from here on; clocks that are kept in step differ by less. */
+/** A watermark counts as ahead of the current time from this difference on. Synchronized clocks differ by less. */
 export const AHEAD_MILLIS = 1000;

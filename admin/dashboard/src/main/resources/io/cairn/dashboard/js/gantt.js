@@ -1,28 +1,31 @@
-// The tasks of one checkpoint, each with the time that its parts took.
+// Draws a bar for each task of a checkpoint. A bar shows how long each stage of the task's snapshot took.
 import { html } from '../vendor/lit-html.js';
 import { bytes, duration } from './format.js';
 
-const PARTS = [['waiting', 'waits for the barrier'], ['align', 'alignment'], ['local', 'snapshot'], ['upload', 'upload']];
+const STAGES = [['waiting', 'waits for the barrier'], ['align', 'alignment'], ['local', 'snapshot'], ['upload', 'upload']];
 
-/** What a task that is not done yet does, as one of the parts above. */
+/** Maps the phase of an unfinished task to the stage that the task is in. */
 const DOING = { PENDING: 'waiting', STARTED: 'local', LOCAL: 'upload' };
 
-/** How long a task has been in a part: as reported, and since it came into the one it is in. */
-const spent = (row, part) => (row[`${part}Millis`] ?? 0) + (row.soFar && (row.aligning ? 'align' : DOING[row.phase]) === part ? row.soFar : 0);
+/**
+ * Returns the time that a task has spent in a stage. For the task's current stage, that includes the time since the stage
+ * began.
+ */
+const spent = (row, stage) => (row[`${stage}Millis`] ?? 0) + (row.soFar && (row.aligning ? 'align' : DOING[row.phase]) === stage ? row.soFar : 0);
 
-const total = (row) => PARTS.reduce((sum, [part]) => sum + spent(row, part), 0);
+const total = (row) => STAGES.reduce((sum, [stage]) => sum + spent(row, stage), 0);
 
 const line = (job, row, most) => html`
   <a class="task ${row.phase === 'ACKED' ? '' : 'open'}" href="#/jobs/${job.id}/operators/${row.operator}" title="${row.phase}, ${bytes(row.uploadedBytes)} uploaded">
     <span class="name">${row.operator}/${row.instance} <span class="quiet">${row.agent}</span></span>
-    <span class="parts">${PARTS.map(([part, name]) => (spent(row, part) ? html`<i class=${part} title="${name} ${duration(spent(row, part))}" .style=${`width:${((100 * spent(row, part)) / most).toFixed(2)}%`}></i>` : ''))}</span>
+    <span class="parts">${STAGES.map(([stage, name]) => (spent(row, stage) ? html`<i class=${stage} title="${name} ${duration(spent(row, stage))}" .style=${`width:${((100 * spent(row, stage)) / most).toFixed(2)}%`}></i>` : ''))}</span>
     <span class="number">${duration(total(row))}</span>
   </a>`;
 
-/** Rows in their order; the table below has the same numbers. */
+/** Draws the rows in the given order. The page's table has the same numbers as text. */
 export const gantt = (job, rows) => {
   const most = Math.max(1, ...rows.map(total));
   return html`
     <div class="gantt">${rows.map((row) => line(job, row, most))}</div>
-    <p class="legend">${PARTS.map(([part, name]) => html`<i class=${part}></i>${name} `)}</p>`;
+    <p class="legend">${STAGES.map(([stage, name]) => html`<i class=${stage}></i>${name} `)}</p>`;
 };

@@ -1,106 +1,110 @@
-// Keeps what a page shows up to date: each part of it is asked for when the stream of events says
-// that it has changed, and now and then besides, in case a proxy holds the stream back.
+// Keeps a page's data up to date. Each query is repeated when the event stream reports a relevant change. It is also
+// repeated at an interval, in case a proxy delays the stream.
 import { beginLoad, read, readIfServed } from './api.js';
 
-/** The same thing is asked for once in this time at most; with its answer, a change is shown within a second. */
+/** The least time between two requests of one query. A change is still shown within about a second. */
 const LEAST_MILLIS = 500;
 const USUAL_MILLIS = 5000;
 
-/** What `merge` answers when the change cannot be told from the event. */
+/** `merge` returns this value if the event does not contain enough to update the data, so that the query must be repeated. */
 export const ASK = Symbol('ask');
 
 /**
- * A part is {path, every, when, merge, optional}.
- *   path: of the API, or a function of the value before
- *   every: milliseconds, or a function of the value
- *   when(change): whether an event of the stream concerns it
- *   merge(value, change): the value after an event, the same one, or ASK
- *   optional: the page is shown without it; null where the coordinator does not serve it
+ * Runs the queries of the current page. A query is an object {path, every, when, merge, optional}:
+ *   path: the API path, or a function that computes it from the query's previous value
+ *   every: the polling interval in milliseconds, or a function that computes it from the value
+ *   when(change): returns whether an event of the stream affects the query
+ *   merge(value, change): returns the value after an event, or the same value, or ASK
+ *   optional: whether the page can be shown without the value; the value is null if the coordinator does not serve the path
  */
 export class Live {
-  _parts = [];
+  _queries = [];
   _turn = 0;
   _changed;
   _refused;
 
-  /** `changed(isAnswer)` is called when an answer or an event brings something to draw, `refused` when somebody has to log in. */
+  /**
+   * `changed(isAnswer)` is called when a response or an event has changed the data. `refused` is called when the user must
+   * log in.
+   */
   constructor(changed, refused) {
     this._changed = changed;
     this._refused = refused;
   }
 
-  /** Gives up the parts of the page before, and asks for these: name -> part. */
-  show(parts) {
+  /** Cancels the previous page's queries, and starts these. The argument maps a name to each query. */
+  show(queries) {
     this.stop();
     beginLoad();
-    this._parts = Object.entries(parts).map(([name, part]) => ({ every: USUAL_MILLIS, ...part, name, value: undefined, failure: '', startedAt: 0, timer: 0, loading: false, again: false }));
-    this._parts.forEach((part) => this._ask(part));
+    this._queries = Object.entries(queries).map(([name, query]) => ({ every: USUAL_MILLIS, ...query, name, value: undefined, failure: '', startedAt: 0, timer: 0, loading: false, again: false }));
+    this._queries.forEach((query) => this._ask(query));
   }
 
   stop() {
     this._turn += 1;
-    this._parts.forEach((part) => clearTimeout(part.timer));
-    this._parts = [];
+    this._queries.forEach((query) => clearTimeout(query.timer));
+    this._queries = [];
   }
 
-  /** By name; null while something that the page needs is missing. */
+  /** Returns the queries' values by name, or null while a required value is missing. */
   get data() {
-    if (this._parts.length === 0 || this._parts.some((part) => !part.optional && part.value === undefined)) return null;
-    return Object.fromEntries(this._parts.map((part) => [part.name, part.value ?? null]));
+    if (this._queries.length === 0 || this._queries.some((query) => !query.optional && query.value === undefined)) return null;
+    return Object.fromEntries(this._queries.map((query) => [query.name, query.value ?? null]));
   }
 
-  /** Why something that the page needs is missing or old. */
+  /** Returns the error of a required query, or an empty string if there is none. */
   get failure() {
-    return this._parts.find((part) => !part.optional && part.failure)?.failure ?? '';
+    return this._queries.find((query) => !query.optional && query.failure)?.failure ?? '';
   }
 
-  /** Why all this may be old; empty while a majority agrees on it. */
+  /** Returns why the data may be out of date, or an empty string if a majority has confirmed it. */
   get stale() {
-    return this._parts.find((part) => part.value?.stale)?.value.stale ?? '';
+    return this._queries.find((query) => query.value?.stale)?.value.stale ?? '';
   }
 
-  /** An event of the stream. */
-  hear(change) {
-    for (const part of this._parts) {
-      const merged = part.merge && part.value ? part.merge(part.value, change) : part.when?.(change) ? ASK : part.value;
-      if (merged === ASK) this._soon(part);
-      else if (merged !== part.value) {
-        part.value = merged;
+  /** Applies an event of the cluster's event stream. */
+  observe(change) {
+    for (const query of this._queries) {
+      const merged = query.merge && query.value ? query.merge(query.value, change) : query.when?.(change) ? ASK : query.value;
+      if (merged === ASK) this._soon(query);
+      else if (merged !== query.value) {
+        query.value = merged;
         this._changed(false);
       }
     }
   }
 
-  /** Asks for everything again: a person has changed something, or looks again. */
+  /** Repeats all queries. This is called after the user has changed something, or has returned to the tab. */
   refresh() {
-    this._parts.forEach((part) => this._soon(part));
+    this._queries.forEach((query) => this._soon(query));
   }
 
-  _soon(part) {
-    if (part.loading) {
-      part.again = true; // after this load: on a slow line one that is given up at each event would never end
+  _soon(query) {
+    if (query.loading) {
+      // The running request is not aborted. Otherwise no request would ever finish on a slow connection.
+      query.again = true;
       return;
     }
-    this._schedule(part, Math.max(0, part.startedAt + LEAST_MILLIS - performance.now()));
+    this._schedule(query, Math.max(0, query.startedAt + LEAST_MILLIS - performance.now()));
   }
 
-  _schedule(part, millis) {
-    clearTimeout(part.timer);
-    part.timer = setTimeout(() => !document.hidden && this._ask(part), millis);
+  _schedule(query, millis) {
+    clearTimeout(query.timer);
+    query.timer = setTimeout(() => !document.hidden && this._ask(query), millis);
   }
 
-  async _ask(part) {
+  async _ask(query) {
     const turn = this._turn;
-    part.loading = true;
-    part.again = false;
-    part.startedAt = performance.now();
-    const path = typeof part.path === 'function' ? part.path(part.value) : part.path;
-    const before = part.value;
+    query.loading = true;
+    query.again = false;
+    query.startedAt = performance.now();
+    const path = typeof query.path === 'function' ? query.path(query.value) : query.path;
+    const before = query.value;
     let failure = '';
     try {
-      const value = await (part.optional ? readIfServed(path) : read(path));
+      const value = await (query.optional ? readIfServed(path) : read(path));
       if (turn !== this._turn) return;
-      part.value = value;
+      query.value = value;
     } catch (failed) {
       if (turn !== this._turn) return;
       if (failed.status === 401) {
@@ -108,13 +112,13 @@ export class Live {
         return;
       }
       failure = failed.message;
-      if (part.optional && part.value === undefined) part.value = null;
+      if (query.optional && query.value === undefined) query.value = null;
     }
-    const news = part.value !== before || failure !== part.failure;
-    part.failure = failure;
-    part.loading = false;
-    if (part.again) this._soon(part);
-    else this._schedule(part, typeof part.every === 'function' ? part.every(part.value) : part.every);
+    const news = query.value !== before || failure !== query.failure;
+    query.failure = failure;
+    query.loading = false;
+    if (query.again) this._soon(query);
+    else this._schedule(query, typeof query.every === 'function' ? query.every(query.value) : query.every);
     if (news) this._changed(true);
   }
 }

@@ -1,9 +1,9 @@
-// The question who somebody is, where the cluster wants to know.
+// The login form, which is shown if the cluster requires authentication.
 import { html } from '../vendor/lit-html.js';
 import { whoAmI } from './api.js';
 import { forget, keep } from './session.js';
 
-/** The form; calls back when the token is known, and draws again when it is not. */
+/** Draws the form. It calls `onDone` if the cluster accepts the token, and otherwise `onFailure` with the error. */
 export const form = (why, onDone, onFailure) => {
   const submit = async (event) => {
     event.preventDefault();

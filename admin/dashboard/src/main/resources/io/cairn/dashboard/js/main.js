@@ -1,4 +1,4 @@
-// The shell: which page is shown, and what the top line says.
+// The frame around all pages. It selects the page for the current address, and draws the header.
 import { html, render } from '../vendor/lit-html.js';
 import { events, whoAmI } from './api.js';
 import { Live } from './live.js';
@@ -49,12 +49,12 @@ const askForToken = (why) => {
   draw();
 };
 
-/** Hundreds of jobs bring events many times a second: those within this time are drawn together. */
+/** Events within this time are drawn together, because hundreds of jobs cause many events a second. */
 const TOGETHER_MILLIS = 700;
 let drawnAt = -Infinity;
 let drawing = 0;
 
-/** Answers come one after the other: those that are there before the next frame are drawn together. */
+/** The pending animation frame. All responses that arrive before that frame are drawn together. */
 let frame = 0;
 
 const drawSoon = (atOnce) => {
@@ -78,7 +78,7 @@ const who = () => (known().authenticated
   ? html`<span class="who">${known().name} <span class="badge">${known().role}</span></span>${isLoggedIn() ? html`<button @click=${logOut}>Log out</button>` : ''}`
   : '');
 
-/** The cluster as this page has seen it last: where to go on when this coordinator is gone. */
+/** The last known state of the cluster. It provides links to the other coordinators if this one is lost. */
 let cluster = null;
 
 const others = () => (cluster?.members ?? []).filter(({ id }) => id !== cluster.id).map(({ id, admin }) => html` <a href="${location.protocol}//${admin}/${location.hash}">${id}</a>`);
@@ -122,7 +122,7 @@ const draw = () => {
   );
 };
 
-/** The top line shows who leads on every page. */
+/** Every page runs this query, because the header shows the leader. */
 const CLUSTER = { path: 'cluster', every: 10_000, when: (change) => change.cluster };
 
 const route = () => {
@@ -130,7 +130,7 @@ const route = () => {
   const found = ROUTES.map(([pattern, page, params]) => [location.hash.match(pattern), page, params]).find(([match]) => match);
   const [match, page, params] = found ?? [[], overview, () => ({})];
   shown = { page, params: params(match), missing: found ? '' : `There is no page ${location.hash}` };
-  live.show({ cluster: CLUSTER, ...page.parts(shown.params) });
+  live.show({ cluster: CLUSTER, ...page.queries(shown.params) });
   draw();
 };
 
@@ -144,8 +144,8 @@ document.addEventListener('cairn-changed', () => live.refresh());
 document.addEventListener('cairn-draw', () => draw());
 
 const onEvent = (change) => {
-  story.hear(change);
-  live.hear(change);
+  story.observe(change);
+  live.observe(change);
   if (change.cluster) draw();
 };
 
@@ -157,13 +157,16 @@ const onStream = (open) => {
   }
 };
 
-/** A browser has six connections to a coordinator, and a stream holds one: who is not seen gives it back. */
+/**
+ * Follows the event stream while the tab is visible. A hidden tab closes its stream, because a browser has only six
+ * connections to a coordinator.
+ */
 const follow = () => {
   stopEvents();
   stopEvents = document.hidden || login ? () => {} : events(onEvent, onStream);
 };
 
-/** When it is known who looks. */
+/** Shows the page once the user is known. */
 const begin = () => {
   login = null;
   streaming = true;
@@ -176,7 +179,7 @@ document.addEventListener('visibilitychange', () => {
   if (!document.hidden && !login) live.refresh();
 });
 
-// "12 s ago" grows older.
+// Redraw regularly, so that texts such as "12 s ago" stay current.
 setInterval(() => !document.hidden && !login && live.data && performance.now() - drawnAt > TOGETHER_MILLIS && draw(), TICK_MILLIS);
 
 const start = async () => {

@@ -1,9 +1,9 @@
-// Pieces that several pages show.
+// Components that several pages use.
 import { html } from '../vendor/lit-html.js';
 import * as story from './story.js';
 import { ago, bytes, clock, dateTime, duration, tone } from './format.js';
 
-/** What a screen reader says when it changes; texts that grow older each second would be said each second. */
+/** Makes a screen reader announce the text whenever it changes. Do not pass a text that changes every second, such as an age. */
 export const announce = (text) => html`<p class="hidden" role="status">${text}</p>`;
 
 /** These are the states of a checkpoint that completed and was replaced later. Their names would read like failures. */
@@ -17,7 +17,10 @@ export const when = (wallMillis) =>
 export const facts = (pairs) => html`
   <dl class="facts">${pairs.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`)}</dl>`;
 
-/** A table; each column is [heading, cell of a row, 'number' | 'reason' | 'wide-only']. */
+/**
+ * Draws a table. Each column is [heading, function that returns a row's cell, CSS class]. The class is 'number', 'reason' or
+ * 'wide-only'.
+ */
 export const table = (caption, columns, rows, empty) => html`
   <div class="scroll">
     <table>
@@ -35,10 +38,10 @@ export const acks = (checkpoint) => html`
   <progress max=${checkpoint.taskCount} .value=${checkpoint.acks} aria-label="acks of checkpoint ${checkpoint.id}"></progress>
   ${checkpoint.acks}/${checkpoint.taskCount}`;
 
-/** What happened while this page was open, the newest first. */
-export const lately = () => {
-  const happened = story.lately();
-  return happened.length === 0 ? '' : html`<section class="card"><h2>While you looked</h2>
+/** Draws the events since this page was opened, the newest first. */
+export const recentEvents = () => {
+  const happened = story.recentEvents();
+  return happened.length === 0 ? '' : html`<section class="card"><h2>Since you opened this page</h2>
     <ol class="happened">${happened.slice(0, 12).map(({ at, what, tone: kind, link }) => html`<li class=${kind}><time>${clock(at)}</time> <a href=${link}>${what}</a></li>`)}</ol>
   </section>`;
 };

@@ -1,15 +1,18 @@
-// The coordinators as a small live picture: who leads, who follows, who is gone, and an election.
+// Draws the coordinators as a live diagram. It shows the leader, the followers, lost members, and a running election.
 import { html, svg } from '../vendor/lit-html.js';
 import { leadership } from './story.js';
 import { announce } from './parts.js';
 import { count } from './format.js';
 
-/** So long a change is news. */
+/** A change of leader is pointed out for this long. */
 const NEWS_MILLIS = 20_000;
 
 const seconds = (millis) => `${(millis / 1000).toFixed(1)} s`;
 
-/** Who leads, in a few words; `shown`: as the last answer said. */
+/**
+ * Returns a short text about the leader. `shown` is the last response of `GET cluster`, which is used until the event stream
+ * reports a leader.
+ */
 const words = (shown) => {
   const now = leadership();
   const leader = now.known ? now.leader : shown.leader?.id;
@@ -18,7 +21,7 @@ const words = (shown) => {
   return `${leader} leads`;
 };
 
-/** For the top line of every page. */
+/** Draws the leader indicator in the header of every page. */
 export const leaderChip = (cluster) => {
   const now = leadership();
   const leader = now.known ? now.leader : cluster.leader?.id;
@@ -33,7 +36,7 @@ const MARGIN = 50;
 const ROW = 104;
 const MEMBER = 110;
 
-/** The leader on top, the others below it. */
+/** Returns the position of each member. The leader is at the top, and the others are in rows below it. */
 const placesOf = (members, leader, width) => {
   const perRow = Math.max(1, Math.floor(width / MEMBER));
   const others = members.filter(({ id }) => id !== leader);
@@ -46,7 +49,7 @@ const placesOf = (members, leader, width) => {
   return places;
 };
 
-const said = (member) => {
+const statusText = (member) => {
   if (member.verdict === 'UNREACHABLE') return 'does not answer';
   if (member.role === 'LEADER') return 'leads';
   return member.lag ? `${count(member.lag)} behind` : 'up to date';
@@ -56,11 +59,11 @@ const memberView = (member, leader, place) => {
   const gone = ['UNREACHABLE', 'DIFFERS', 'FOREIGN'].includes(member.verdict);
   return html`<div class="member ${member.id === leader ? 'leads' : ''} ${gone ? 'gone' : ''}" .style=${`transform:translate(${place.x - 60}px,${place.y - 40}px)`}>
     <span class="disc">${member.id}</span>
-    <span class="said">${gone ? said(member) : member.id === leader ? 'leads' : said(member)}</span>
+    <span class="said">${gone ? statusText(member) : member.id === leader ? 'leads' : statusText(member)}</span>
   </div>`;
 };
 
-/** How the change went, for whoever watched it. */
+/** Describes the running election, or the last change of leader that this page has seen. */
 const verdict = (majority) => {
   const now = leadership();
   if (!now.leader) return now.electingMillis === null ? '' : html`<p class="news electing">Nobody has led for ${seconds(now.electingMillis)}. ${majority ? 'The others elect' : 'Too few are left to elect'}; tasks go on processing.</p>`;
@@ -68,10 +71,10 @@ const verdict = (majority) => {
   return html`<p class="news">${now.leader} took over${now.lost ? ` from ${now.lost}` : ''}${now.gapMillis ? `, after ${seconds(now.gapMillis)} without a leader` : ''}. ${now.goOn ? 'No job has restarted since.' : ''}</p>`;
 };
 
-/** @param members as `GET /members` tells them */
-export const picture = (members, told) => {
+/** Draws the diagram. `members` and `reportedLeader` come from the response of `GET members`. */
+export const picture = (members, reportedLeader) => {
   const now = leadership();
-  const leader = now.known ? now.leader : told;
+  const leader = now.known ? now.leader : reportedLeader;
   const width = Math.min(WIDEST, document.documentElement.clientWidth - MARGIN);
   const places = placesOf(members, leader, width);
   const top = places.get(leader);
@@ -82,8 +85,8 @@ export const picture = (members, told) => {
       <svg width=${width} height=${height} aria-hidden="true">
         ${leader ? well.map(({ id }) => {
           const { x, y } = places.get(id);
-          const way = `M${top.x} ${top.y} L${x} ${y}`;
-          return svg`<path class="wire" d=${way}></path><path class="entries" d=${way}></path>`;
+          const path = `M${top.x} ${top.y} L${x} ${y}`;
+          return svg`<path class="wire" d=${path}></path><path class="entries" d=${path}></path>`;
         }) : ''}
       </svg>
       ${[...members].sort((a, b) => a.id.localeCompare(b.id)).map((member) => memberView(member, leader, places.get(member.id)))}

@@ -1,5 +1,5 @@
-// Figures over time, by uPlot; this file only says what they show. The numbers are on the page too,
-// so that nobody needs to see a picture.
+// Plots metrics over time with the library uPlot. The pages also show the numbers as text, for users who cannot see the
+// plots.
 import { html } from '../vendor/lit-html.js';
 import { ref } from '../vendor/directives/ref.js';
 import { clock } from './format.js';
@@ -9,7 +9,10 @@ const PHONE = 500;
 
 const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
 
-/** By element. A plot listens to the window until it is destroyed, so those of a page that was left end with the next one. */
+/**
+ * The plots by their elements. A plot listens to the window until it is destroyed. So the plots of a previous page are
+ * destroyed when the next plot is drawn.
+ */
 const drawn = new Map();
 
 const sweep = () => {
@@ -45,7 +48,10 @@ const options = (width, { label, format, tone, step }) => {
   };
 };
 
-/** uPlot takes as long to load as all the rest: it comes behind the first page that has a plot. */
+/**
+ * uPlot takes as long to load as all other scripts together. So it is loaded only after the first page with a plot has been
+ * painted.
+ */
 const AFTER_PAINT_MILLIS = 100;
 let asked = false;
 
@@ -82,5 +88,8 @@ const draw = (element, what) => {
   Object.assign(drawn.get(element), { last: data[0].at(-1), count: data[0].length });
 };
 
-/** @param what {label, points: [millis since 1970, value], format, tone: the name of a colour, step: seconds} */
+/**
+ * Draws a plot. `what` is {label, points, format, tone, step}: a point is [milliseconds since 1970, value], `tone` names a
+ * CSS colour variable, and `step` is the seconds between points.
+ */
 export const plot = (what) => html`<div class="plot" role="img" aria-label="${what.label} over time" ${ref((element) => element && draw(element, what))}></div>`;

@@ -1,5 +1,5 @@
-// Who looks: the token of this tab, and what it may. The token is kept in sessionStorage, so that it
-// is never sent by the browser on its own, and goes with the tab.
+// Holds the current user's token and role. The token is kept in sessionStorage, so the browser never sends it by itself, and
+// it is deleted when the tab is closed.
 const KEY = 'cairn-token';
 const ROLES = ['viewer', 'operator', 'admin'];
 const EVERYBODY = { authenticated: false, name: '', role: 'admin' };
@@ -15,13 +15,13 @@ export const known = () => person;
 
 export const isLoggedIn = () => sessionStorage.getItem(KEY) !== null;
 
-/** Whether this role, or a higher one, looks. The coordinator decides; this only saves questions. */
+/** Returns whether the user has this role or a higher one. This only hides actions; the coordinator enforces the permissions. */
 export const may = (role) => ROLES.indexOf(person.role) >= ROLES.indexOf(role);
 
-/** A button for those who may press it. */
+/** Returns the button if the user has the role, and nothing otherwise. */
 export const offered = (role, button) => (may(role) ? button : '');
 
-/** As the coordinator answered; null from one that does not know the question. */
+/** Stores the response of `GET whoami`. The response is null if the coordinator is too old to serve that path. */
 export const identify = (answer) => {
   person = answer ?? EVERYBODY;
 };

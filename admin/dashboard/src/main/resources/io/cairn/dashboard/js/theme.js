@@ -1,4 +1,4 @@
-// Runs before the page is drawn, so that a chosen theme does not flash.
+// Sets the colour theme before the page is drawn, so that the wrong theme never flashes up.
 (() => {
   const chosen = localStorage.getItem('cairn-theme');
   const system = matchMedia('(prefers-color-scheme: dark)');

@@ -1,4 +1,5 @@
-// Checkpoints on a line of time, as high as they took long, in the colour of what they waited for.
+// Draws checkpoints as bars on a timeline. A bar's height shows the checkpoint's duration, and its colour shows the slowest
+// stage.
 import { html } from '../vendor/lit-html.js';
 import { clock, duration } from './format.js';
 import { inProgress } from './parts.js';
@@ -13,7 +14,10 @@ const DOING = {
   UPLOAD: ['upload', 'upload'],
 };
 
-/** The one that is described below the line; the newest, unless a person points at another. */
+/**
+ * The id of the checkpoint that the user last pointed at. It is described below the timeline; by default the newest
+ * checkpoint is.
+ */
 let pointed = null;
 
 const point = (id) => () => {
@@ -42,7 +46,7 @@ const bar = (job, checkpoint, { from, span, most }) => {
   return html`<a class="bar ${tone}" href="#/jobs/${job.id}/checkpoints/${checkpoint.id}" aria-label="Checkpoint ${checkpoint.id}, ${duration(checkpoint.durationMillis)}" @pointerenter=${point(checkpoint.id)} @focus=${point(checkpoint.id)} .style=${`left:${left.toFixed(2)}%;width:max(5px,${width.toFixed(2)}%);height:${height.toFixed(1)}%`}></a>`;
 };
 
-/** Newest first, as the API lists them. */
+/** Draws the timeline. The checkpoints must be ordered newest first, as the API lists them. */
 export const timeline = (job, checkpoints) => {
   if (checkpoints.length === 0) return html`<p class="quiet">None yet.</p>`;
   const now = Math.max(...checkpoints.map((c) => c.requestedAt + c.durationMillis));

@@ -30,7 +30,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn chaos}. */
+/**
+ * Implements {@code cairn chaos}, which checks that a job commits the same output with and without
+ * faults.
+ */
 @Command(
     name = "chaos",
     description = {
@@ -199,10 +202,14 @@ public final class ChaosCommand implements Callable<Integer> {
   private int rounds(ClusterTrial trial, TrialPage page, PrintWriter out) throws Exception {
     long until = System.nanoTime() + (long) (minutes * TimeUnit.MINUTES.toNanos(1));
     int number = 0;
-    while (number < 2 || System.nanoTime() < until) {
+    int faults = 0;
+    // A short job can finish before a fault is due. Such a run proves nothing, so more runs follow.
+    while (faults == 0 || System.nanoTime() < until) {
       Round round = trial.next();
       page.round(round);
-      String how = number == 0 ? "in peace" : Words.count(round.blows().size(), "blow");
+      faults += round.faults().size();
+      String how =
+          round.faults().isEmpty() ? "without faults" : Words.count(round.faults().size(), "fault");
       number++;
       say(
           out,
@@ -213,7 +220,7 @@ public final class ChaosCommand implements Callable<Integer> {
                   Words.millis(round.millis()),
                   round.wrong().isEmpty() ? "exact" : "not exact"));
       if (round.wrong().isPresent()) {
-        round.blows().forEach(one -> say(out, "  " + TrialPage.told(one)));
+        round.faults().forEach(one -> say(out, "  " + TrialPage.describe(one)));
         say(out, "  " + round.wrong().get());
         return ExitCode.FAILED;
       }
@@ -221,8 +228,9 @@ public final class ChaosCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static void say(PrintWriter out, String line) {
-    out.println(line);
+  /** Prints a text that may have several lines, such as a description of a difference. */
+  static void say(PrintWriter out, String text) {
+    text.lines().forEach(out::println);
     out.flush();
   }
 }

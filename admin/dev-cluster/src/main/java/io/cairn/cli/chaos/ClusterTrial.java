@@ -18,16 +18,22 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the job on a cluster, again and again, while its processes are killed and stopped. */
+/**
+ * Runs a job repeatedly on a local cluster while killing and pausing the cluster's processes, and
+ * checks the output of each run.
+ */
 final class ClusterTrial {
   private static final JobSubmission.Policy POLICY = new JobSubmission.Policy(500, 60_000, 3, 200);
 
   private static final long LOOK_MILLIS = 50;
 
-  /** Beyond what the job takes in peace. */
+  /** How much longer than the run without faults a run may take before it counts as stuck. */
   private static final long PATIENCE_MILLIS = 180_000;
 
-  /** Between two blows, at most; or as long as the shortest run, if that is less. */
+  /**
+   * The longest gap between two faults. If the shortest run was shorter than this, its duration is
+   * the limit instead.
+   */
   private static final long LONGEST_REST_MILLIS = 5_000;
 
   private final LocalCluster cluster;
@@ -37,10 +43,13 @@ final class ClusterTrial {
   private int rounds;
   private long usualMillis;
 
-  /** The first run may take ten times as long: its code is not compiled yet. */
+  /**
+   * The duration of the shortest run so far. The first run is no good measure, because it can take
+   * ten times as long before the JIT has compiled the code.
+   */
   private long shortestMillis = Long.MAX_VALUE;
 
-  /** The job. */
+  /** The job to run. */
   record Work(Path jar, String entryClass) {}
 
   ClusterTrial(LocalCluster cluster, Work work, Proof proof, Random random) {
@@ -50,9 +59,9 @@ final class ClusterTrial {
     this.random = random;
   }
 
-  /** Runs it once; the first time in peace. */
+  /** Runs the job once. The first run has no faults. */
   Round next() throws Exception {
-    boolean peace = rounds == 0;
+    boolean withoutFaults = rounds == 0;
     rounds++;
     Path output = cluster.directory().resolve("output-" + rounds);
     Map<String, String> arguments = proof.argumentsOf(rounds, output);
@@ -65,18 +74,18 @@ final class ClusterTrial {
     long begun = now();
     String id = "jobs/job-" + submit(submission);
     Commits commits = new Commits(output.resolve("committed"));
-    Blows blows = new Blows(begun, peace);
+    FaultInjector faults = new FaultInjector(begun, withoutFaults);
     Optional<String> failure = Optional.empty();
     boolean ended = false;
     while (!ended) {
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
       long millis = now() - begun;
-      blows.go();
+      faults.step();
       JsonNode job = look(id);
       commits.look(millis, job.path("lastCompleted").asLong());
       String state = job.path("state").asText();
       if (millis > usualMillis + PATIENCE_MILLIS) {
-        failure = Optional.of("the job has not come to its end; it is " + state);
+        failure = Optional.of("the job has not finished; it is " + state);
       } else if (state.equals("FAILED") || state.equals("HELD")) {
         String reason = VisibleText.of(job.path("reason").asText());
         failure = Optional.of("the job is " + state + ": " + reason);
@@ -84,21 +93,24 @@ final class ClusterTrial {
       ended = failure.isPresent() || state.equals("FINISHED");
     }
     long millis = now() - begun;
-    usualMillis = peace ? millis : usualMillis;
+    usualMillis = withoutFaults ? millis : usualMillis;
     shortestMillis = Math.min(shortestMillis, millis);
-    blows.end();
+    faults.end();
     Optional<String> wrong = failure.isPresent() ? failure : proof.differs(arguments);
-    return new Round(millis, commits.longestMillis(), blows.dealt, wrong);
+    return new Round(millis, commits.longestMillis(), faults.injected, wrong);
   }
 
-  /** After a blow, or on a machine that is busy, there may be no leader for a moment. */
+  /**
+   * Submits the job, and retries while there is no leader. That can happen after a fault, or on a
+   * busy machine.
+   */
   private long submit(JobSubmission submission) throws IOException, InterruptedException {
     long deadline = now() + PATIENCE_MILLIS;
     while (true) {
       try {
         return submission.send(cluster.admin()).path("jobId").asLong();
       } catch (AdminException e) {
-        if (!e.mayComeTrue() || now() > deadline) {
+        if (!e.isRetryable() || now() > deadline) {
           throw e;
         }
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
@@ -106,7 +118,7 @@ final class ClusterTrial {
     }
   }
 
-  /** While there is no leader, nothing is known. */
+  /** Reads the job's state. Returns a missing node if the cluster does not respond. */
   private JsonNode look(String job) throws InterruptedException {
     AdminClient client = cluster.admin();
     try {
@@ -120,15 +132,18 @@ final class ClusterTrial {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
-  /** One after the other: with two coordinators away there is no majority. */
-  private final class Blows {
+  /**
+   * Injects the faults of one run. Only one fault is active at a time, because the loss of two
+   * coordinators would leave no majority.
+   */
+  private final class FaultInjector {
     private final long begun;
-    private final List<Round.Struck> dealt = new ArrayList<>();
-    private Optional<Blow> now = Optional.empty();
+    private final List<Round.Injected> injected = new ArrayList<>();
+    private Optional<ProcessFault> now = Optional.empty();
     private long dueMillis;
-    private boolean mended;
+    private boolean recovered;
 
-    Blows(long begun, boolean none) {
+    FaultInjector(long begun, boolean none) {
       this.begun = begun;
       this.dueMillis = none ? Long.MAX_VALUE : now() + rest();
     }
@@ -137,29 +152,32 @@ final class ClusterTrial {
       return random.nextLong(Math.max(1, Math.min(LONGEST_REST_MILLIS, shortestMillis)));
     }
 
-    /** Deals a blow, mends it, or waits until the process is back. */
-    void go() throws IOException, InterruptedException {
+    /**
+     * Takes the next step if it is due: injects a fault, ends the fault, or notices that the victim
+     * is ready again.
+     */
+    void step() throws IOException, InterruptedException {
       if (now.isEmpty() && now() >= dueMillis) {
-        Blow next = Blow.draw(random, cluster);
-        next.strike(cluster);
+        ProcessFault next = ProcessFault.draw(random, cluster);
+        next.inject(cluster);
         now = Optional.of(next);
-        mended = false;
-        dealt.add(new Round.Struck(next, now() - begun));
+        recovered = false;
+        injected.add(new Round.Injected(next, now() - begun));
         dueMillis = now() + next.millis();
-      } else if (now.isPresent() && !mended && now() >= dueMillis) {
-        now.get().mend(cluster);
-        mended = true;
-      } else if (now.isPresent() && mended && cluster.ready(now.get().victim())) {
+      } else if (now.isPresent() && !recovered && now() >= dueMillis) {
+        now.get().recover(cluster);
+        recovered = true;
+      } else if (now.isPresent() && recovered && cluster.ready(now.get().victim())) {
         now = Optional.empty();
         dueMillis = now() + rest();
       }
     }
 
-    /** Leaves a whole cluster. */
+    /** Ends the active fault, and waits until the cluster is complete again. */
     void end() throws IOException, InterruptedException {
       dueMillis = Math.min(dueMillis, now());
       while (now.isPresent()) {
-        go();
+        step();
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
       }
     }

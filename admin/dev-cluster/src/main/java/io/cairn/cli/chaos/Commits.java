@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Looks how long nothing new is committed in a directory. Of one thread. */
+/**
+ * Measures the longest time during which a job commits no new output. Only one thread may use an
+ * instance.
+ */
 final class Commits {
   private final Path directory;
   private long seen;
@@ -18,9 +21,10 @@ final class Commits {
   }
 
   /**
-   * To be called every now and then.
+   * Checks for new output. The caller must call this method regularly.
    *
-   * @param checkpoint the newest that is complete, or 0; it stands for output that is in no files
+   * @param checkpoint the id of the newest completed checkpoint, or 0; it is the sign of new output
+   *     if the job does not write files
    */
   void look(long nowMillis, long checkpoint) {
     long now = Files.exists(directory.resolveSibling("")) ? files() : Math.max(seen, checkpoint);
@@ -38,7 +42,7 @@ final class Commits {
     try (Stream<Path> all = Files.list(directory)) {
       return all.count();
     } catch (IOException | UncheckedIOException e) {
-      return seen; // it is being made
+      return seen; // The directory is just being created.
     }
   }
 

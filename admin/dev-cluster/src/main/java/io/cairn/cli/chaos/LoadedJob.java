@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.sql.Driver;
 import java.util.ServiceLoader;
 
-/** A job out of its jar, for this process. Libraries of the job look where its classes are. */
+/**
+ * A job that is loaded from its jar into this process. Until it is closed, the job's class loader
+ * is the thread's context class loader, because the job's libraries rely on that.
+ */
 final class LoadedJob implements Closeable {
   private final URLClassLoader loader;
   private final ClassLoader before;
@@ -23,9 +26,9 @@ final class LoadedJob implements Closeable {
   }
 
   /**
-   * Loads it, and lets this thread look into its jar.
+   * Loads the job, and sets the context class loader of the current thread.
    *
-   * @throws JobDefinitionException if the class is no job
+   * @throws JobDefinitionException if the class is not a job
    */
   static LoadedJob of(Path jar, String entryClass) throws IOException {
     URL[] classPath = {jar.toUri().toURL()};
@@ -36,7 +39,7 @@ final class LoadedJob implements Closeable {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(loader);
-        // DriverManager looks for drivers only once, and perhaps has.
+        // DriverManager searches for JDBC drivers only once, and may already have done so.
         ServiceLoader.load(Driver.class, loader).forEach(registered -> {});
         return new LoadedJob(loader, before, job);
       }
@@ -47,7 +50,7 @@ final class LoadedJob implements Closeable {
       throw new JobDefinitionException(jar + " holds no class " + entryClass);
     } catch (ReflectiveOperationException | LinkageError e) {
       loader.close();
-      throw new JobDefinitionException(entryClass + " cannot be made: " + e);
+      throw new JobDefinitionException(entryClass + " cannot be instantiated: " + e);
     }
   }
 

@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The job once, on the cluster.
+ * The result of one run of the job on the cluster.
  *
- * @param millis from its submission until all was committed
- * @param stillMillis the longest time in which nothing was committed
- * @param blows what was done meanwhile
- * @param wrong how its output differs, or why it did not come to its end; empty: it is exact
+ * @param millis the time from the submission until all output was committed
+ * @param stalledMillis the longest time during which nothing was committed
+ * @param faults the faults that were injected during the run
+ * @param wrong how the output differs, or why the job did not finish; empty if the output is exact
  */
-record Round(long millis, long stillMillis, List<Struck> blows, Optional<String> wrong) {
+record Round(long millis, long stalledMillis, List<Injected> faults, Optional<String> wrong) {
 
   /**
-   * A blow that was dealt.
+   * A fault that was injected.
    *
-   * @param atMillis since the job's submission
+   * @param atMillis the time of the fault, counted from the job's submission
    */
-  record Struck(Blow blow, long atMillis) {}
+  record Injected(ProcessFault fault, long atMillis) {}
 }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What was done and what it proves, as one page that needs nothing else. */
+/** Builds the report of {@code cairn chaos} as a self-contained HTML page. */
 final class TrialPage {
   private static final String STYLE =
       """
@@ -48,9 +48,9 @@ final class TrialPage {
     round.wrong().ifPresent(this::wrong);
   }
 
-  /** A blow in a line, with its time. */
-  static String told(Round.Struck one) {
-    return "at " + seconds(one.atMillis()) + ": " + one.blow();
+  /** Describes a fault and its time in one line. */
+  static String describe(Round.Injected one) {
+    return "at " + seconds(one.atMillis()) + ": " + one.fault();
   }
 
   private static String seconds(long millis) {
@@ -78,8 +78,8 @@ final class TrialPage {
       page.append("<h2>Tasks that fail</h2><p>There were ").append(text(inProcess)).append(".</p>");
     }
     if (!rounds.isEmpty()) {
-      page.append("<h2>Processes that are killed or stand still</h2>");
-      figures(page);
+      page.append("<h2>Processes that are killed or paused</h2>");
+      appendMetrics(page);
       page.append("<table><tr><th>run<th>took<th>longest without output<th>what was done");
       for (int i = 0; i < rounds.size(); i++) {
         row(page, i + 1, rounds.get(i));
@@ -89,20 +89,23 @@ final class TrialPage {
     return page.append("</main></html>\n").toString();
   }
 
-  private void figures(StringBuilder page) {
-    List<Blow> blows =
-        rounds.stream().flatMap(round -> round.blows().stream()).map(Round.Struck::blow).toList();
-    long kills = blows.stream().filter(Blow::kill).count();
-    long still = rounds.stream().mapToLong(Round::stillMillis).max().orElse(0);
+  private void appendMetrics(StringBuilder page) {
+    List<ProcessFault> faults =
+        rounds.stream()
+            .flatMap(round -> round.faults().stream())
+            .map(Round.Injected::fault)
+            .toList();
+    long kills = faults.stream().filter(ProcessFault::kill).count();
+    long still = rounds.stream().mapToLong(Round::stalledMillis).max().orElse(0);
     page.append("<div class=\"figures\">")
-        .append(figure(rounds.size(), "runs on a cluster"))
-        .append(figure(kills, "processes killed"))
-        .append(figure(blows.size() - kills, "processes stopped"))
-        .append(figure(seconds(still), "longest without output"))
+        .append(metric(rounds.size(), "runs on a cluster"))
+        .append(metric(kills, "processes killed"))
+        .append(metric(faults.size() - kills, "processes stopped"))
+        .append(metric(seconds(still), "longest without output"))
         .append("</div><p>A bar is one run; in its red parts a process was away.</p>");
   }
 
-  private static String figure(Object value, String what) {
+  private static String metric(Object value, String what) {
     return "<div><b>" + value + "</b>" + what + "</div>";
   }
 
@@ -119,9 +122,9 @@ final class TrialPage {
         .append("<td>")
         .append(seconds(round.millis()))
         .append("<td>")
-        .append(seconds(round.stillMillis()))
+        .append(seconds(round.stalledMillis()))
         .append("<td><div class=\"bar\">");
-    for (Round.Struck one : round.blows()) {
+    for (Round.Injected one : round.faults()) {
       double all = Math.max(1, round.millis());
       page.append(
           String.format(
@@ -130,13 +133,13 @@ final class TrialPage {
               Math.min(99, 100 * one.atMillis() / all),
               Math.min(
                   100 - Math.min(99, 100 * one.atMillis() / all),
-                  100 * one.blow().millis() / all)));
+                  100 * one.fault().millis() / all)));
     }
-    page.append("</div>").append(round.blows().isEmpty() ? "nothing" : "");
-    round.blows().forEach(one -> page.append(text(told(one))).append("<br>"));
+    page.append("</div>").append(round.faults().isEmpty() ? "nothing" : "");
+    round.faults().forEach(one -> page.append(text(describe(one))).append("<br>"));
   }
 
-  /** Text stays text. */
+  /** Escapes text for HTML. */
   private static String text(String any) {
     return any.replace("&", "&amp;")
         .replace("<", "&lt;")

@@ -1,9 +1,10 @@
 /**
- * {@code cairn chaos}: whether the output of somebody's job stays exact when processes die.
+ * The command {@code cairn chaos}, which checks that the output of a user's job stays exact when
+ * processes die.
  *
- * <p>First {@link io.cairn.trial.JobTrial} lets its tasks fail in this process, where it can say
- * who is to blame; then a cluster of real processes is struck while the job runs there. Begin with
- * {@link io.cairn.cli.chaos.ClusterTrial}.
+ * <p>First, {@link io.cairn.trial.JobTrial} fails the job's tasks inside this process, where it can
+ * name the operator that causes a difference. Then the job runs on a local cluster whose processes
+ * are killed and paused. Begin reading at {@link io.cairn.cli.chaos.ClusterTrial}.
  */
 @NullMarked
 package io.cairn.cli.chaos;

@@ -2,12 +2,15 @@ package io.cairn.cli.cluster;
 
 import java.util.List;
 
-/** A process of the cluster did not start or ended by itself; the message holds its last lines. */
+/**
+ * Signals that a process of a local cluster did not start, or ended unexpectedly. The message
+ * includes the last lines of the process's log.
+ */
 public final class ChildFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** With the last lines of its log. */
-  public ChildFailedException(String what, List<String> lastWords) {
-    super(what + lastWords.stream().map(line -> "\n    " + line).reduce("", String::concat));
+  /** Creates an exception whose message ends with the given log lines. */
+  public ChildFailedException(String what, List<String> logTail) {
+    super(what + logTail.stream().map(line -> "\n    " + line).reduce("", String::concat));
   }
 }

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A person of each role, named as the role, and the secrets of one local cluster; the files lie in
- * its directory. Thread-safe after it is made.
+ * The tokens and shared secrets of one local cluster. There is one user for each role, and the user
+ * has the role's name. The files are in the cluster's directory. An instance is thread-safe once it
+ * is created.
  */
 public final class ClusterAccess {
   private final Path directory;
@@ -39,17 +40,20 @@ public final class ClusterAccess {
     return access;
   }
 
-  /** The token of the person with this role. */
+  /** Returns the token of the user with this role. */
   public String token(Role role) {
     return Objects.requireNonNull(tokens.get(role));
   }
 
-  /** Holds the tokens' hashes; its processes see a change within a second. */
+  /**
+   * Returns the file with the tokens' hashes. The cluster's processes notice a change to it within
+   * a second.
+   */
   public Path tokenFile() {
     return directory.resolve("tokens");
   }
 
-  /** What coordinators and agents prove to one another. */
+  /** Returns the file with the secret by which coordinators and agents authenticate each other. */
   public Path agentSecret() {
     return directory.resolve("agent.secret");
   }
@@ -58,7 +62,7 @@ public final class ClusterAccess {
     return directory.resolve("coordinator.secret");
   }
 
-  /** The configuration's section. */
+  /** Returns the {@code security} section of the configuration for this kind of process. */
   String section(String kind) {
     String section =
         "security:\n  tokens: %s\n  agentSecret: %s\n"

@@ -7,20 +7,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a local cluster shall be.
+ * Describes the {@link LocalCluster} to start.
  *
- * @param name begins the name of its directory
- * @param coordinators ids
- * @param agents ids
- * @param store where snapshots go
- * @param storeAt URI of a store that is there already and is used instead; empty: none
- * @param uploadBytesPerSecond of an agent by its id; absent or 0: unlimited
- * @param slots of each agent
- * @param agentJvm options of the agents' JVMs instead of those for a quick start; empty: those.
- *     {@code {agent}} in them stands for the agent's id
- * @param tls whether its processes speak TLS
- * @param access whether they ask who comes: agents for a secret, people for a token
- * @param keep true leaves the directory at the end
+ * @param name the prefix of the name of the cluster's directory
+ * @param coordinators the ids of the coordinators
+ * @param agents the ids of the agents
+ * @param store the kind of blob store to create
+ * @param storeAt the URI of an existing blob store to use instead, or an empty string
+ * @param uploadBytesPerSecond the upload limit of each agent, by id; a missing entry or 0 means no
+ *     limit
+ * @param slots the number of slots of each agent
+ * @param agentJvm the options of the agents' JVMs, or an empty list for options that favour a quick
+ *     start; {@code {agent}} in an option stands for the agent's id
+ * @param tls whether the processes use TLS
+ * @param access whether agents must authenticate with a secret, and users with a token
+ * @param keep whether the cluster's directory is kept at the end
  */
 public record ClusterPlan(
     String name,
@@ -35,14 +36,17 @@ public record ClusterPlan(
     boolean access,
     boolean keep) {
 
-  /** Where snapshots go. */
+  /** The kinds of blob store that a local cluster can create. */
   public enum Store {
-    /** An HDFS of its own. */
+    /** An HDFS that is started for this cluster. */
     HDFS,
-    /** A directory. */
+    /** A local directory. */
     FILE;
 
-    /** Hadoop's DataNode takes the %20 of a blank in its directory's URI for a format of Java. */
+    /**
+     * Checks that HDFS can work in the temporary directory. Hadoop's DataNode uses its directory's
+     * URI as a format string, so it fails on the {@code %20} of a space.
+     */
     void checkTemporaryDirectory() {
       Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
       if (this == HDFS && temporary.toUri().getRawPath().contains("%")) {
@@ -55,7 +59,7 @@ public record ClusterPlan(
     }
   }
 
-  /** Copies its collections. */
+  /** Copies the collections. */
   public ClusterPlan {
     coordinators = List.copyOf(coordinators);
     agents = List.copyOf(agents);
@@ -63,7 +67,7 @@ public record ClusterPlan(
     agentJvm = List.copyOf(agentJvm);
   }
 
-  /** Three coordinators and two agents with eight slots each. */
+  /** Returns a plan with three coordinators, and two agents with eight slots each. */
   public static ClusterPlan small(String name, Store store, boolean keep) {
     return new ClusterPlan(
         name,
@@ -79,12 +83,12 @@ public record ClusterPlan(
         keep);
   }
 
-  /** The same with limited uploads. */
+  /** Returns a copy with these upload limits. */
   public ClusterPlan withUploadLimits(Map<String, Long> bytesPerSecond) {
     return with(agents, storeAt, bytesPerSecond, slots, agentJvm);
   }
 
-  /** The same with other coordinators. */
+  /** Returns a copy with these coordinators. */
   public ClusterPlan withCoordinators(List<String> ids) {
     return new ClusterPlan(
         name,
@@ -100,12 +104,12 @@ public record ClusterPlan(
         keep);
   }
 
-  /** The same with other agents: for measurements. */
+  /** Returns a copy with these agents, slots and JVM options. */
   public ClusterPlan withAgents(List<String> ids, int slotsEach, List<String> jvm) {
     return with(ids, storeAt, uploadBytesPerSecond, slotsEach, jvm);
   }
 
-  /** The same on a store that is there already. */
+  /** Returns a copy that uses an existing blob store. */
   public ClusterPlan withStoreAt(String uri) {
     return with(agents, uri, uploadBytesPerSecond, slots, agentJvm);
   }
@@ -116,12 +120,14 @@ public record ClusterPlan(
         name, coordinators, ids, store, uri, limits, slotsEach, jvm, tls, access, keep);
   }
 
-  /** The same with TLS, and an authority of its own. */
+  /** Returns a copy that uses TLS, with a certificate authority of its own. */
   public ClusterPlan withTls() {
     return guarded(true, access);
   }
 
-  /** The same with a person of each role, and secrets of its own. */
+  /**
+   * Returns a copy that authenticates its clients, with its own secrets and one user for each role.
+   */
   public ClusterPlan withAccess() {
     return guarded(tls, true);
   }

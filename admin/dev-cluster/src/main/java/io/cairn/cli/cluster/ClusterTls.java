@@ -19,12 +19,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import javax.net.ssl.SSLContext;
 
-/** An authority for one local cluster, whose files lie in its directory. */
+/** The certificate authority of one local cluster. Its files are in the cluster's directory. */
 public final class ClusterTls {
-  /** Longer than any local cluster lives. */
+  /** How long certificates are valid. No local cluster runs that long. */
   private static final Duration VALID = Duration.ofDays(30);
 
-  /** Clocks of its processes may be set back for a test. */
+  /** Certificates are backdated by this much, because a test may set a process's clock back. */
   private static final Duration EARLIER = Duration.ofDays(7);
 
   private final Path directory;
@@ -46,15 +46,16 @@ public final class ClusterTls {
     return tls;
   }
 
-  /** Whose certificates count in this cluster. */
+  /** Returns the file with the authority's certificate. */
   public Path authorities() {
     return directory.resolve("authorities.pem");
   }
 
   /**
-   * Issues a certificate, and answers with the configuration's section that uses it.
+   * Issues a certificate to a process, and returns the {@code tls} section of the process's
+   * configuration.
    *
-   * @param kind as in {@link PeerName}
+   * @param kind the kind of process, as in {@link PeerName}
    */
   public String section(String kind, String id) throws IOException {
     List<Path> files = certify(kind, id, Instant.now().plus(VALID));
@@ -66,21 +67,21 @@ public final class ClusterTls {
   }
 
   /**
-   * Issues a process a certificate that ends then, in place of the one that it has.
+   * Replaces a process's certificate with one that expires at the given time.
    *
-   * @return the certificate and its key
+   * @return the files of the certificate and of its key
    */
   public List<Path> certify(String kind, String id, Instant end) throws IOException {
     Validity validity = new Validity(Instant.now().minus(EARLIER), end);
     return PemFiles.write(id, issue(new PeerName(kind, id), validity), directory);
   }
 
-  /** Certificates that are issued from now on count for these, too. */
+  /** Adds host names to all certificates that are issued from now on. */
   synchronized void reachedBy(Collection<String> more) {
     hosts.addAll(more);
   }
 
-  /** A certificate for this machine. */
+  /** Issues a certificate that is valid for this machine's host names. */
   public synchronized Issued issue(PeerName peer, Validity validity) {
     return authority.issue(peer, List.copyOf(hosts), validity);
   }

@@ -25,11 +25,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Coordinators, agents and their store as child processes on the loopback address. The children end
- * with this process, however it ends; {@link #close} ends them and removes the directory.
+ * Runs coordinators, agents and their blob store as child processes on this machine. The children
+ * end when this process ends, even if it is killed. {@link #close} stops them and removes the
+ * cluster's directory.
  *
- * <p>One thread starts, kills and restarts; {@code close} may be called from any thread, twice too
- * (a shutdown hook calls it).
+ * <p>Only one thread may start, kill and restart processes. Any thread may call {@code close}, even
+ * repeatedly, because a shutdown hook calls it too.
  */
 public final class LocalCluster implements Closeable {
   private static final Duration STOP_BOUND = Duration.ofSeconds(5);
@@ -46,7 +47,7 @@ public final class LocalCluster implements Closeable {
   private final Map<String, NodeConfigs.Member> members = new LinkedHashMap<>();
   private final Map<String, NodeConfigs.Worker> workers = new LinkedHashMap<>();
   private final Map<String, ChildProcess> children = new LinkedHashMap<>();
-  private ClusterGuard guard = ClusterGuard.NONE;
+  private ClusterSecurity guard = ClusterSecurity.NONE;
   private String store = "";
   private boolean closed;
   private volatile boolean interrupted;
@@ -68,17 +69,20 @@ public final class LocalCluster implements Closeable {
   }
 
   /**
-   * Makes the directory and chooses ports; nothing is started yet. From here on {@link #close} is
-   * also called when this process is told to end.
+   * Creates the cluster's directory and chooses its ports, without starting any process. Also
+   * registers a shutdown hook that calls {@link #close}.
    *
-   * @param progress is told in a line what is being done
+   * @param progress receives a line for each step
    */
   public static LocalCluster create(ClusterPlan plan, Consumer<String> progress)
       throws IOException {
     return create(plan, Surroundings.loopback(), progress);
   }
 
-  /** The same in other surroundings. */
+  /**
+   * Works like {@link #create(ClusterPlan, Consumer)}, but with custom addresses and environments
+   * for the processes.
+   */
   public static LocalCluster create(
       ClusterPlan plan, Surroundings surroundings, Consumer<String> progress) throws IOException {
     plan.store().checkTemporaryDirectory();
@@ -88,7 +92,7 @@ public final class LocalCluster implements Closeable {
     for (String sub : List.of("config", "logs", "tmp", "store")) {
       Files.createDirectories(directory.path().resolve(sub));
     }
-    cluster.guard = ClusterGuard.create(plan, directory.path());
+    cluster.guard = ClusterSecurity.create(plan, directory.path());
     for (String id : plan.coordinators()) {
       cluster.members.put(id, NodeConfigs.Member.of(id, surroundings.ofCoordinator(id)));
     }
@@ -101,9 +105,10 @@ public final class LocalCluster implements Closeable {
   }
 
   /**
-   * Starts everything, and returns when every process serves.
+   * Starts all processes, and returns when all of them are ready.
    *
-   * @throws ChildFailedException when one does not start; the caller closes
+   * @throws ChildFailedException if a process does not start; the caller must still close the
+   *     cluster
    */
   public void start() throws IOException, InterruptedException {
     startStore();
@@ -111,16 +116,19 @@ public final class LocalCluster implements Closeable {
   }
 
   /**
-   * As {@link #start}, with a blob store that is there already.
+   * Works like {@link #start}, but uses an existing blob store.
    *
-   * @param root of the store, which no other cluster owns
+   * @param root the root of the store, which no other cluster may own
    */
   public void startOn(String root) throws IOException, InterruptedException {
     store = root;
     startNodes();
   }
 
-  /** All at once: an agent waits for a leader anyway, and a busy machine lets each take long. */
+  /**
+   * Starts all coordinators and agents at once. That saves time on a busy machine, and is safe
+   * because an agent waits for a leader.
+   */
   private void startNodes() throws InterruptedException {
     progress.accept(
         "starting "
@@ -133,7 +141,7 @@ public final class LocalCluster implements Closeable {
     List<String> nodes = new ArrayList<>(plan.coordinators());
     nodes.addAll(plan.agents());
     watch.await(() -> nodes.stream().filter(id -> !child(id).ready()).toList(), "serve");
-    // Before, a job would be placed on those agents alone that came first.
+    // A job that is submitted earlier would be placed only on the agents that registered first.
     watch.await(this::unregistered, "register");
   }
 
@@ -149,14 +157,14 @@ public final class LocalCluster implements Closeable {
     if (!plan.storeAt().isEmpty()) {
       store = plan.storeAt();
       try {
-        StoreTrial.run(store);
+        StoreCheck.run(store);
       } catch (IOException e) {
         throw new ChildFailedException(String.valueOf(e.getMessage()), List.of());
       }
       return;
     }
     if (plan.store() == ClusterPlan.Store.FILE) {
-      // Through a URI: a blank in the path must be written as %20.
+      // The path goes through a URI, so that a space is encoded as %20.
       store = "file://" + directory.path().resolve("store").toUri().getRawPath();
       store = store.endsWith("/") ? store.substring(0, store.length() - 1) : store;
       return;
@@ -170,10 +178,10 @@ public final class LocalCluster implements Closeable {
   }
 
   /**
-   * Starts a further coordinator with an empty log, which waits until it is added to the cluster;
-   * returns without waiting.
+   * Starts an additional coordinator with an empty log, and returns without waiting for it. The
+   * coordinator waits until it is added to the cluster.
    *
-   * @return its Raft, session and admin address, as the others call them
+   * @return the coordinator's advertised Raft, session and admin addresses
    */
   public List<HostPort> startAddedCoordinator(String id) throws IOException {
     NodeConfigs.Member added = NodeConfigs.Member.of(id, surroundings.ofCoordinator(id));
@@ -199,7 +207,7 @@ public final class LocalCluster implements Closeable {
     List<String> jvm = plan.agentJvm().isEmpty() ? Jvm.quickStart(AGENT_HEAP_MIB) : plan.agentJvm();
     List<String> own = new ArrayList<>(jvm);
     own.replaceAll(option -> option.replace("{agent}", id));
-    own.add("-XX:-ExitOnOutOfMemoryError"); // as bin/cairn does
+    own.add("-XX:-ExitOnOutOfMemoryError"); // bin/cairn does the same.
     startNode("agent", id, own, yaml + surroundings.agentSettings());
   }
 
@@ -242,7 +250,10 @@ public final class LocalCluster implements Closeable {
     return child;
   }
 
-  /** SIGKILL for a coordinator, an agent or {@code hdfs}; returns when it is gone. */
+  /**
+   * Kills a coordinator, an agent or {@code hdfs} with SIGKILL, and waits until the process has
+   * ended.
+   */
   public void kill(String name) {
     child(name).kill();
   }
@@ -252,7 +263,9 @@ public final class LocalCluster implements Closeable {
     child(name).signal(signal);
   }
 
-  /** Starts a killed coordinator or agent again, with its data; returns without waiting. */
+  /**
+   * Restarts a killed coordinator or agent with its old data, and returns without waiting for it.
+   */
   public void restart(String id) {
     if (members.containsKey(id)) {
       startCoordinator(id);
@@ -262,9 +275,9 @@ public final class LocalCluster implements Closeable {
   }
 
   /**
-   * True when a process, started or restarted, serves.
+   * Returns whether a started or restarted process is ready.
    *
-   * @throws ChildFailedException when it ended before it was ready
+   * @throws ChildFailedException if the process has ended
    */
   public boolean ready(String name) {
     ChildProcess child = child(name);
@@ -274,7 +287,7 @@ public final class LocalCluster implements Closeable {
     return child.ready();
   }
 
-  /** The names of processes that ended although nobody killed them here or restarted them. */
+  /** Returns the names of the processes that have ended and have not been restarted. */
   public synchronized List<String> dead() {
     return children.values().stream()
         .filter(child -> !child.alive())
@@ -282,99 +295,111 @@ public final class LocalCluster implements Closeable {
         .toList();
   }
 
-  /** Whether each of these processes lives, and the last lines of its log, for a message. */
+  /**
+   * Returns text for an error message that says whether each of these processes is alive, with the
+   * last lines of its log.
+   */
   public String described(List<String> names) {
     return names.stream().map(name -> child(name).described()).collect(Collectors.joining());
   }
 
-  /** The last lines of a process's log, for a message. */
+  /** Returns the last lines of a process's log, for an error message. */
   public List<String> lastWords(String name) {
     return child(name).tail();
   }
 
-  /** The root of the blob store, as a URI. */
+  /** Returns the root of the blob store, as a URI. */
   public String store() {
     return store;
   }
 
-  /** Settings for reading the store with Hadoop's client. */
+  /** Returns the settings for reading the store with Hadoop's client. */
   public Map<String, String> hadoopSettings() {
     return NodeConfigs.HADOOP;
   }
 
-  /** Where everything lies. */
+  /** Returns the directory that contains all files of the cluster. */
   public Path directory() {
     return directory.path();
   }
 
-  /** Ids of the coordinators. */
+  /** Returns the ids of the coordinators in the plan. */
   public List<String> coordinators() {
     return plan.coordinators();
   }
 
-  /** Ids of the agents. */
+  /** Returns the ids of the agents. */
   public List<String> agents() {
     return plan.agents();
   }
 
-  /** Process ids by name. */
+  /** Returns the process id of each process, by name. */
   public synchronized Map<String, Long> pids() {
     Map<String, Long> pids = new LinkedHashMap<>();
     children.forEach((name, child) -> pids.put(name, child.pid()));
     return pids;
   }
 
-  /** Where a coordinator or agent keeps its data. */
+  /** Returns the data directory of a coordinator or an agent. */
   public Path dataDir(String id) {
     return surroundings.dataDir(id, directory.path().resolve(id));
   }
 
-  /** The configuration of a coordinator or agent. */
+  /** Returns the configuration file of a coordinator or an agent. */
   public Path config(String id) {
     return directory.path().resolve("config").resolve(id + ".yaml");
   }
 
-  /** The log of a process, over all its starts. */
+  /** Returns the log file of a process. The file covers all runs of the process. */
   public Path log(String name) {
     return directory.path().resolve("logs").resolve(name + ".log");
   }
 
-  /** The event history of a coordinator or agent. */
+  /** Returns the file with the event history of a coordinator or an agent. */
   public Path history(String id) {
     return dataDir(id).resolve(HistoryWriter.FILE_NAME);
   }
 
-  /** Where the coordinators' admin APIs listen. */
+  /** Returns the addresses on which the coordinators serve the admin API. */
   public List<HostPort> adminAddresses() {
     return members.keySet().stream().map(this::adminAddress).toList();
   }
 
-  /** Where the admin API of this coordinator listens. */
+  /** Returns the address on which this coordinator serves the admin API. */
   public HostPort adminAddress(String coordinator) {
     return member(coordinator).admin().bind();
   }
 
-  /** Where the coordinators listen for agents. */
+  /** Returns the addresses on which the coordinators listen for agents. */
   public List<HostPort> sessionAddresses() {
     return members.values().stream().map(each -> each.session().bind()).toList();
   }
 
-  /** Its authority, if it speaks TLS. */
+  /**
+   * Returns the cluster's certificate authority, or an empty result if the cluster does not use
+   * TLS.
+   */
   public Optional<ClusterTls> tls() {
     return guard.tls();
   }
 
-  /** Its people and secrets, if it asks for them. */
+  /**
+   * Returns the cluster's tokens and secrets, or an empty result if the cluster does not
+   * authenticate its clients.
+   */
   public Optional<ClusterAccess> access() {
     return guard.access();
   }
 
-  /** A client of this cluster that may do everything. */
+  /** Returns a client of this cluster with the admin role. */
   public AdminClient admin() {
     return guard.client(adminAddresses());
   }
 
-  /** Ends every process, agents first, and removes the directory. Further calls do nothing. */
+  /**
+   * Stops the coordinators and agents, kills HDFS, and removes the directory. Later calls do
+   * nothing.
+   */
   @Override
   public synchronized void close() throws IOException {
     if (closed) {
@@ -393,7 +418,10 @@ public final class LocalCluster implements Closeable {
     directory.close();
   }
 
-  /** True when this process was told to end: that its children end now is no failure of theirs. */
+  /**
+   * Returns whether this process is shutting down. In that case, it is not a failure that its
+   * children end.
+   */
   public boolean interrupted() {
     return interrupted;
   }
@@ -402,7 +430,7 @@ public final class LocalCluster implements Closeable {
     try {
       if (!closed()) {
         interrupted = true;
-        progress.accept("told to end: stopping every process");
+        progress.accept("interrupted: stopping every process");
       }
       close();
     } catch (IOException e) {
@@ -414,7 +442,7 @@ public final class LocalCluster implements Closeable {
     return closed;
   }
 
-  /** One of its processes by name. */
+  /** Returns the process with this name. */
   public synchronized ChildProcess child(String name) {
     ChildProcess child = children.get(name);
     if (child == null) {

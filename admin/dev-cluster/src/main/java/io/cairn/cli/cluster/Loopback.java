@@ -6,7 +6,7 @@ import io.cairn.process.HostPort;
 import java.io.IOException;
 import java.util.List;
 
-/** Ports of 127.0.0.1, none of which is given twice. */
+/** Gives the processes of a local cluster free ports on 127.0.0.1. No port is handed out twice. */
 public class Loopback implements Surroundings {
   private static final String HOST = "127.0.0.1";
   private static final int PORTS_OF_COORDINATOR = 3;
@@ -16,7 +16,7 @@ public class Loopback implements Surroundings {
     return FreePorts.find(PORTS_OF_COORDINATOR).stream().map(Loopback::address).toList();
   }
 
-  /** The agent takes a free port itself, at each start. */
+  /** Returns port 0, so the agent picks a free port itself at each start. */
   @Override
   public Address ofAgent(String id) {
     return address(0);

@@ -6,15 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes the configuration files of coordinators and agents. */
+/** Generates the YAML configuration of a local cluster's coordinators and agents. */
 final class NodeConfigs {
   /**
-   * The Hadoop client's settings: one DataNode, and a killed server must not stall a client for
-   * long.
+   * The settings of Hadoop's client. They assume a single DataNode, and keep timeouts short so that
+   * a killed server does not block a client for long.
    */
   static final Map<String, String> HADOOP = hadoop();
 
-  /** A coordinator's addresses. */
+  /** A coordinator's id and addresses. */
   record Member(String id, Address raft, Address session, Address admin) {
     static Member of(String id, List<Address> addresses) {
       return new Member(id, addresses.get(0), addresses.get(1), addresses.get(2));
@@ -27,7 +27,10 @@ final class NodeConfigs {
 
   private NodeConfigs() {}
 
-  /** Of a coordinator that is to be added: with an empty log it founds nothing. */
+  /**
+   * Returns the configuration of a coordinator that will be added to a running cluster. It has
+   * {@code bootstrap: false}, so that it does not found a cluster of its own.
+   */
   static String addedCoordinator(Member self, List<Member> all, Path dataDir, String store) {
     return coordinator(self, all, dataDir, store)
         .replaceFirst("(?m)^bootstrap: true$", "bootstrap: false");
@@ -56,7 +59,7 @@ final class NodeConfigs {
     return yaml.toString();
   }
 
-  /** An agent, and how much of its machine it may use. */
+  /** An agent's id, address, upload limit and number of slots. */
   record Worker(String id, Address data, long uploadBytesPerSecond, int slots) {}
 
   static String agent(Worker self, List<Member> members, Path dataDir, String store) {

@@ -6,11 +6,14 @@ import io.cairn.cli.admin.AdminException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which agents the coordinators know. */
+/** Asks the coordinators which agents have registered. */
 final class RegisteredAgents {
   private RegisteredAgents() {}
 
-  /** Their ids; none while nobody leads, as happens when many processes start at once. */
+  /**
+   * Returns the ids of the registered agents. The list is empty while no coordinator responds,
+   * which is common when many processes start at once.
+   */
   static List<String> of(AdminClient admin) {
     List<String> ids = new ArrayList<>();
     try {
@@ -24,7 +27,7 @@ final class RegisteredAgents {
         throw e;
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // whoever waits for them finds it out
+      Thread.currentThread().interrupt(); // The caller's next wait notices the interrupt.
     }
     return ids;
   }

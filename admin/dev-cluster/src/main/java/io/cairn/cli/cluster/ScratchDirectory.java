@@ -13,11 +13,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A temporary directory that is removed at the end, also when this process is killed: a shell waits
- * for the end of a pipe that only this process holds open.
+ * A temporary directory that is removed at the end, even if this process is killed. For that case a
+ * shell process reads from a pipe that only this process holds open, and removes the directory when
+ * the pipe closes.
  */
 final class ScratchDirectory implements Closeable {
-  /** Ignores the signals of a terminal; gives the other children a moment to die. */
+  /**
+   * The script of that shell process. It ignores the terminal's signals, and waits a moment so that
+   * the other child processes can end first.
+   */
   private static final String REAPER =
       "trap '' INT TERM HUP; cat >/dev/null; sleep 1;"
           + " rm -rf -- \"$1\" || { sleep 2; rm -rf -- \"$1\"; }";
@@ -33,9 +37,9 @@ final class ScratchDirectory implements Closeable {
   }
 
   /**
-   * Makes one below the system's directory for temporary files.
+   * Creates a directory inside the system's temporary directory.
    *
-   * @param keep true leaves it there at the end
+   * @param keep whether to keep the directory at the end
    */
   static ScratchDirectory create(String prefix, boolean keep) throws IOException {
     Path path = Files.createTempDirectory(prefix).toRealPath();
@@ -56,7 +60,9 @@ final class ScratchDirectory implements Closeable {
     return keep;
   }
 
-  /** Removes it, unless it is to be kept. Whoever writes into it must have ended. */
+  /**
+   * Removes the directory, unless it is to be kept. All processes that write to it must have ended.
+   */
   @Override
   public void close() throws IOException {
     if (keep) {
@@ -74,7 +80,7 @@ final class ScratchDirectory implements Closeable {
         Files.deleteIfExists(each);
       }
     } catch (NoSuchFileException gone) {
-      // Nothing is left to remove.
+      // The directory is already gone.
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

@@ -16,27 +16,30 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Waits for processes that start, for as long as any of them works or waits for a processor: on a
- * busy machine that may take minutes, and is no failure. Says from time to time what it waits for.
- * Used by one thread.
+ * Waits for starting processes, and regularly prints what it is waiting for. There is no fixed
+ * timeout, because a start can take minutes on a busy machine. The wait fails only if a process
+ * ends, or no process uses or waits for a processor any more. Only one thread may use an instance.
  */
 final class StartWatch {
   private static final long POLL_MILLIS = 50;
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** People begin to wonder. */
-  private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
+  /** The interval between progress messages, so that the user does not suspect a hang. */
+  private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-  /** Without work for so long, nothing will come any more. */
+  /** If no process has done any work for this long, the start has failed. */
   private static final long STANDSTILL_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /** An idle JVM takes less in that time; one that starts, and gets little, waits for more. */
+  /**
+   * The processor time, used or waited for, that counts as work. An idle JVM needs less than this
+   * within the standstill timeout.
+   */
   private static final long WORK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final Supplier<Collection<ChildProcess>> children;
   private final Consumer<String> progress;
 
-  /** What a process had done, and when that was looked at. */
+  /** A process's total processor time, and the moment at which it was measured. */
   private record Work(long nanos, long atNanos) {}
 
   StartWatch(Supplier<Collection<ChildProcess>> children, Consumer<String> progress) {
@@ -45,16 +48,16 @@ final class StartWatch {
   }
 
   /**
-   * Returns when nothing is missing any more.
+   * Waits until the list of missing processes is empty.
    *
-   * @param missing names of processes that are waited for; fails when one has ended
-   * @param what they are to do, after "waiting for c1, c2 to"
-   * @throws ChildFailedException when one ends, or all stand still
+   * @param missing returns the names of the processes that are still awaited
+   * @param what the verb that completes the message "waiting for c1, c2 to"
+   * @throws ChildFailedException if an awaited process ends, or no process makes progress
    */
   void await(Supplier<List<String>> missing, String what) throws InterruptedException {
     long begun = System.nanoTime();
     long looked = begun;
-    long said = begun;
+    long lastPrinted = begun;
     Map<Long, Work> before = Map.of();
     long moved = begun;
     for (List<String> rest = missing.get(); !rest.isEmpty(); rest = missing.get()) {
@@ -76,12 +79,12 @@ final class StartWatch {
                 + what
                 + " in "
                 + seconds(now - begun)
-                + ", and nothing moves any more:"
+                + ", and no process makes progress any more:"
                 + described(rest),
             List.of());
       }
-      if (now - said >= SILENCE_NANOS) {
-        said = now;
+      if (now - lastPrinted >= PROGRESS_NANOS) {
+        lastPrinted = now;
         progress.accept(
             "waiting for "
                 + String.join(", ", rest)
@@ -103,14 +106,20 @@ final class StartWatch {
     }
   }
 
-  /** The time of the last look at which it had done enough since the one before. */
+  /**
+   * Returns a new measurement if the process has done enough work since its last measurement, and
+   * otherwise the last one.
+   */
   private static Work next(ChildProcess child, Map<Long, Work> before, long now) {
     long nanos = workNanos(child.pid());
     Work last = before.get(child.pid());
     return last == null || nanos - last.nanos() >= WORK_NANOS ? new Work(nanos, now) : last;
   }
 
-  /** How long its threads have run, and waited for a processor; else how long they have run. */
+  /**
+   * Returns how long a process's threads have run or waited for a processor. On systems other than
+   * Linux, only the running time is available.
+   */
   private static long workNanos(long pid) {
     try (Stream<Path> threads = Files.list(Path.of("/proc", String.valueOf(pid), "task"))) {
       return threads.mapToLong(StartWatch::workNanos).sum();

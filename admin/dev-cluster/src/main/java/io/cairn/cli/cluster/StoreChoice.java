@@ -18,25 +18,26 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * What {@code --store} says: a store that the local cluster makes for itself, or one that is there.
+ * The value of the option {@code --store}. It selects either a store that the local cluster
+ * creates, or an existing store.
  *
- * @param made the kind that is made; with {@code at} it counts for nothing
- * @param at the directory of a store that is there already, where each run makes one of its own;
- *     empty: none
+ * @param made the kind of store to create; it is ignored if {@code at} is set
+ * @param at a directory in an existing store, in which each run creates a subdirectory, or an empty
+ *     string
  */
 public record StoreChoice(ClusterPlan.Store made, String at) {
 
-  /** The help of the option. */
+  /** The help text of the option. */
   public static final String OPTION =
       "Where snapshots go: hdfs or file, which are made for the run, or the address of a directory"
           + " in a store of yours (default ${DEFAULT-VALUE}).";
 
-  /** What is made when nobody chooses. */
+  /** The default choice. */
   public static final StoreChoice HDFS = new StoreChoice(ClusterPlan.Store.HDFS, "");
 
   private static final DateTimeFormatter NOW = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
 
-  /** Reads the option. */
+  /** Parses the option's value for picocli. */
   public static final class Converter implements ITypeConverter<StoreChoice> {
     @Override
     public StoreChoice convert(String text) {
@@ -59,7 +60,10 @@ public record StoreChoice(ClusterPlan.Store made, String at) {
     }
   }
 
-  /** The plan, on a directory of its own in the store that was named, if one was. */
+  /**
+   * Returns the plan with a new subdirectory of the existing store as its root. If no existing
+   * store was chosen, returns the plan unchanged.
+   */
   public ClusterPlan of(ClusterPlan plan) {
     if (at.isEmpty()) {
       return plan;
@@ -70,8 +74,9 @@ public record StoreChoice(ClusterPlan.Store made, String at) {
   }
 
   /**
-   * Gives a visitor the plain files right below a directory of the store. Of one that was made for
-   * the run through Hadoop's client alone, for a verdict with nothing of Cairn in between.
+   * Passes each regular file directly inside a directory of the store to the visitor. A store that
+   * was created for the run is read with Hadoop's client, so that the check of the output does not
+   * rely on Cairn's code.
    */
   public void read(URI directory, HadoopFiles.Visitor visitor) throws IOException {
     if (at.isEmpty()) {
@@ -89,7 +94,7 @@ public record StoreChoice(ClusterPlan.Store made, String at) {
     }
   }
 
-  /** Removes what a run has left in the store that was named. */
+  /** Removes a run's subdirectory from the existing store, if one was chosen. */
   public void clean(String root) throws IOException {
     if (!at.isEmpty()) {
       try (BlobStore store = BlobStores.open(URI.create(at), Map.of())) {
@@ -98,7 +103,7 @@ public record StoreChoice(ClusterPlan.Store made, String at) {
     }
   }
 
-  /** One word for it. */
+  /** Returns the kind of store as one word, such as {@code hdfs} or {@code s3a}. */
   public String word() {
     return at.isEmpty()
         ? made.name().toLowerCase(Locale.ROOT)

@@ -7,72 +7,85 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the processes of a {@link LocalCluster} find around them: the addresses at which they
- * listen, those by which the others call them, and their environment. The plain one is {@link
- * #loopback}; another may put a network in between. Called by the thread that starts processes.
+ * Defines the environment of a {@link LocalCluster}'s processes: their listening and advertised
+ * addresses, extra configuration, and environment variables. The default is {@link #loopback}.
+ * Tests use other implementations, for example to put a faulty network between the processes. Only
+ * the thread that starts the processes calls these methods.
  */
 public interface Surroundings {
   /**
    * An address of a process.
    *
-   * @param bind where it listens
-   * @param advertised what the others call it; of an agent, with the same port
+   * @param bind the address on which the process listens
+   * @param advertised the address that other processes connect to; for an agent, it must have the
+   *     same port as {@code bind}
    */
   record Address(HostPort bind, HostPort advertised) {}
 
-  /** Addresses on the loopback device, and nothing in between. */
+  /**
+   * Returns the default environment, in which processes connect directly over the loopback
+   * interface.
+   */
   static Surroundings loopback() {
     return new Loopback();
   }
 
-  /** Free addresses of a coordinator for Raft, session and admin API; asked once for each. */
+  /**
+   * Returns free Raft, session and admin addresses for a coordinator. This method is called once
+   * for each coordinator.
+   */
   List<Address> ofCoordinator(String id) throws IOException;
 
-  /** A free address for the data of an agent; asked once for each. */
+  /**
+   * Returns a free address for an agent's data channels. This method is called once for each agent.
+   */
   Address ofAgent(String id) throws IOException;
 
   /**
-   * Where a coordinator or agent keeps its data.
+   * Returns the data directory of a coordinator or an agent.
    *
-   * @param usual below the cluster's directory
+   * @param usual the default, which is inside the cluster's directory
    */
   default Path dataDir(String id, Path usual) {
     return usual;
   }
 
   /**
-   * The command that is run to start a process; it lives as long as the process, passes on its
-   * streams and ends with its code.
+   * Returns the command that starts a process. A wrapper command must run as long as the process,
+   * forward its standard streams, and exit with its exit code.
    *
-   * @param cluster the directory that the process must see
-   * @param command starts it on this machine
+   * @param cluster the cluster's directory, which the process must be able to access
+   * @param command the command that starts the process directly on this machine
    */
   default List<String> command(String id, Path cluster, List<String> command) throws IOException {
     return command;
   }
 
-  /** Lines added to the configuration of each coordinator and agent. */
+  /** Returns lines to add to the configuration of every coordinator and agent. */
   default String settings() {
     return "";
   }
 
-  /** Lines added to the configuration of each agent. */
+  /** Returns lines to add to the configuration of every agent. */
   default String agentSettings() {
     return "";
   }
 
   /**
-   * Lines of each coordinator's configuration that say how long leaders and agents may be silent.
+   * Returns lines for every coordinator's configuration that set the election timeout and the
+   * agents' lease.
    */
   default String patience() {
     return "";
   }
 
-  /** Added to the environment of a process at each of its starts. */
+  /** Returns variables to add to a process's environment at each of its starts. */
   default Map<String, String> environment(String id) {
     return Map.of();
   }
 
-  /** A process was started, or started again, and has connected to nobody yet. */
+  /**
+   * Is called right after a process was started or restarted, before it has opened any connection.
+   */
   default void started(String id, long pid) {}
 }

@@ -1,9 +1,10 @@
 /**
- * A whole cluster on this machine, as child processes: HDFS, coordinators and agents in one
- * directory that goes when they go.
+ * Runs a whole cluster on this machine. HDFS, the coordinators and the agents are child processes
+ * that share one temporary directory.
  *
- * <p>Knows how processes are started, killed and configured; must not know why (that is dev's and
- * demo's business). Begin reading at {@link io.cairn.cli.cluster.LocalCluster}.
+ * <p>This package knows how to configure, start and kill the processes. It must not know what the
+ * cluster is used for; that is up to the commands {@code dev}, {@code demo} and {@code chaos}.
+ * Begin reading at {@link io.cairn.cli.cluster.LocalCluster}.
  */
 @NullMarked
 package io.cairn.cli.cluster;

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Kills an agent in the middle of a checkpoint and watches the job come back. */
+/**
+ * The demo's fault that kills an agent in the middle of a checkpoint, and measures how the job
+ * recovers.
+ */
 final class AgentKill implements Fault {
   private enum Phase {
     WAITING,
@@ -16,7 +19,7 @@ final class AgentKill implements Fault {
     DONE
   }
 
-  /** Before the agent is started again, as an operator or an init system would. */
+  /** The delay before the agent is restarted, which imitates an operator or an init system. */
   private static final long DOWN_MILLIS = 1_500;
 
   private final LocalCluster cluster;
@@ -135,12 +138,12 @@ final class AgentKill implements Fault {
   }
 
   @Override
-  public void report(ObjectNode figures) {
-    figures.put("killed", victim);
-    figures.put("checkpointId", checkpointId);
-    figures.put("acksBefore", acksBefore);
-    figures.put("runningAgainMillis", runningAgainMillis);
-    figures.put("restoredFrom", restoredFrom);
-    figures.put("tasksRestarted", tasksRestarted);
+  public void report(ObjectNode metrics) {
+    metrics.put("killed", victim);
+    metrics.put("checkpointId", checkpointId);
+    metrics.put("acksBefore", acksBefore);
+    metrics.put("runningAgainMillis", runningAgainMillis);
+    metrics.put("restoredFrom", restoredFrom);
+    metrics.put("tasksRestarted", tasksRestarted);
   }
 }

@@ -7,13 +7,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Counts, in the agents' histories, what a kill made them do again. Pure. */
+/**
+ * Searches the agents' event histories for work that was repeated because of a kill. This class has
+ * no side effects.
+ */
 final class Audit {
   private Audit() {}
 
   /**
-   * Tasks whose ack was confirmed by {@code byMillis} and which afterwards sent it again, or took
-   * their snapshot again.
+   * Counts the tasks that sent their ack again or took their snapshot again, although their ack had
+   * been confirmed by {@code byMillis}.
    */
   static int acksRepeated(List<HistoryEvent> events, CheckpointFacts checkpoint, long byMillis) {
     Map<Integer, Long> kept = confirmedBy(checkpoint, byMillis);
@@ -35,14 +38,17 @@ final class Audit {
     return repeated.size();
   }
 
-  /** Tasks whose ack the agent knew to be committed by then, and since when. */
+  /**
+   * Returns the tasks whose acks had been confirmed to their agents by {@code byMillis}, each with
+   * the time of the confirmation.
+   */
   static Map<Integer, Long> confirmedBy(CheckpointFacts checkpoint, long byMillis) {
     Map<Integer, Long> kept = new TreeMap<>(checkpoint.confirmed());
     kept.values().removeIf(at -> at > byMillis);
     return kept;
   }
 
-  /** Starts of tasks between two moments, in milliseconds since 1970. */
+  /** Counts the task starts between two times, which are given in milliseconds since 1970. */
   static int tasksStarted(List<HistoryEvent> events, long fromMillis, long toMillis) {
     return (int)
         events.stream()
@@ -51,7 +57,10 @@ final class Audit {
             .count();
   }
 
-  /** The checkpoint from which the tasks of an attempt were restored; 0 when from none. */
+  /**
+   * Returns the id of the checkpoint from which an attempt's tasks were restored, or 0 if they
+   * started without state.
+   */
   static long restoredFrom(List<HistoryEvent> events, long attempt) {
     return events.stream()
         .filter(e -> e.kind().equals("task") && e.text("state").equals("restored"))

@@ -7,10 +7,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What the histories say about one checkpoint. Owned by the demo's thread. */
+/**
+ * Collects what the event histories say about one checkpoint. Only the demo's thread may use an
+ * instance.
+ */
 final class CheckpointFacts {
   /**
-   * In which order states follow; a replica that applies late, or again, does not move one back.
+   * The order of a checkpoint's states. A replica may report an earlier state late or a second
+   * time, and such reports are ignored.
    */
   private static final List<String> ORDER =
       List.of(
@@ -33,7 +37,7 @@ final class CheckpointFacts {
     this.id = id;
   }
 
-  /** Takes an event that names this checkpoint. */
+  /** Applies an event about this checkpoint. */
   void take(HistoryEvent event) {
     int task = (int) event.number("task");
     switch (event.kind()) {
@@ -42,7 +46,7 @@ final class CheckpointFacts {
       case "ack-confirmed" -> confirmed.putIfAbsent(task, event.at());
       case "upload" -> uploadedBytes += event.number("bytes");
       default -> {
-        // Not about the checkpoint as a whole.
+        // Other events do not affect the checkpoint as a whole.
       }
     }
   }
@@ -93,22 +97,25 @@ final class CheckpointFacts {
     return tasks;
   }
 
-  /** Acks that a coordinator has applied. */
+  /** Returns the number of acks that a coordinator has applied. */
   int acks() {
     return applied.size();
   }
 
-  /** Acks that an agent was told are committed; task and when, in milliseconds since 1970. */
+  /**
+   * Returns the tasks whose acks were confirmed to their agents, each with the time of the
+   * confirmation in milliseconds since 1970.
+   */
   Map<Integer, Long> confirmed() {
     return confirmed;
   }
 
-  /** When the first replica applied COMPLETED or ABORTED; 0 before. */
+  /** Returns when the first replica applied COMPLETED or ABORTED, or 0 if none has yet. */
   long decidedAt() {
     return decidedAt;
   }
 
-  /** The Raft term of the entry that decided it. */
+  /** Returns the Raft term of the log entry that completed or aborted the checkpoint. */
   long decidedTerm() {
     return decidedTerm;
   }
@@ -117,7 +124,10 @@ final class CheckpointFacts {
     return uploadedBytes;
   }
 
-  /** From the request to the decision, or to {@code now}. */
+  /**
+   * Returns the time from the request until the checkpoint ended, or until {@code now} if it is
+   * still in progress.
+   */
   long millis(long now) {
     return Math.max(0, (decidedAt > 0 ? decidedAt : now) - requestedAt);
   }

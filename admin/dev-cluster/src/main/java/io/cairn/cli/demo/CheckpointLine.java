@@ -2,12 +2,12 @@ package io.cairn.cli.demo;
 
 import io.cairn.cli.terminal.Words;
 
-/** A decided checkpoint in a line. */
+/** Describes a completed or aborted checkpoint in one line of the demo's output. */
 final class CheckpointLine {
   private CheckpointLine() {}
 
   static String of(CheckpointFacts checkpoint) {
-    String figures =
+    String metrics =
         checkpoint.acks()
             + "/"
             + checkpoint.tasks()
@@ -16,7 +16,7 @@ final class CheckpointLine {
             + " uploaded, "
             + Words.millis(checkpoint.millis(0));
     return checkpoint.completed()
-        ? "checkpoint " + checkpoint.id() + " COMPLETED: " + figures
-        : "checkpoint " + checkpoint.id() + " ABORTED (" + checkpoint.reason() + "): " + figures;
+        ? "checkpoint " + checkpoint.id() + " COMPLETED: " + metrics
+        : "checkpoint " + checkpoint.id() + " ABORTED (" + checkpoint.reason() + "): " + metrics;
   }
 }

@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Follows the histories of all coordinators and agents of a cluster. */
+/** Reads the event histories of all coordinators and agents of a local cluster as they grow. */
 final class ClusterHistory {
   private final List<HistoryTail> tails;
 
@@ -20,7 +20,10 @@ final class ClusterHistory {
             .toList();
   }
 
-  /** What is new, by time; one clock serves all processes. */
+  /**
+   * Returns the events since the last call, sorted by time. The times are comparable because all
+   * processes run on one machine.
+   */
   List<HistoryEvent> poll() throws IOException {
     List<HistoryEvent> events = new ArrayList<>();
     for (HistoryTail tail : tails) {

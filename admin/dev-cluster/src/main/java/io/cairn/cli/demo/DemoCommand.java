@@ -30,7 +30,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn demo}. */
+/**
+ * Implements {@code cairn demo}, which kills processes of a local cluster during checkpoints and
+ * then checks the job's output.
+ */
 @Command(
     name = "demo",
     description = {
@@ -52,7 +55,10 @@ import picocli.CommandLine.Spec;
 public final class DemoCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  /** In a checkout {@code bin/cairn} starts that one itself, as it has libraries of its own. */
+  /**
+   * The name of another demo. In a checkout, {@code bin/cairn} starts the Kafka demo itself,
+   * because that demo needs other libraries. So a value here always ends in an error message.
+   */
   @Parameters(
       arity = "0..1",
       paramLabel = "kafka",
@@ -159,7 +165,7 @@ public final class DemoCommand implements Callable<Integer> {
         err.println(
             "cairn: "
                 + checked.brokenLines()
-                + " broken lines are skipped, the first is line "
+                + " lines cannot be parsed and are skipped, the first is line "
                 + checked.firstBroken());
       }
       return new DemoSettings(

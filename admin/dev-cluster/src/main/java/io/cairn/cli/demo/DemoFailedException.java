@@ -1,6 +1,6 @@
 package io.cairn.cli.demo;
 
-/** The run did not come to a verdict; the message says why. */
+/** Signals that a demo run ended before its output could be checked. The message says why. */
 final class DemoFailedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

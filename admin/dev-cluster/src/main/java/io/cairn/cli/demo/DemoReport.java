@@ -7,7 +7,7 @@ import io.cairn.examples.flights.verdict.OutputVerdict;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Every figure of a run, as JSON. */
+/** Collects all measurements of a demo run, for the option {@code --json}. */
 final class DemoReport {
   private final ObjectNode json = JsonNodeFactory.instance.objectNode();
 

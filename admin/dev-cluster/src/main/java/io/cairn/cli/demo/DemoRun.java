@@ -12,17 +12,18 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * One run of the demo on a cluster that has started: submits the job, follows the histories, lets
- * the faults act one after the other, and returns when the job has ended. One thread does it all.
+ * One run of the demo on a cluster that is already started. It submits the job, reads the event
+ * histories, injects the faults one after another, and returns when the job has ended. One thread
+ * does all of this.
  */
 final class DemoRun {
-  /** Parallelism 2 of the source, two keyed operators and the sink. */
+  /** The job has a source, two keyed operators and a sink, each with parallelism 2. */
   static final int TASKS = 8;
 
   private static final long POLL_MILLIS = 5;
   private static final long STATUS_NANOS = 150_000_000L;
 
-  /** For a process that is just coming back when the job ends. */
+  /** How long to wait for a killed process that is still restarting when the job ends. */
   private static final long SETTLE_NANOS = 10_000_000_000L;
 
   private final DemoSettings settings;
@@ -32,7 +33,7 @@ final class DemoRun {
   private final ClusterHistory history;
   private final RunFacts facts = new RunFacts();
   private final List<Fault> faults = new ArrayList<>();
-  private final Set<Long> told = new HashSet<>();
+  private final Set<Long> printed = new HashSet<>();
   private long ratePerSecond;
   private long nextStatus = System.nanoTime();
 
@@ -54,8 +55,9 @@ final class DemoRun {
   /**
    * Runs until the job has ended.
    *
-   * @param spentSeconds what starting the cluster took
-   * @throws DemoFailedException when the job fails or does not end, or a process ends by itself
+   * @param spentSeconds how long the cluster took to start
+   * @throws DemoFailedException if the job fails or does not end in time
+   * @throws ChildFailedException if a process ends unexpectedly
    */
   void run(long spentSeconds) throws IOException, InterruptedException {
     ratePerSecond = settings.ratePerSecond(spentSeconds);
@@ -94,7 +96,7 @@ final class DemoRun {
   private void step() throws IOException {
     facts.take(history.poll());
     for (CheckpointFacts checkpoint : facts.checkpoints().values()) {
-      if (checkpoint.decided() && told.add(checkpoint.id())) {
+      if (checkpoint.decided() && printed.add(checkpoint.id())) {
         narrator.say(CheckpointLine.of(checkpoint));
       }
     }
@@ -110,7 +112,7 @@ final class DemoRun {
     if (!dead.isEmpty()) {
       String name = dead.get(0);
       throw new ChildFailedException(
-          name + " ended by itself; its last words:", cluster.lastWords(name));
+          name + " ended unexpectedly; the end of its log:", cluster.lastWords(name));
     }
     if (System.nanoTime() - nextStatus >= 0) {
       narrator.status(block.lines(facts, down));
@@ -125,7 +127,7 @@ final class DemoRun {
     return down;
   }
 
-  /** Flights per second that the sources were told. */
+  /** Returns the rate that the sources were configured with, in flights per second. */
   long ratePerSecond() {
     return ratePerSecond;
   }

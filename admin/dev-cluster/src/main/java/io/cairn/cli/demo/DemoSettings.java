@@ -4,17 +4,17 @@ import io.cairn.cli.cluster.StoreChoice;
 import java.nio.file.Path;
 
 /**
- * What a demo run shall do.
+ * The settings of a demo run.
  *
- * @param seconds how long the whole run takes, about
- * @param kill whom to kill
- * @param store where snapshots go
- * @param input the CSV file, checked
- * @param flights lines of it that can be read
- * @param repeat how often it is read
- * @param skipBroken whether lines that cannot be read are left out
- * @param seed chooses the moments of the kills and the agent
- * @param keep whether the directory stays
+ * @param seconds the approximate duration of the whole run
+ * @param kill the processes to kill
+ * @param store the blob store for the snapshots
+ * @param input the CSV file, which has already been validated
+ * @param flights the number of valid lines in the file
+ * @param repeat the number of times that the file is read
+ * @param skipBroken whether lines that cannot be parsed are skipped
+ * @param seed the random seed that chooses the agent and the moments of the kills
+ * @param keep whether the cluster's directory is kept at the end
  */
 record DemoSettings(
     int seconds,
@@ -27,15 +27,15 @@ record DemoSettings(
     long seed,
     boolean keep) {
 
-  /** Whom to kill. */
+  /** Selects the processes to kill. */
   enum Kill {
-    /** The leader of the coordinators. */
+    /** Kills the leader of the coordinators. */
     LEADER,
-    /** An agent. */
+    /** Kills an agent. */
     AGENT,
-    /** First the leader, later an agent. */
+    /** Kills first the leader, and later an agent. */
     BOTH,
-    /** Nobody. */
+    /** Kills no process. */
     NONE;
 
     boolean leader() {
@@ -47,17 +47,24 @@ record DemoSettings(
     }
   }
 
-  /** Seconds that replaying after a kill, the final checkpoint and the verdict take. */
+  /**
+   * The time that is reserved for the replay after a kill, the final checkpoint and the check of
+   * the output.
+   */
   private static final int ENDING_SECONDS = 12;
 
-  /** The kills need some checkpoints before, between and after them. */
+  /**
+   * The input must last at least this long, because the demo needs a few checkpoints before,
+   * between and after the kills.
+   */
   private static final int LEAST_INPUT_SECONDS = 34;
 
   /**
-   * Flights per second, so that the input lasts for what is left of the run. Where processes start
-   * slowly it lasts longer, since those that are killed must be back before it ends.
+   * Returns the rate in flights per second at which the input lasts for the rest of the run. If
+   * processes start slowly, the input lasts longer, because the killed processes must be back
+   * before it ends.
    *
-   * @param spentSeconds what starting the cluster took
+   * @param spentSeconds how long the cluster took to start
    */
   long ratePerSecond(long spentSeconds) {
     long least = Math.max(LEAST_INPUT_SECONDS, spentSeconds);

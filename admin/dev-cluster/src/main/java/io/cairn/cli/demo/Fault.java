@@ -4,25 +4,31 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 
 /**
- * Something that is done to the cluster, with what is measured of it. {@link #tick} is called every
- * few milliseconds by the demo's thread, after the new events have been taken.
+ * A fault that the demo injects into the cluster, together with the measurement of its effects. The
+ * demo's thread calls {@link #tick} every few milliseconds, after it has read the new events.
  */
 interface Fault {
-  /** Looks at the facts and acts when it is time. */
+  /** Examines the current state of the run, and takes the next step if it is due. */
   void tick(RunFacts facts);
 
-  /** True when all has been done and measured. */
+  /** Returns whether the fault has been injected and its effects have been measured. */
   boolean done();
 
-  /** Why this run cannot count as shown, if so; asked when the run has ended. */
+  /**
+   * Returns the reason why the run did not show the expected recovery, or an empty result if it
+   * did. This method is called after the run.
+   */
   Optional<String> failure();
 
-  /** The name of the figures in the report: {@code leaderKill}. */
+  /** Returns the key of this fault's measurements in the report, such as {@code leaderKill}. */
   String name();
 
-  /** Adds what was measured. */
-  void report(ObjectNode figures);
+  /** Adds the measurements to the report. */
+  void report(ObjectNode metrics);
 
-  /** A process that is down now, because of this; empty when there is none. */
+  /**
+   * Returns the process that is currently down because of this fault, or an empty string if there
+   * is none.
+   */
   String down();
 }

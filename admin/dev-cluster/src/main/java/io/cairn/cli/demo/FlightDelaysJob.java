@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The job {@code flight-delays} as demo and dev run it: parallelism 2, checkpoints every 2 s. */
+/**
+ * Submits the example job {@code flight-delays} for the commands {@code demo} and {@code dev}, with
+ * parallelism 2 and a checkpoint every 2 s.
+ */
 public final class FlightDelaysJob {
   private static final long CHECKPOINT_INTERVAL_MILLIS = 2_000;
   private static final long CHECKPOINT_TIMEOUT_MILLIS = 60_000;
@@ -17,15 +20,16 @@ public final class FlightDelaysJob {
 
   private FlightDelaysJob() {}
 
-  /** Where the job's sink writes. */
+  /** Returns the directory that the job's sink writes to. */
   static String output(LocalCluster cluster) {
     return cluster.store() + "/flight-delays-output";
   }
 
   /**
-   * Submits the job with these arguments besides those for input and output.
+   * Submits the job with the given arguments, and adds the arguments for its input, output and
+   * parallelism.
    *
-   * @throws io.cairn.cli.admin.AdminException when the cluster refuses or does not answer
+   * @throws io.cairn.cli.admin.AdminException if the cluster refuses the job or does not respond
    */
   public static void submit(LocalCluster cluster, Map<String, String> arguments, Path input)
       throws IOException, InterruptedException {

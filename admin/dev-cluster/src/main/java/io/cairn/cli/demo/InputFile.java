@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the input of the demo's job. */
+/** Finds the input file of the demo's job. */
 public final class InputFile {
-  /** The text of the option, the same for demo and dev. */
+  /** The help text of the option {@code --input}, which {@code demo} and {@code dev} share. */
   public static final String OPTION =
       "Flights to read (default: 20,000 of 2001, in examples/data).";
 
@@ -18,8 +18,8 @@ public final class InputFile {
   private InputFile() {}
 
   /**
-   * The file given, or the one that comes with Cairn: beside {@code bin/cairn} in a checkout and in
-   * a distribution alike.
+   * Returns the given file or, if it is null, the example data that comes with Cairn. That data has
+   * the same relative path in a checkout and in an installation.
    */
   public static Path find(@Nullable Path given) {
     if (given != null) {
@@ -34,7 +34,7 @@ public final class InputFile {
     return file;
   }
 
-  /** True when the file can be written, or made, here and now. */
+  /** Returns whether the file can currently be written or created. */
   public static boolean writable(Path file) {
     try {
       Path parent = file.toAbsolutePath().getParent();

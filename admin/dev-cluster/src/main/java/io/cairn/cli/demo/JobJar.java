@@ -17,16 +17,17 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 
-/** The jar from which a class was loaded; made on the spot when it was a directory of classes. */
+/** Finds or builds the jar of a job whose classes are on this process's class path. */
 public final class JobJar {
   private static final String SERVICES = "META-INF/services/";
 
   private JobJar() {}
 
   /**
-   * The jar.
+   * Returns the jar from which the class was loaded. If the class was loaded from a directory,
+   * builds a jar from that directory.
    *
-   * @param scratch where to make one if need be
+   * @param scratch the directory for the new jar
    */
   public static Path of(Class<?> job, Path scratch) throws IOException {
     Path source = placeOf(job);
@@ -37,11 +38,11 @@ public final class JobJar {
     try {
       return Path.of(one.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {
-      throw new IOException("where " + one.getName() + " lies cannot be found out", e);
+      throw new IOException("where " + one.getName() + " was loaded from cannot be determined", e);
     }
   }
 
-  /** Packs all that lies where these classes do into one jar. */
+  /** Builds one jar from all the jars and directories that these classes were loaded from. */
   public static Path withLibraries(Path jar, Class<?>... classes) throws IOException {
     List<Path> places = new ArrayList<>();
     for (Class<?> one : classes) {
@@ -51,8 +52,8 @@ public final class JobJar {
   }
 
   /**
-   * Packs directories and jars into one jar, as a job's build does: of two files with one name the
-   * first counts, but lists of services are joined.
+   * Merges directories and jars into one jar, as a job's build does. If two files have the same
+   * name, the first one wins. Files in {@code META-INF/services} are concatenated instead.
    */
   public static Path pack(Path jar, List<Path> places) throws IOException {
     Map<String, ByteArrayOutputStream> files = new TreeMap<>();

@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Kills the leader in the middle of a checkpoint and watches whether the same one completes. */
+/**
+ * The demo's fault that kills the leader in the middle of a checkpoint, and checks that the same
+ * checkpoint completes under the new leader.
+ */
 final class LeaderKill implements Fault {
   private enum Phase {
     WAITING,
@@ -16,7 +19,10 @@ final class LeaderKill implements Fault {
     DONE
   }
 
-  /** A kill may come a moment too late, when the last acks were under way; then it is repeated. */
+  /**
+   * The most kills in one run. A kill is repeated if it came too late, when the checkpoint's last
+   * acks were already on their way.
+   */
   private static final int MAX_KILLS = 3;
 
   private final LocalCluster cluster;
@@ -177,17 +183,17 @@ final class LeaderKill implements Fault {
   }
 
   @Override
-  public void report(ObjectNode figures) {
-    figures.put("killed", victim);
-    figures.put("term", killedTerm);
-    figures.put("checkpointId", checkpointId);
-    figures.put("acksBefore", acksBefore);
-    figures.put("acksRepeated", acksRepeated);
-    figures.put("completedSameId", completedSameId);
-    figures.put("newLeader", newLeader);
-    figures.put("newLeaderMillis", newLeaderMillis);
-    figures.put("completedMillis", completedMillis);
-    figures.put("tasksRestarted", tasksRestarted);
-    figures.put("kills", kills);
+  public void report(ObjectNode metrics) {
+    metrics.put("killed", victim);
+    metrics.put("term", killedTerm);
+    metrics.put("checkpointId", checkpointId);
+    metrics.put("acksBefore", acksBefore);
+    metrics.put("acksRepeated", acksRepeated);
+    metrics.put("completedSameId", completedSameId);
+    metrics.put("newLeader", newLeader);
+    metrics.put("newLeaderMillis", newLeaderMillis);
+    metrics.put("completedMillis", completedMillis);
+    metrics.put("tasksRestarted", tasksRestarted);
+    metrics.put("kills", kills);
   }
 }

@@ -9,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * For a terminal: what happened scrolls by, and below it a block of lines is drawn over and over.
+ * Prints the demo's progress to a terminal. Events scroll by, and a status block below them is
+ * redrawn in place.
  */
 final class LiveNarrator implements Narrator {
   private static final String CLEAR_LINE = Sequence.of("K");
@@ -32,7 +33,8 @@ final class LiveNarrator implements Narrator {
     StringBuilder text = new StringBuilder();
     up(text);
     String stamp = PlainNarrator.stamp(startNanos);
-    // A line that the terminal broke would be counted as one when the block is drawn again.
+    // Long lines are wrapped here. If the terminal wrapped them, the count of rows for the next
+    // redraw would be wrong.
     String margin = Colours.FAINT.paint(stamp, colours);
     for (String whole : line.split("\n", -1)) {
       for (String part : Words.wrap(whole, Table.WIDTH - 1 - stamp.length())) {

@@ -4,25 +4,30 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * When to kill: in the middle of a checkpoint, that is when at least some acks are confirmed and at
- * least one is not even applied.
+ * The moment for a kill, which lies in the middle of a checkpoint. At that moment some acks are
+ * confirmed, and at least one ack has not been applied yet.
  *
- * @param afterCompleted so many checkpoints are completed before
- * @param acks so many acks are confirmed, at least 1
+ * @param afterCompleted the number of checkpoints that must have completed first
+ * @param acks the number of acks that must be confirmed, which is at least 1
  */
 record Moment(long afterCompleted, int acks) {
-  /** Checkpoints over which the exact number of acks is waited for. */
+  /** After this many checkpoints without the chosen number of acks, one confirmed ack is enough. */
   private static final int PATIENCE = 2;
 
-  /** A moment for a job with so many tasks; {@code from} the number of completed ones now. */
+  /**
+   * Chooses a random moment.
+   *
+   * @param from the number of checkpoints that have completed so far
+   * @param tasks the number of the job's tasks
+   */
   static Moment choose(Random random, long from, int tasks) {
     return new Moment(from + 1 + random.nextInt(2), 1 + random.nextInt(Math.max(1, tasks - 1)));
   }
 
   /**
-   * The checkpoint in the middle of which the run is, if this is the moment. Acks of an agent that
-   * share a file are confirmed together, so that a chosen number may never be seen; then any will
-   * do.
+   * Returns the checkpoint in progress if the moment has come, and otherwise an empty result. An
+   * agent's acks that share a file are confirmed together, so the chosen number of acks may never
+   * be observed. In that case, any number is eventually accepted.
    */
   Optional<CheckpointFacts> in(RunFacts facts) {
     long completed = facts.completed();

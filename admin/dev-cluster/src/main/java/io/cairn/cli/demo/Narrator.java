@@ -2,15 +2,15 @@ package io.cairn.cli.demo;
 
 import java.util.List;
 
-/** Tells a person what happens. One thread at a time. */
+/** Prints the demo's progress for the user. Only one thread at a time may use an instance. */
 interface Narrator extends AutoCloseable {
-  /** Something that happened and stays readable. */
+  /** Prints an event, which stays on the screen. */
   void say(String line);
 
-  /** How things are now; replaces what the last call said. */
+  /** Shows the current status in place of the previous one. */
   void status(List<String> lines);
 
-  /** Leaves the terminal as it should be. */
+  /** Restores the terminal's normal state. */
   @Override
   void close();
 }

@@ -4,7 +4,9 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 
-/** Plain lines with the time since the start; for files, pipes and CI. */
+/**
+ * Prints the demo's progress to a file or a pipe, as plain lines that begin with the elapsed time.
+ */
 final class PlainNarrator implements Narrator {
   private final PrintWriter out;
   private final long startNanos = System.nanoTime();
@@ -26,7 +28,7 @@ final class PlainNarrator implements Narrator {
 
   @Override
   public void status(List<String> lines) {
-    // What changes several times a second is of no use in a file.
+    // The status changes several times a second, which would be useless in a file.
   }
 
   @Override

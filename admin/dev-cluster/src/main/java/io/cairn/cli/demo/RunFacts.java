@@ -8,11 +8,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What the histories of all processes say about the run so far: leader, job, checkpoints. Owned by
- * the demo's thread.
+ * Collects what the event histories of all processes say about the leader, the job and its
+ * checkpoints. Only the demo's thread may use an instance.
  */
 final class RunFacts {
-  /** Within an attempt; a replica that starts again applies its log, and so its history, anew. */
+  /**
+   * The order of a job's states within one attempt. A restarted replica replays its log and reports
+   * earlier states again, and such reports are ignored.
+   */
   private static final List<String> JOB_ORDER =
       List.of(
           "SUBMITTED",
@@ -35,7 +38,7 @@ final class RunFacts {
   private long attempt;
   private long jobStateSince;
 
-  /** Takes the next events, in the order in which they happened. */
+  /** Applies the next events, which must be in chronological order. */
   void take(List<HistoryEvent> next) {
     for (HistoryEvent event : next) {
       events.add(event);
@@ -47,7 +50,7 @@ final class RunFacts {
                 .computeIfAbsent(event.number("checkpoint"), CheckpointFacts::new)
                 .take(event);
         default -> {
-          // Kept for the audit.
+          // Other events are only stored, for Audit.
         }
       }
     }
@@ -73,12 +76,12 @@ final class RunFacts {
     }
   }
 
-  /** All events so far. */
+  /** Returns all events so far. */
   List<HistoryEvent> events() {
     return events;
   }
 
-  /** The coordinator that leads as far as is known; empty before the first. */
+  /** Returns the id of the latest known leader, or an empty string before the first election. */
   String leader() {
     return leader;
   }
@@ -87,7 +90,7 @@ final class RunFacts {
     return term;
   }
 
-  /** When the leader was ready, in milliseconds since 1970. */
+  /** Returns when the leader became ready, in milliseconds since 1970. */
   long leaderSince() {
     return leaderSince;
   }
@@ -100,7 +103,7 @@ final class RunFacts {
     return jobReason;
   }
 
-  /** When the job entered its state, in milliseconds since 1970. */
+  /** Returns when the job entered its current state, in milliseconds since 1970. */
   long jobStateSince() {
     return jobStateSince;
   }
@@ -113,12 +116,15 @@ final class RunFacts {
     return List.of("FINISHED", "FAILED", "CANCELLED").contains(jobState);
   }
 
-  /** By id; those that only an agent has spoken of have no state. */
+  /**
+   * Returns the checkpoints by id. A checkpoint that only an agent has reported so far has an empty
+   * state.
+   */
   NavigableMap<Long, CheckpointFacts> checkpoints() {
     return checkpoints;
   }
 
-  /** The newest checkpoint that is neither completed nor aborted. */
+  /** Returns the newest checkpoint that is neither completed nor aborted. */
   Optional<CheckpointFacts> running() {
     return checkpoints.descendingMap().values().stream()
         .filter(c -> !c.decided() && !c.state().isEmpty())

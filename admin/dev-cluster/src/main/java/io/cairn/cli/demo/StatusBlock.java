@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The block of lines that shows how things are, at most 80 columns wide. */
+/**
+ * Renders the demo's status block, which shows the processes, the job and the current checkpoint in
+ * at most 80 columns.
+ */
 final class StatusBlock {
   private static final int BAR = 24;
 

@@ -2,11 +2,15 @@ package io.cairn.cli.demo;
 
 import java.util.Map;
 
-/** How slowly the agents of the demo upload, so that a checkpoint is half done for a while. */
+/**
+ * The upload limits of the demo's agents. They slow checkpoints down, so that there is time to kill
+ * a process in the middle of one.
+ */
 final class UploadLimits {
   /**
-   * Bytes per second. A checkpoint of the demo has some 100 KiB on each agent; the second agent is
-   * slower, so that the acks of the first are confirmed for about a second while its are missing.
+   * The limit of each agent, in bytes per second. A checkpoint of the demo has about 100 KiB on
+   * each agent. The second agent is slower, so for about a second the first agent's acks are
+   * confirmed while the second agent's acks are missing.
    */
   static final Map<String, Long> OF_AGENTS = Map.of("a1", 256L << 10, "a2", 96L << 10);
 

@@ -27,7 +27,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code cairn dev}. */
+/**
+ * Implements {@code cairn dev}, which runs a local cluster with an example job until it is
+ * interrupted.
+ */
 @Command(
     name = "dev",
     description = {
@@ -41,7 +44,7 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class DevCommand implements Callable<Integer> {
-  /** Repeats the input for some weeks. */
+  /** The number of times that the job reads its input. It is enough for several weeks. */
   private static final int ENDLESS = 1_000_000;
 
   /** The most slots that an agent accepts in its configuration. */
@@ -131,7 +134,7 @@ public final class DevCommand implements Callable<Integer> {
             Map.of("repeat", String.valueOf(ENDLESS), "ratePerSecond", String.valueOf(rate));
         FlightDelaysJob.submit(cluster, arguments, csv);
       }
-      ClusterCard card = new ClusterCard(cluster, !noJob);
+      ClusterSummary card = new ClusterSummary(cluster, !noJob);
       if (file != null) {
         write(file, card.json());
       }
@@ -141,19 +144,22 @@ public final class DevCommand implements Callable<Integer> {
       return ExitCode.OK;
     } catch (ChildFailedException | AdminException e) {
       if (cluster.interrupted()) {
-        return ExitCode.FAILED; // the JVM is ending already, with the signal's code
+        return ExitCode.FAILED; // The JVM is already exiting with the signal's exit code.
       }
       throw CliException.inLines(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
     }
   }
 
-  /** Says which process has ended; whoever killed it wants to know that it did. */
-  private static void watch(LocalCluster cluster, ClusterCard card, PrintWriter out)
+  /**
+   * Prints a message whenever a process ends, so that a user who killed one sees the effect. This
+   * method never returns normally.
+   */
+  private static void watch(LocalCluster cluster, ClusterSummary card, PrintWriter out)
       throws InterruptedException {
-    Set<String> told = new HashSet<>();
+    Set<String> printed = new HashSet<>();
     while (true) {
       for (String name : cluster.dead()) {
-        if (told.add(name)) {
+        if (printed.add(name)) {
           card.ended(name).lines().forEach(out::println);
           out.flush();
         }
@@ -162,7 +168,7 @@ public final class DevCommand implements Callable<Integer> {
     }
   }
 
-  /** Whoever waits for the file must never see half of it. */
+  /** Writes the file atomically, so that a script that waits for it never reads half of it. */
   private static void write(Path file, String json) throws IOException {
     Path part = file.resolveSibling(file.getFileName() + ".part");
     Files.writeString(part, json);

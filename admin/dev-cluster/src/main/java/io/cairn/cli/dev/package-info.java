@@ -1,5 +1,6 @@
 /**
- * {@code cairn dev}: a local cluster with a running job, for trying things by hand or by script.
+ * The command {@code cairn dev}, which runs a local cluster with a job for experiments by hand or
+ * by script.
  *
  * <p>Begin reading at {@link io.cairn.cli.dev.DevCommand}.
  */

@@ -11,10 +11,10 @@ import org.apache.hadoop.hdfs.server.namenode.NameNode;
 import org.apache.hadoop.metrics2.lib.DefaultMetricsSystem;
 
 /**
- * A NameNode and one DataNode, Hadoop's own, in this process, on free ports of the loopback
- * address. For trying Cairn on one machine; it is neither redundant nor secured.
+ * Runs Hadoop's NameNode and one DataNode in this process, on free ports of the loopback interface.
+ * It is meant for trying Cairn on one machine, and has neither redundancy nor security.
  *
- * <p>Thread-safe only for {@link #close}.
+ * <p>Only {@link #close} may be called from another thread.
  */
 public final class EmbeddedHdfs implements Closeable {
   private final NameNode nameNode;
@@ -26,14 +26,14 @@ public final class EmbeddedHdfs implements Closeable {
   }
 
   /**
-   * Starts both and returns when files can be written.
+   * Starts both servers, and returns when files can be written.
    *
-   * @param dir where names and blocks lie; formatted when it is new
-   * @throws IOException when a server does not start; nothing is left running
+   * @param dir the directory for the namespace and the blocks; it is formatted if it is new
+   * @throws IOException if a server does not start; no server is left running
    */
   public static EmbeddedHdfs start(Path dir) throws IOException {
     Path names = dir.resolve("names");
-    // Both servers register metrics of the same names.
+    // Without this mode, the two servers' metrics would clash, because they have the same names.
     DefaultMetricsSystem.setMiniClusterMode(true);
     Configuration conf = settings(dir);
     if (!Files.exists(names.resolve("current"))) {
@@ -58,7 +58,7 @@ public final class EmbeddedHdfs implements Closeable {
     }
   }
 
-  /** The port of the NameNode: {@code hdfs://127.0.0.1:PORT}. */
+  /** Returns the NameNode's port, as in {@code hdfs://127.0.0.1:PORT}. */
   public int port() {
     return nameNode.getNameNodeAddress().getPort();
   }
@@ -71,8 +71,8 @@ public final class EmbeddedHdfs implements Closeable {
   }
 
   /**
-   * A NameNode accepts a file and then fails to place its block, until a DataNode has registered
-   * and told of its disks.
+   * Waits until the DataNode has registered and reported its disks. Before that, the NameNode
+   * accepts a new file but cannot place its blocks.
    */
   private void awaitWritable() throws IOException {
     long deadline = System.nanoTime() + 30_000_000_000L;

@@ -7,15 +7,16 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * The main of the HDFS process: prints {@code ready hdfs://127.0.0.1:PORT} and runs until killed.
+ * The main class of a local cluster's HDFS process. It prints {@code ready hdfs://127.0.0.1:PORT},
+ * and runs until it is killed.
  */
 public final class EmbeddedHdfsMain {
   private EmbeddedHdfsMain() {}
 
   /**
-   * Takes one argument: the directory for names and blocks.
+   * Runs HDFS. The only argument is the directory for the namespace and the blocks.
    *
-   * @throws InterruptedException never in practice; nobody interrupts the main thread
+   * @throws InterruptedException if the main thread is interrupted, which nothing does
    */
   public static void main(String[] args) throws InterruptedException {
     ParentWatch.startIfEnabled();
@@ -28,9 +29,10 @@ public final class EmbeddedHdfsMain {
       System.out.println("ready hdfs://127.0.0.1:" + hdfs.port());
       new CountDownLatch(1).await();
     } catch (IOException e) {
-      // With the kind of error, as Hadoop's say nothing but the exit code of a missing command.
+      // The exception's class is printed too. If a command is missing, Hadoop's message has only an
+      // exit code.
       System.err.println("HDFS did not start in " + args[0] + ": " + e);
-      // Servers that did start hold threads that are no daemons.
+      // A server that did start has non-daemon threads, which would keep the JVM alive.
       Runtime.getRuntime().halt(ExitCode.FAILED);
     }
   }

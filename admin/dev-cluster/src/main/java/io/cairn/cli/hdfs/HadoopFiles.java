@@ -10,20 +10,23 @@ import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 
 /**
- * Reads the files of a directory through Hadoop's client, with nothing of Cairn in between: for a
- * verdict on what Cairn wrote.
+ * Reads the files of a directory with Hadoop's client. It uses none of Cairn's storage code, so it
+ * can serve as an independent check of what Cairn wrote.
  */
 public final class HadoopFiles {
   private HadoopFiles() {}
 
-  /** Is given each file. */
+  /** Receives the files one by one. */
   @FunctionalInterface
   public interface Visitor {
-    /** Reads one file; the stream is closed by the caller. */
+    /** Reads one file. The caller closes the stream. */
     void visit(String name, InputStream content) throws IOException;
   }
 
-  /** Visits the plain files right below {@code directory}; none when it does not exist. */
+  /**
+   * Visits the regular files directly inside {@code directory}. Does nothing if the directory does
+   * not exist.
+   */
   public static void forEach(URI directory, Map<String, String> settings, Visitor visitor)
       throws IOException {
     Configuration conf = new Configuration();

@@ -11,17 +11,17 @@ import org.apache.hadoop.hdfs.server.datanode.DataNode;
 import org.apache.hadoop.hdfs.server.namenode.NameNode;
 
 /**
- * The main of one HDFS server in a process of its own, so that each can be killed or stopped alone:
- * prints {@code ready} and runs until killed.
+ * The main class that runs one HDFS server in its own process, so that a test can kill or pause
+ * that server alone. It prints {@code ready}, and runs until it is killed.
  */
 public final class HdfsServerMain {
   private HdfsServerMain() {}
 
   /**
-   * Takes two arguments: what to do ({@code format}, {@code namenode} or {@code datanode}) and a
-   * Hadoop configuration file.
+   * Runs the server. The two arguments are the action ({@code format}, {@code namenode} or {@code
+   * datanode}) and a Hadoop configuration file.
    *
-   * @throws InterruptedException never in practice; nobody interrupts the main thread
+   * @throws InterruptedException if the main thread is interrupted, which nothing does
    */
   public static void main(String[] args) throws InterruptedException {
     ParentWatch.startIfEnabled();
@@ -39,12 +39,12 @@ public final class HdfsServerMain {
       new CountDownLatch(1).await();
     } catch (IOException e) {
       System.err.println("the " + args[0] + " of " + args[1] + " did not start: " + e);
-      // Servers that did start hold threads that are no daemons.
+      // A server that did start has non-daemon threads, which would keep the JVM alive.
       Runtime.getRuntime().halt(ExitCode.FAILED);
     }
   }
 
-  /** Does it; whether there is a server that goes on running. */
+  /** Performs the action, and returns whether it started a server that keeps running. */
   private static boolean run(String what, Configuration conf) throws IOException {
     switch (what) {
       case "format" -> {

@@ -4,11 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.hadoop.conf.Configuration;
 
-/** The settings of one NameNode and one DataNode on fixed loopback ports. */
+/** Creates the Hadoop configuration of one NameNode and one DataNode on fixed loopback ports. */
 final class HdfsServerSettings {
   private HdfsServerSettings() {}
 
-  /** Ports: of the NameNode, its HTTP, the DataNode's data, HTTP and IPC. */
+  /**
+   * Returns the configuration. The five ports are the NameNode's RPC and HTTP ports, followed by
+   * the DataNode's data, HTTP and IPC ports.
+   */
   static Configuration of(Path directory, List<Integer> ports) {
     Configuration conf = new Configuration(false);
     conf.set("fs.defaultFS", address("hdfs://", ports.get(0)));

@@ -21,16 +21,16 @@ import org.apache.hadoop.hdfs.DistributedFileSystem;
 import org.apache.hadoop.hdfs.protocol.HdfsConstants;
 
 /**
- * Hadoop's own NameNode and DataNode, each in a process of its own on fixed ports of the loopback
- * address, so that each can be killed, stopped for a while and started again. For tests and
- * measurements; replication is 1.
+ * Runs Hadoop's NameNode and one DataNode in separate processes on fixed loopback ports, so that
+ * each can be killed, paused and restarted. Tests and benchmarks use this class. The replication
+ * factor is 1.
  *
- * <p>Of one thread. The processes end with this one.
+ * <p>Only one thread may use an instance. The servers end when this process ends.
  */
 public final class HdfsServers implements Closeable {
   private static final Duration START_BOUND = Duration.ofSeconds(90);
 
-  /** One of the two servers. */
+  /** Identifies one of the two servers. */
   public enum Role {
     NAMENODE,
     DATANODE;
@@ -52,11 +52,11 @@ public final class HdfsServers implements Closeable {
   }
 
   /**
-   * Formats, starts both and returns when files can be written.
+   * Formats the file system, starts both servers, and returns when files can be written.
    *
-   * @param directory where names, blocks and logs lie; new
-   * @param settings Hadoop properties of the servers that override ours
-   * @throws IOException when a server does not start; nothing is left running
+   * @param directory a new directory for the namespace, the blocks and the logs
+   * @param settings Hadoop properties that override the servers' default settings
+   * @throws IOException if a server does not start; no server is left running
    */
   public static HdfsServers start(Path directory, Map<String, String> settings)
       throws IOException, InterruptedException {
@@ -83,11 +83,11 @@ public final class HdfsServers implements Closeable {
   }
 
   /**
-   * Starts one process of {@link HdfsServerMain}, and returns at once.
+   * Starts a process that runs {@link HdfsServerMain}, and returns without waiting for it.
    *
-   * @param what {@code format}, {@code namenode} or {@code datanode}
-   * @param conf Hadoop configuration file
-   * @param directory of the log
+   * @param what the action: {@code format}, {@code namenode} or {@code datanode}
+   * @param conf the Hadoop configuration file
+   * @param directory the directory for the process's log
    */
   public static ChildProcess launch(String what, Path conf, Path directory) throws IOException {
     return Jvm.ofCairn()
@@ -96,19 +96,19 @@ public final class HdfsServers implements Closeable {
         .start(what, directory.resolve(what + ".log"));
   }
 
-  /** The root of the file system: {@code hdfs://127.0.0.1:PORT}. */
+  /** Returns the root of the file system, {@code hdfs://127.0.0.1:PORT}. */
   public URI uri() {
     return uri;
   }
 
-  /** Starts a server that does not run; returns when it says that it serves. */
+  /** Starts a server that is not running, and returns when it reports that it is ready. */
   public void start(Role role) throws IOException, InterruptedException {
     ChildProcess process = launch(role.word(), conf, directory);
     processes.put(role, process);
     process.awaitReady(START_BOUND);
   }
 
-  /** SIGKILL; returns when the process is gone. */
+  /** Kills a server with SIGKILL, and waits until its process has ended. */
   public void kill(Role role) throws InterruptedException {
     ChildProcess process = processes.remove(role);
     if (process != null) {
@@ -116,20 +116,20 @@ public final class HdfsServers implements Closeable {
     }
   }
 
-  /** SIGSTOP: the server is there and answers nothing. */
+  /** Pauses a server with SIGSTOP. Its ports stay open, but it does not respond. */
   public void pause(Role role) throws IOException, InterruptedException {
     signal(role, Signal.STOP);
   }
 
-  /** SIGCONT: the opposite of {@link #pause}. */
+  /** Resumes a paused server with SIGCONT. */
   public void resume(Role role) throws IOException, InterruptedException {
     signal(role, Signal.CONT);
   }
 
   /**
-   * Waits until a DataNode has told of its disks and the NameNode has left safe mode.
+   * Waits until a DataNode has reported its disks and the NameNode has left safe mode.
    *
-   * @throws IOException when that takes more than a minute and a half
+   * @throws IOException if that takes more than 90 seconds
    */
   public void awaitWritable() throws IOException, InterruptedException {
     long deadline = System.nanoTime() + START_BOUND.toNanos();
@@ -154,7 +154,7 @@ public final class HdfsServers implements Closeable {
     throw new IOException("HDFS at " + uri + " cannot be written: " + trouble);
   }
 
-  /** The process id of a server that runs; 0 of one that does not. */
+  /** Returns the process id of a server, or 0 if the server is not running. */
   public long pid(Role role) {
     ChildProcess process = processes.get(role);
     return process == null ? 0 : process.pid();

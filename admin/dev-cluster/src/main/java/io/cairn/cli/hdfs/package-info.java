@@ -1,8 +1,8 @@
 /**
- * Hadoop's own NameNode and DataNode for one machine, in one process or in one each, and a plain
- * reader of what lies in them.
+ * Runs Hadoop's NameNode and DataNode on this machine, either in one process or in separate
+ * processes, and reads their files.
  *
- * <p>The only part of the command that knows Hadoop. Begin reading at {@link
+ * <p>This is the only package of the CLI that uses Hadoop directly. Begin reading at {@link
  * io.cairn.cli.hdfs.EmbeddedHdfs}.
  */
 @NullMarked

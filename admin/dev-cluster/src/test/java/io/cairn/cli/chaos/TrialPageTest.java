@@ -12,7 +12,7 @@ class TrialPageTest {
   void saysWhatWasDoneWhenAndHowLongOutputStoodStill() {
     TrialPage page = new TrialPage("Orders");
     page.round(new Round(900, 400, List.of(), Optional.empty()));
-    Round.Struck kill = new Round.Struck(new Blow("a2", true, 2_000), 2_100);
+    Round.Injected kill = new Round.Injected(new ProcessFault("a2", true, 2_000), 2_100);
     page.round(new Round(9_221, 7_578, List.of(kill), Optional.empty()));
 
     String html = page.html(true);

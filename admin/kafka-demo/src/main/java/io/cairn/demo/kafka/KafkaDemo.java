@@ -26,7 +26,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bin/cairn demo kafka}. */
+/**
+ * Implements {@code bin/cairn demo kafka}. It runs a job between two Kafka topics, kills the
+ * leader, an agent and the broker in turn, and checks that every result arrives exactly once.
+ */
 @Command(
     name = "cairn demo kafka",
     description = {
@@ -42,9 +45,11 @@ import picocli.CommandLine.Option;
 public final class KafkaDemo implements Callable<Integer> {
   private static final int PARTITIONS = 4;
   private static final Duration BOUND = Duration.ofSeconds(90);
-  private static final List<String> STRUCK = List.of("the leader", "an agent", "the broker");
+  private static final List<String> VICTIMS = List.of("the leader", "an agent", "the broker");
 
-  /** Totals that must come before the next one is struck: about a second's. */
+  /**
+   * The number of totals that must arrive before the next kill. That is about one second of output.
+   */
   private static final int MORE = 2_000;
 
   private final long startNanos = System.nanoTime();
@@ -64,9 +69,9 @@ public final class KafkaDemo implements Callable<Integer> {
           "The random seed that chooses the agents and the moments (default ${DEFAULT-VALUE}).")
   private long seed;
 
-  /** See {@code --help}. */
+  /** Runs the demo. The option {@code --help} lists the arguments. */
   public static void main(String[] args) {
-    // Kafka's clients complain of each connection to a broker that was killed.
+    // Kafka's clients would log a warning for each connection to the killed broker.
     System.setProperty("cairn.log.others", System.getProperty("cairn.log.others", "ERROR"));
     CommandLine line = new CommandLine(new KafkaDemo());
     line.setExecutionExceptionHandler(
@@ -86,7 +91,7 @@ public final class KafkaDemo implements Callable<Integer> {
   public Integer call() throws Exception {
     ClusterPlan plan = ClusterPlan.small("cairn-demo-kafka", ClusterPlan.Store.FILE, false);
     try (LocalCluster cluster = LocalCluster.create(plan, this::say)) {
-      say("starting a broker of Kafka");
+      say("starting a Kafka broker");
       try (KafkaServer broker = KafkaServer.start(cluster.directory())) {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.address()))) {
           admin
@@ -129,11 +134,11 @@ public final class KafkaDemo implements Callable<Integer> {
     Random random = new Random(seed);
     await(reader, MORE + random.nextInt(MORE));
     for (int kill = 0; kill < kills; kill++) {
-      String struck = STRUCK.get(kill % STRUCK.size());
+      String victim = VICTIMS.get(kill % VICTIMS.size());
 
       long since = System.nanoTime();
       String name =
-          switch (struck) {
+          switch (victim) {
             case "the leader" -> leader(cluster);
             case "an agent" -> cluster.agents().get(random.nextInt(cluster.agents().size()));
             default -> "";
@@ -146,11 +151,11 @@ public final class KafkaDemo implements Callable<Integer> {
         cluster.restart(name);
       }
       long before = orders.written();
-      await(reader, before + 1); // the total of an order that came after the kill
-      double silent = (System.nanoTime() - since) / 1e9;
+      await(reader, before + 1); // This total belongs to an order from after the kill.
+      double outage = (System.nanoTime() - since) / 1e9;
       say(
           "%s was killed%s; new orders are added up after %.1f s"
-              .formatted(struck, name.isEmpty() ? "" : " (" + name + ")", silent));
+              .formatted(victim, name.isEmpty() ? "" : " (" + name + ")", outage));
       await(reader, before + MORE + random.nextInt(MORE));
       await(reader, () -> name.isEmpty() || cluster.ready(name));
     }
@@ -197,7 +202,9 @@ public final class KafkaDemo implements Callable<Integer> {
       long read = reader.read();
       if (System.nanoTime() > deadline) {
         throw new IOException(
-            "the demo has not got on for 90 s, after " + read + " totals; is the machine busy?");
+            "the demo has made no progress for 90 s, after "
+                + read
+                + " totals; is the machine busy?");
       }
     }
   }

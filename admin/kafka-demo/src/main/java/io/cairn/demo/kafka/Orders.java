@@ -17,7 +17,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Writes orders, some thousand a second, and knows what each customer has spent. */
+/**
+ * Writes about 2,000 random orders a second to Kafka, and keeps the expected total of each
+ * customer.
+ */
 final class Orders implements AutoCloseable {
   private static final int CUSTOMERS = 100;
   private static final int AT_ONCE = 20;
@@ -30,7 +33,7 @@ final class Orders implements AutoCloseable {
   private volatile String failure = "";
 
   Orders(String brokers) {
-    // Idempotent, as is Kafka's default: none is there twice because the broker died.
+    // The producer is idempotent by default, so the broker's death does not duplicate an order.
     producer =
         new KafkaProducer<>(
             Map.of("bootstrap.servers", brokers),
@@ -68,7 +71,7 @@ final class Orders implements AutoCloseable {
     return written.get();
   }
 
-  /** Stops writing; returns the last total of each customer. */
+  /** Stops writing, and returns the expected final total of each customer. */
   Map<String, Total> end() throws IOException, InterruptedException {
     ended = true;
     thread.join();

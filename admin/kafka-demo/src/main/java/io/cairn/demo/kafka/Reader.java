@@ -15,8 +15,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Reads the totals as anybody does who says {@code isolation.level=read_committed}, and checks that
- * each comes once and in its order. Of one thread.
+ * Reads the totals with an ordinary Kafka consumer that has {@code isolation.level=read_committed}.
+ * It checks that each total arrives once and in order. Only one thread may use an instance.
  */
 final class Reader implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMillis(50);
@@ -41,7 +41,7 @@ final class Reader implements AutoCloseable {
     consumer.seekToBeginning(all);
   }
 
-  /** Reads what has come; returns how many there were in all. */
+  /** Reads the totals that have arrived, and returns how many have been read since the start. */
   long read() throws Exception {
     for (ConsumerRecord<byte[], byte[]> message : consumer.poll(PATIENCE)) {
       Total total = form.read(message.value());
@@ -55,12 +55,12 @@ final class Reader implements AutoCloseable {
     return read;
   }
 
-  /** The last total of each customer. */
+  /** Returns the latest total of each customer. */
   Map<String, Total> last() {
     return last;
   }
 
-  /** What came twice, too early or not at all. */
+  /** Returns a description of each total that was repeated or skipped another total. */
   List<String> wrong() {
     return wrong;
   }

@@ -11,12 +11,15 @@ import io.cairn.api.ValueState;
 import io.cairn.formats.Messages;
 import io.cairn.kafka.Kafka;
 
-/** Reads orders from one topic, and writes to another what each customer has spent so far. */
+/**
+ * The job of the Kafka demo. It reads orders from one topic, and writes each customer's running
+ * total to another topic.
+ */
 public final class Totals implements Job {
-  /** Somebody buys something. */
+  /** One purchase of a customer. */
   public record Order(String customer, long cents) {}
 
-  /** What a customer has spent with so many orders. */
+  /** The number of a customer's orders so far, and their sum. */
   public record Total(String customer, long orders, long cents) {}
 
   @Override
@@ -31,7 +34,7 @@ public final class Totals implements Job {
   }
 
   private static final class AddUp implements KeyedOperator<String, Order, Total> {
-    @SuppressWarnings("NullAway.Init") // set by open, before all else
+    @SuppressWarnings("NullAway.Init") // The field is set in open.
     private ValueState<Total> total;
 
     @Override

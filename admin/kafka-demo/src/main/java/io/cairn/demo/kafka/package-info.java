@@ -1,6 +1,8 @@
 /**
- * {@code bin/cairn demo kafka}. It knows the local cluster of the {@code cairn} command, and
- * Kafka's clients; begin reading at {@link io.cairn.demo.kafka.KafkaDemo}.
+ * The command {@code bin/cairn demo kafka}. This package uses the CLI's local cluster and Kafka's
+ * clients.
+ *
+ * <p>Begin reading at {@link io.cairn.demo.kafka.KafkaDemo}.
  */
 @NullMarked
 package io.cairn.demo.kafka;

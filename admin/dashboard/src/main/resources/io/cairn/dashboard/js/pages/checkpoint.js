@@ -1,4 +1,4 @@
-// One checkpoint in depth: task by task, the one it waits for first.
+// The page of one checkpoint. It lists the checkpoint's tasks, the slowest first.
 import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import { gantt } from '../gantt.js';
@@ -10,20 +10,23 @@ import { bytes, count, dateTime, duration } from '../format.js';
 const DRAWN = 30;
 const LISTED = 200;
 const BUSY_MILLIS = 1000;
-const QUIET_MILLIS = 30_000;
+const IDLE_MILLIS = 30_000;
 
 export const title = (data) => (data ? `${data.job.name} #${data.checkpoint.id}` : 'Checkpoint');
 
-export const parts = ({ job, checkpoint }) => {
+export const queries = ({ job, checkpoint }) => {
   const mine = ({ jobs }) => jobs.some(({ id }) => String(id) === job);
   return {
-    job: { path: `jobs/${job}?operator=-`, every: QUIET_MILLIS, when: mine },
-    // One that goes on is asked for again and again: bytes and barriers are in no event.
-    checkpoint: { path: `jobs/${job}/checkpoints/${checkpoint}`, every: (value) => (value && inProgress(value) ? BUSY_MILLIS : QUIET_MILLIS), when: mine },
+    job: { path: `jobs/${job}?operator=-`, every: IDLE_MILLIS, when: mine },
+    // A checkpoint in progress is polled, because the event stream does not report uploaded bytes or barriers.
+    checkpoint: { path: `jobs/${job}/checkpoints/${checkpoint}`, every: (value) => (value && inProgress(value) ? BUSY_MILLIS : IDLE_MILLIS), when: mine },
   };
 };
 
-/** With how long a task that is not done has been in its phase, by the leader's clock. */
+/**
+ * Adds `soFar` to the row of an unfinished task. That is the time that the task has spent in its phase, by the leader's
+ * clock.
+ */
 const soFar = (checkpoint) => (row) =>
   (inProgress(checkpoint) && row.since ? { ...row, soFar: Math.max(0, checkpoint.requestedAt + checkpoint.durationMillis - row.since) } : row);
 
@@ -72,7 +75,7 @@ export const view = ({ job, checkpoint }) => {
         ['base', checkpoint.base ? html`<a href="#/jobs/${job.id}/checkpoints/${checkpoint.base}">#${checkpoint.base}</a>` : 'none: full'],
       ])}
     </section>
-    ${rows.length ? html`<section class="card"><h2>What took the slowest tasks so long</h2>${gantt(job, rows.slice(0, DRAWN))}</section>` : ''}
+    ${rows.length ? html`<section class="card"><h2>Where the slowest tasks spent their time</h2>${gantt(job, rows.slice(0, DRAWN))}</section>` : ''}
     <section class="card">
       ${table(`Tasks, ${rows.length > LISTED ? `the slowest ${LISTED} of ${count(rows.length)}` : 'slowest first'}`, [
         ['task', (t) => taskLink(job, t)],
@@ -84,6 +87,6 @@ export const view = ({ job, checkpoint }) => {
         ['upload', (t) => duration(t.uploadMillis), 'number'],
         ['uploaded', (t) => bytes(t.uploadedBytes), 'number'],
         ['state', (t) => bytes(t.stateBytes), 'number'],
-      ], rows.slice(0, LISTED), 'The rows of this checkpoint were dropped with age.')}
+      ], rows.slice(0, LISTED), 'The details of this checkpoint’s tasks are no longer kept.')}
     </section>`;
 };

@@ -1,16 +1,16 @@
-// What the blob store holds that nothing refers to, and what retention costs.
+// The storage page. It shows the orphaned files in the blob store, and the space that retained checkpoints take.
 import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import { offered } from '../session.js';
 import { badge, facts, table } from '../parts.js';
 import { bytes, count } from '../format.js';
 
-/** A plan lists the whole store. */
+/** The plan is read rarely, because computing it lists the whole store. */
 const PLAN_MILLIS = 60_000;
 
 export const title = () => 'Storage';
 
-export const parts = () => ({
+export const queries = () => ({
   plan: { path: 'gc/plan', every: PLAN_MILLIS },
   jobs: { path: 'jobs', every: PLAN_MILLIS, optional: true },
 });
@@ -39,7 +39,7 @@ export const view = ({ plan, jobs }) => html`
     ], plan.delete, 'Nothing: no orphan was found.')}
   </section>
   <section class="card">
-    ${table('Kept, because the log does not explain it', [
+    ${table('Kept, because the log has no record of them', [
       ['path', (f) => html`<span class="mono">${f.path}</span>`],
       ['size', (f) => bytes(f.bytes), 'number'],
       ['reason', (f) => f.reason, 'reason'],

@@ -1,4 +1,4 @@
-// One job: how it gets on as a graph, its checkpoints on a line of time, and what can be done about it.
+// The page of one job. It shows the job's graph, the timeline of its checkpoints, and the actions on the job.
 import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import * as curves from '../curves.js';
@@ -7,7 +7,7 @@ import { graph } from '../flow.js';
 import { plot } from '../plots.js';
 import { offered } from '../session.js';
 import { timeline } from '../timeline.js';
-import { badge, checkpointColumns, crumbs, inProgress, lately, table } from '../parts.js';
+import { badge, checkpointColumns, crumbs, inProgress, recentEvents, table } from '../parts.js';
 import { ago, compact, count, duration } from '../format.js';
 
 const SHOWN = 60;
@@ -15,22 +15,22 @@ const LISTED = 15;
 const MOST_TASKS = 200;
 const POINT_MILLIS = 10_000;
 const PACE_MILLIS = 2000;
-/** Uploads move between two events. */
+/** The polling interval while a checkpoint is in progress. The event stream does not report the progress of uploads. */
 const BUSY_MILLIS = 1000;
-const QUIET_MILLIS = 5000;
+const IDLE_MILLIS = 5000;
 const ENDED = ['FINISHED', 'FAILED', 'CANCELLED'];
 
 export const title = (data) => data?.job?.name ?? 'Job';
 
-/** Another operator of the same job is no other page: the focus stays where it is. */
+/** Returns whether the new address only selects another operator of this job. The keyboard focus then stays where it is. */
 export const stays = ({ job }, hash) => hash.startsWith(`#/jobs/${job}/operators/`) || hash === `#/jobs/${job}`;
 
-export const parts = ({ job, operator }) => {
+export const queries = ({ job, operator }) => {
   const mine = ({ jobs }) => jobs.some(({ id }) => String(id) === job);
   const tasks = `operator=${operator || '-'}`;
   return {
     job: { path: `jobs/${job}?${tasks}`, when: mine },
-    list: { path: `jobs/${job}/checkpoints?limit=${SHOWN}`, every: (list) => (list?.checkpoints.some(inProgress) ? BUSY_MILLIS : QUIET_MILLIS), when: mine },
+    list: { path: `jobs/${job}/checkpoints?limit=${SHOWN}`, every: (list) => (list?.checkpoints.some(inProgress) ? BUSY_MILLIS : IDLE_MILLIS), when: mine },
     movement: { path: `jobs/${job}/movement?${tasks}`, every: PACE_MILLIS, optional: true },
   };
 };
@@ -47,11 +47,11 @@ const actions = (job) => {
   </div>`);
 };
 
-/** What is read of an input, in percent. */
+/** Formats the percentage of an input that has been read. */
 const inputRead = (input) => (input && input.read + input.left > 0 ? `${Math.floor((100 * input.read) / (input.read + input.left))} %` : '');
 
-/** How far the time of a stream has come, in UTC. */
-const streamTime = (millis) => (millis ? new Date(millis).toISOString().slice(0, 19).replace('T', ' ') : '');
+/** Formats a watermark as a time in UTC. */
+const watermarkTime = (millis) => (millis ? new Date(millis).toISOString().slice(0, 19).replace('T', ' ') : '');
 
 const paceColumns = (paces) => {
   const of = (show) => (t) => (paces.has(t.task) ? show(paces.get(t.task)) : '');
@@ -61,11 +61,11 @@ const paceColumns = (paces) => {
     ['records/s', of((pace) => compact(pace.readPerSecond || pace.emittedPerSecond)), 'number'],
     ['queue', of((pace) => (pace.queuePercent === undefined ? '' : `${pace.queuePercent} %`)), 'number wide-only'],
     ['input read', of((pace) => inputRead(pace.input)), 'number'],
-    ...([...paces.values()].some((pace) => pace.timeMillis) ? [['watermark', of((pace) => streamTime(pace.timeMillis))]] : []),
+    ...([...paces.values()].some((pace) => pace.timeMillis) ? [['watermark', of((pace) => watermarkTime(pace.timeMillis))]] : []),
   ];
 };
 
-/** The tasks of the operator that a person has chosen in the graph. */
+/** Draws the tasks of the operator that the user has selected in the graph. */
 const tasksView = (job, movement, operator) => {
   const paces = new Map((movement?.tasks ?? []).map((pace) => [pace.task, pace]));
   const rows = (job.placement ?? []).filter((task) => task.operator === operator.id);
@@ -83,7 +83,7 @@ const tasksView = (job, movement, operator) => {
   </section>`;
 };
 
-const figure = (name, value, tone = '') => html`<div><dd class=${tone}>${value}</dd><dt>${name}</dt></div>`;
+const metric = (name, value, tone = '') => html`<div><dd class=${tone}>${value}</dd><dt>${name}</dt></div>`;
 
 const left = (movement) => {
   if (!movement?.input) return '';
@@ -91,13 +91,13 @@ const left = (movement) => {
   return movement.caughtUpInMillis === undefined ? compact(movement.input.left) : duration(Math.round(movement.caughtUpInMillis / 1000) * 1000);
 };
 
-const figures = (job, movement, list) => html`<dl class="figures">
-  ${figure('records per second', movement?.recordsPerSecond === undefined ? '–' : compact(movement.recordsPerSecond))}
-  ${movement?.input ? figure(movement.caughtUpInMillis === undefined ? 'left to read' : 'until caught up', left(movement)) : ''}
-  ${figure('last checkpoint', job.lastCompletedAt ? ago(job.lastCompletedAt) : 'none yet')}
-  ${figure('median duration', duration(list.summary?.end_to_end_duration.p50))}
-  ${figure('tasks running', `${job.runningTasks} of ${job.tasks}`)}
-  ${figure('restarts', job.restarts)}
+const metrics = (job, movement, list) => html`<dl class="figures">
+  ${metric('records per second', movement?.recordsPerSecond === undefined ? '–' : compact(movement.recordsPerSecond))}
+  ${movement?.input ? metric(movement.caughtUpInMillis === undefined ? 'left to read' : 'until caught up', left(movement)) : ''}
+  ${metric('last checkpoint', job.lastCompletedAt ? ago(job.lastCompletedAt) : 'none yet')}
+  ${metric('median duration', duration(list.summary?.end_to_end_duration.p50))}
+  ${metric('tasks running', `${job.runningTasks} of ${job.tasks}`)}
+  ${metric('restarts', job.restarts)}
 </dl>`;
 
 const story = (job, movement) => html`
@@ -118,23 +118,23 @@ const plots = (job) => {
   </div>`;
 };
 
-let heard = null;
+let lastObserved = null;
 
-const hear = (job, movement) => {
-  if (!movement?.recent || movement === heard) return;
-  heard = movement;
+const observe = (job, movement) => {
+  if (!movement?.recent || movement === lastObserved) return;
+  lastObserved = movement;
   const busy = Math.max(0, ...movement.flow.operators.map(({ busyPercent }) => busyPercent));
-  curves.hear(job.id, { recent: movement.recent, recordsPerSecond: movement.recordsPerSecond, left: movement.input?.left, busyPercent: busy }, POINT_MILLIS);
+  curves.observe(job.id, { recent: movement.recent, recordsPerSecond: movement.recordsPerSecond, left: movement.input?.left, busyPercent: busy }, POINT_MILLIS);
 };
 
 export const view = ({ job, list, movement }, { operator }) => {
-  hear(job, movement);
+  observe(job, movement);
   const chosen = job.operators.find(({ id }) => id === operator);
   return html`
     ${crumbs(html`<a href="#/">Jobs</a> / ${job.name}`)}
     <h1>${job.name} ${badge(job.state)} <span class="since quiet">${job.since ? html`for ${duration(Math.max(1000, Math.floor((Date.now() - job.since) / 1000) * 1000))}` : ''}</span><span class="spacer"></span> ${actions(job)}</h1>
     ${story(job, movement)}
-    ${figures(job, movement, list)}
+    ${metrics(job, movement, list)}
     <section class="card flow">${graph(job, movement, operator)}</section>
     ${chosen ? tasksView(job, movement, chosen) : ''}
     ${delivery(movement)}
@@ -145,5 +145,5 @@ export const view = ({ job, list, movement }, { operator }) => {
     </section>
     ${plots(job)}
     <section class="card">${table(`Checkpoints, the last ${LISTED} of ${count(job.counts.total ?? list.checkpoints.length)}`, checkpointColumns(job.id), list.checkpoints.slice(0, LISTED), 'None yet.')}</section>
-    ${lately()}`;
+    ${recentEvents()}`;
 };

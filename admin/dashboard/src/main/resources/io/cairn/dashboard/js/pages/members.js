@@ -1,9 +1,9 @@
-// The coordinators: who leads, who lags, whether they hold the same state, and a failover as it happens.
+// The page of the coordinators. It shows the leader, each member's lag and state hash, and a failover as it happens.
 import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import { picture } from '../picture.js';
 import { offered } from '../session.js';
-import { badge, lately, table } from '../parts.js';
+import { badge, recentEvents, table } from '../parts.js';
 import { clock, count, duration } from '../format.js';
 
 const SHOWN = 50;
@@ -11,7 +11,7 @@ const HEALTH_MILLIS = 2000;
 
 export const title = () => 'Members';
 
-export const parts = () => {
+export const queries = () => {
   const led = (change) => change.cluster;
   return {
     members: { path: 'members', every: HEALTH_MILLIS, when: led },
@@ -21,8 +21,8 @@ export const parts = () => {
 
 const remove = (member) => offered('admin', html`<button class="danger" @click=${() => commands.removeMember(member)}>Remove</button>`);
 
-/** The terms side by side, as wide as they lasted: a look tells whether leaders stay. */
-const reigns = (leaders) => {
+/** Draws the leaders' terms side by side. A term's width shows its duration, so frequent elections are easy to see. */
+const terms = (leaders) => {
   const oldestFirst = [...leaders].reverse();
   const end = Date.now();
   const span = Math.max(1, end - (oldestFirst[0]?.startedAt ?? end));
@@ -39,7 +39,7 @@ export const view = ({ members, led }) => html`
     ${picture(members.members, members.leader)}
     <p class="quiet center">Term ${members.term}. Cluster <span class="mono">${members.clusterId}</span></p>
   </section>
-  ${lately()}
+  ${recentEvents()}
   <section class="card">
     ${table('Coordinators', [
       ['id', (m) => m.id],
@@ -57,8 +57,8 @@ export const view = ({ members, led }) => html`
     <p class="quiet">Equal hashes at equal indexes mean equal state. "cairn member add" and "replace" bring new ones in.</p>
   </section>
   <section class="card">
-    <h2>Who led</h2>
-    ${reigns(led.leaders)}
+    <h2>Past leaders</h2>
+    ${terms(led.leaders)}
     ${table('', [['since', (c) => clock(c.startedAt)], ['term', (c) => c.term, 'number'], ['leader', (c) => c.id], ['for', (c) => duration((c.endedAt ?? Date.now()) - c.startedAt), 'number']], led.leaders.slice(0, 10), 'Nobody has led yet.')}
   </section>
   <section class="card">

@@ -1,4 +1,4 @@
-// What people ask first: what needs attention, and how the jobs get on that run.
+// The overview page. It shows the alarms, the progress of the running jobs, and the agents.
 import { html } from '../../vendor/lit-html.js';
 import { repeat } from '../../vendor/directives/repeat.js';
 import { alarmsOf } from '../alarms.js';
@@ -6,19 +6,19 @@ import * as commands from '../commands.js';
 import * as curves from '../curves.js';
 import { ASK } from '../live.js';
 import { offered } from '../session.js';
-import { announce, badge, lately, table, when } from '../parts.js';
+import { announce, badge, recentEvents, table, when } from '../parts.js';
 import { AHEAD_MILLIS, ago, compact, count, duration } from '../format.js';
 
 const POINT_MILLIS = 20_000;
 const PACE_MILLIS = 2000;
 const SHOWN = 50;
-/** The least that a row takes of the screen. */
+/** The least height of a job's row. */
 const ROW_PIXELS = 45;
 const AFTER_PAINT_MILLIS = 100;
 const ENDED = ['FINISHED', 'FAILED', 'CANCELLED'];
-/** From here on an operator has no time left. */
+/** A task that is busy at least this much of the time is shown as saturated. */
 const FULL_PERCENT = 80;
-/** A checkpoint is late after so many intervals. */
+/** A job's last checkpoint is marked as overdue after this many checkpoint intervals. */
 const LATE = 3;
 const NAMES = new Intl.Collator('en', { numeric: true });
 
@@ -27,7 +27,10 @@ let all = false;
 
 export const title = () => 'Jobs';
 
-/** What the stream says of a checkpoint is enough; a job in another state is asked for. */
+/**
+ * Updates the list of jobs from an event. An event has all data about checkpoints, but a change of a job's state needs a new
+ * request.
+ */
 const merge = (value, { jobs }) => {
   const news = new Map(jobs.map((job) => [job.id, job]));
   if (jobs.some(({ id, state, attempt }) => !value.jobs.some((job) => job.id === id && job.state === state && job.attempt === attempt))) return ASK;
@@ -43,23 +46,23 @@ const merge = (value, { jobs }) => {
   };
 };
 
-export const parts = () => ({
+export const queries = () => ({
   jobs: { path: 'jobs', every: 15_000, merge },
   movement: { path: (before) => (before ? 'movement' : 'movement?recent=true'), every: PACE_MILLIS, optional: true },
   health: { path: 'health', every: 3000, optional: true, when: (change) => change.cluster || change.jobs.some(({ state }) => state !== 'RUNNING') },
 });
 
-/** Each answer is taken into the curves once. */
-let heard = null;
+/** The last response that was added to the curves. It keeps a redraw from adding the same response again. */
+let lastObserved = null;
 
-const hear = (movement, jobs) => {
-  if (!movement || movement === heard) return;
-  heard = movement;
-  movement.jobs.forEach((pace) => curves.hear(pace.id, pace, POINT_MILLIS));
+const observe = (movement, jobs) => {
+  if (!movement || movement === lastObserved) return;
+  lastObserved = movement;
+  movement.jobs.forEach((pace) => curves.observe(pace.id, pace, POINT_MILLIS));
   curves.keepOnly(new Set(jobs.map(({ id }) => id)));
 };
 
-/** Command lines as such: all of it, or what is in quotes. */
+/** Formats the `cairn` commands in a text as code. A command is either the whole text, or stands in quotes. */
 const command = (text = '') => (text.startsWith('cairn ') ? [text] : text.split(/'(?=cairn )|'/)).map((part) => (part.startsWith('cairn ') ? html`<code>${part}</code>` : part));
 
 const alarmView = (alarm) => html`
@@ -111,7 +114,10 @@ const row = (job, pace, troubled) => {
   </tr>`;
 };
 
-/** Who needs attention comes first, then who falls behind; the others by name, so that nothing jumps. */
+/**
+ * Sorts the jobs. Jobs with alarms come first, then jobs with growing lag. Within each group jobs are sorted by name, so
+ * that rows do not jump.
+ */
 const sorted = (jobs, rank) => [...jobs].sort((a, b) => rank(b) - rank(a) || NAMES.compare(a.name, b.name));
 
 const search = (event) => {
@@ -126,7 +132,10 @@ const showAll = () => {
 
 let drawn = false;
 
-/** The first drawing has the rows that one can see; the others follow when that is on the screen. */
+/**
+ * Returns how many rows to draw. The first draw has only the rows that fit on the screen, and the rest follow after it is
+ * painted.
+ */
 const mostRows = () => {
   if (drawn) return all ? Infinity : SHOWN;
   drawn = true;
@@ -148,7 +157,7 @@ const jobsView = (jobs, paces, subjects) => {
       ${offered('operator', html`<a class="button" href="#/submit">Submit a job</a>`)}</div>
     <div class="scroll"><table class="jobs">
       <thead><tr><th scope="col">job</th><th scope="col" class="pace">records/s</th><th scope="col">behind</th><th scope="col">last checkpoint</th><th scope="col">busiest task</th></tr></thead>
-      <tbody>${rows.length ? repeat(rows, ({ id }) => id, (job) => row(job, paces.get(job.id), rank(job) > 0)) : html`<tr><td colspan="5" class="quiet">${filter ? 'No job is called so.' : 'No job runs. "cairn job submit" submits one.'}</td></tr>`}</tbody>
+      <tbody>${rows.length ? repeat(rows, ({ id }) => id, (job) => row(job, paces.get(job.id), rank(job) > 0)) : html`<tr><td colspan="5" class="quiet">${filter ? 'No job has such a name.' : 'No job runs. "cairn job submit" submits one.'}</td></tr>`}</tbody>
     </table></div>
     ${found.length > SHOWN ? html`<p><button @click=${showAll}>${all ? `Show the first ${SHOWN}` : `Show all ${found.length}`}</button></p>` : ''}
   </section>`;
@@ -191,20 +200,20 @@ const pulse = (movement, cluster, jobs, health) => {
   const running = jobs.filter(({ state }) => state === 'RUNNING').length;
   const members = health?.members ?? [];
   const well = members.filter(({ verdict }) => verdict === 'OK').length;
-  const figure = (value, name, href) => html`<div><dd>${href ? html`<a href=${href}>${value}</a>` : value}</dd><dt>${name}</dt></div>`;
+  const metric = (value, name, href) => html`<div><dd>${href ? html`<a href=${href}>${value}</a>` : value}</dd><dt>${name}</dt></div>`;
   return html`<section class="pulse">
     <div class="total"><span class="figure">${known.length ? count(Math.round(rate)) : '…'}</span> <span class="quiet">records per second</span>${curves.spark(curves.sum(POINT_MILLIS), 'rate', 600, 60)}</div>
     <dl>
-      ${figure(running, running === 1 ? 'job runs' : 'jobs run')}
-      ${figure(`${agents.reduce((n, a) => n + a.usedSlots, 0)} of ${agents.reduce((n, a) => n + a.slots, 0)}`, 'slots used')}
-      ${figure(`${agents.length} of ${cluster.agents.length}`, 'agents')}
-      ${figure(members.length ? `${well} of ${members.length}` : '…', 'coordinators', '#/members')}
+      ${metric(running, running === 1 ? 'job runs' : 'jobs run')}
+      ${metric(`${agents.reduce((n, a) => n + a.usedSlots, 0)} of ${agents.reduce((n, a) => n + a.slots, 0)}`, 'slots used')}
+      ${metric(`${agents.length} of ${cluster.agents.length}`, 'agents')}
+      ${metric(members.length ? `${well} of ${members.length}` : '…', 'coordinators', '#/members')}
     </dl>
   </section>`;
 };
 
 export const view = ({ cluster, jobs: { jobs }, movement, health }) => {
-  hear(movement, jobs);
+  observe(movement, jobs);
   const paces = new Map((movement?.jobs ?? []).map((pace) => [pace.id, pace]));
   const subjects = new Set((health?.alarms ?? []).flatMap(({ subjects: names }) => names ?? []));
   return html`
@@ -213,6 +222,6 @@ export const view = ({ cluster, jobs: { jobs }, movement, health }) => {
     <section class="card"><h2>Needs attention</h2>${attention(cluster, jobs, health)}</section>
     ${jobsView(jobs, paces, subjects)}
     ${endedView(jobs)}
-    ${lately()}
+    ${recentEvents()}
     ${agentsView(cluster.agents)}`;
 };

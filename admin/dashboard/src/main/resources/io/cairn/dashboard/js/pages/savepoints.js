@@ -1,4 +1,4 @@
-// A job's savepoints: kept until a person deletes them.
+// The page of a job's savepoints, which are kept until a user deletes them.
 import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import { offered } from '../session.js';
@@ -7,7 +7,7 @@ import { bytes, duration } from '../format.js';
 
 export const title = (data) => (data ? `Savepoints of ${data.job.name}` : 'Savepoints');
 
-export const parts = ({ job }) => {
+export const queries = ({ job }) => {
   const mine = ({ jobs }) => jobs.some(({ id }) => String(id) === job);
   return { job: { path: `jobs/${job}?operator=-`, when: mine }, list: { path: `jobs/${job}/savepoints`, when: mine } };
 };

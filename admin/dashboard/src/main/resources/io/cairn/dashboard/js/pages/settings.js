@@ -1,4 +1,4 @@
-// What a job's checkpoints obey, who changed it, and when.
+// The page of a job's checkpoint settings, with the history of their changes.
 import { html } from '../../vendor/lit-html.js';
 import * as commands from '../commands.js';
 import { offered } from '../session.js';
@@ -6,7 +6,7 @@ import { badge, crumbs, table, when } from '../parts.js';
 
 export const title = (data) => (data ? `Settings of ${data.job.name}` : 'Settings');
 
-export const parts = ({ job }) => {
+export const queries = ({ job }) => {
   const mine = ({ jobs }) => jobs.some(({ id }) => String(id) === job);
   return { job: { path: `jobs/${job}?operator=-`, when: mine }, settings: { path: `jobs/${job}/settings?limit=50`, when: mine } };
 };

@@ -1,4 +1,5 @@
-// A new job: its jar goes to the store, an agent says what it defines, and its graph is there before it runs.
+// The page that submits a job. It uploads the jar, lets an agent evaluate the job's definition, and shows the graph before
+// the job runs.
 import { html } from '../../vendor/lit-html.js';
 import { command, storeJar } from '../api.js';
 import { lineView, shellLine } from '../dialogs.js';
@@ -6,7 +7,7 @@ import { graph } from '../flow.js';
 import { may } from '../session.js';
 import { crumbs } from '../parts.js';
 
-/** An agent fetches the jar and runs the definition. */
+/** The timeout for planning a job, during which an agent downloads the jar and runs the job's definition. */
 const PLAN_MILLIS = 25_000;
 const PAUSE_MILLIS = 500;
 const EMPTY = { jar: '', sha256: '', uploaded: 0, classes: [], plan: null, failure: '', busy: '', values: {} };
@@ -17,23 +18,23 @@ let turn = 0;
 
 export const title = () => 'Submit a job';
 
-export const parts = () => ({});
+export const queries = () => ({});
 
 const set = (news) => {
   form = { ...form, ...news };
   document.dispatchEvent(new Event('cairn-draw'));
 };
 
-/** `io.acme.FlightDelays` as `flight-delays`, as the command does it. */
+/** Derives a job's name from its class as the CLI does, for example `flight-delays` from `io.acme.FlightDelays`. */
 const nameOf = (entryClass) => entryClass.slice(entryClass.lastIndexOf('.') + 1).replace(/([a-z0-9])([A-Z])/g, '$1-$2').toLowerCase();
 
-/** Of lines `KEY=VALUE`. */
+/** Parses a job's arguments from lines of the form `KEY=VALUE`. */
 const argumentsOf = (text = '') => Object.fromEntries(text.split('\n').map((line) => line.trim()).filter((line) => line.includes('=')).map((line) => [line.slice(0, line.indexOf('=')).trim(), line.slice(line.indexOf('=') + 1).trim()]));
 
 const plan = async () => {
   const mine = ++turn;
   if (!form.values.entryClass) return;
-  set({ busy: 'An agent looks what the job defines …', failure: '' });
+  set({ busy: 'An agent is evaluating the job’s definition …', failure: '' });
   try {
     const answer = await command('POST', 'plans', { jarSha256: form.sha256, entryClass: form.values.entryClass, arguments: argumentsOf(form.values.arguments) }, PLAN_MILLIS);
     if (mine === turn) set({ plan: answer.graph, busy: '' });
@@ -45,10 +46,10 @@ const plan = async () => {
 const take = async (file) => {
   if (!file) return;
   turn += 1;
-  set({ ...EMPTY, jar: file.name, busy: 'The jar goes to the store …' });
+  set({ ...EMPTY, jar: file.name, busy: 'Uploading the jar …' });
   try {
     const sha256 = await storeJar(file, (uploaded) => set({ uploaded }));
-    set({ sha256, uploaded: 1, busy: 'An agent looks which jobs it holds …' });
+    set({ sha256, uploaded: 1, busy: 'An agent is listing the jobs in the jar …' });
     const { entryClasses } = await command('POST', 'plans', { jarSha256: sha256 }, PLAN_MILLIS);
     const entryClass = entryClasses[0] ?? '';
     set({ classes: entryClasses, busy: '', failure: entryClass ? '' : 'no class of this jar implements io.cairn.api.Job', values: { entryClass, name: nameOf(entryClass), interval: '10', parallelism: '', arguments: '' } });
@@ -70,7 +71,7 @@ const typed = (event) => {
   }
 };
 
-/** At the parallelism that the person wants, where an operator does not keep its own. */
+/** Returns the planned graph with the parallelism that the user entered. Operators with a fixed parallelism keep theirs. */
 const wanted = () => {
   const parallelism = Number(form.values.parallelism);
   return !parallelism ? form.plan : { ...form.plan, operators: form.plan.operators.map((node) => (node.fixed ? node : { ...node, parallelism })) };
@@ -123,7 +124,7 @@ const fields = () => html`
     <label class="field"><span>Job</span><select name="entryClass">${form.classes.map((name) => html`<option ?selected=${name === form.values.entryClass}>${name}</option>`)}</select></label>
     <label class="field"><span>Name, unique among running jobs</span><input name="name" required .value=${form.values.name}></label>
     <label class="field"><span>Seconds between checkpoints</span><input name="interval" type="number" min="0" step="any" required .value=${form.values.interval}></label>
-    <label class="field"><span>Parallelism, or nothing for the job's own</span><input name="parallelism" type="number" min="1" .value=${form.values.parallelism}></label>
+    <label class="field"><span>Parallelism (optional; by default the job's own)</span><input name="parallelism" type="number" min="1" .value=${form.values.parallelism}></label>
     <label class="field whole"><span>Arguments, one in a line: KEY=VALUE</span><textarea name="arguments" rows="3" spellcheck="false" .value=${form.values.arguments}></textarea></label>
   </div>`;
 

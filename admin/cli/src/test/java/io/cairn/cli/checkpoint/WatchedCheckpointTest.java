@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-final class SightTest {
+final class WatchedCheckpointTest {
   private static JsonNode answer(String state, long millis, String... rows) {
     String text =
         """
@@ -44,8 +44,8 @@ final class SightTest {
 
   @Test
   void theTaskThatIsLeastFarComesFirst() {
-    Sight sight =
-        Sight.none(0)
+    WatchedCheckpoint progress =
+        WatchedCheckpoint.none(0)
             .next(
                 answer(
                     "EXECUTING",
@@ -54,18 +54,23 @@ final class SightTest {
                     row(1, "LOCAL", 0),
                     row(2, "PENDING", 0)),
                 0);
-    assertEquals(List.of(2, 1, 0), sight.tasks().stream().map(Sight.TaskSight::task).toList());
+    assertEquals(
+        List.of(2, 1, 0),
+        progress.tasks().stream().map(WatchedCheckpoint.WatchedTask::task).toList());
   }
 
   @Test
   void aPhaseLastsFromWhenItWasFirstSeenAndBytesHaveARate() {
-    Sight first = Sight.none(0).next(answer("EXECUTING", 5_000, row(0, "LOCAL", 1_000)), 0);
-    Sight second = first.next(answer("EXECUTING", 7_000, row(0, "LOCAL", 5_000)), 2_000);
+    WatchedCheckpoint first =
+        WatchedCheckpoint.none(0).next(answer("EXECUTING", 5_000, row(0, "LOCAL", 1_000)), 0);
+    WatchedCheckpoint second =
+        first.next(answer("EXECUTING", 7_000, row(0, "LOCAL", 5_000)), 2_000);
     assertEquals(2_000, second.tasks().get(0).phaseMillis());
-    assertFalse(second.tasks().get(0).sawIt(), "it may have begun before the watch");
+    assertFalse(second.tasks().get(0).startKnown(), "it may have begun before the watch");
     assertEquals(2_000, second.bytesPerSecond());
-    Sight third = second.next(answer("EXECUTING", 7_500, row(0, "ACKED", 5_000)), 2_500);
-    assertTrue(third.tasks().get(0).sawIt());
+    WatchedCheckpoint third =
+        second.next(answer("EXECUTING", 7_500, row(0, "ACKED", 5_000)), 2_500);
+    assertTrue(third.tasks().get(0).startKnown());
     assertEquals(6, third.tasks().get(0).tookMillis());
   }
 
@@ -77,39 +82,41 @@ final class SightTest {
                 "\"agent\"",
                 "\"aligning\":{\"blockedChannels\":3,\"inputChannels\":4,\"awaited\":\"source/1\"},"
                     + "\"agent\"");
-    Sight sight = Sight.none(0).next(answer("EXECUTING", 5_000, row, row(1, "STARTED", 0)), 0);
-    List<String> screen = WatchLines.screen("flights", sight, look(24));
+    WatchedCheckpoint progress =
+        WatchedCheckpoint.none(0).next(answer("EXECUTING", 5_000, row, row(1, "STARTED", 0)), 0);
+    List<String> screen = WatchLines.screen("flights", progress, look(24));
     assertEquals("count/0 awaits the barrier of source/1, 3 of 4 channels blocked", screen.get(2));
     assertTrue(screen.stream().anyMatch(line -> line.contains("ALIGNING 3/4")), screen.toString());
     assertTrue(
-        WatchLines.line(sight)
+        WatchLines.line(progress)
             .endsWith("ALIGNING 5 s, awaits the barrier of source/1, 3 of 4 channels blocked"),
-        WatchLines.line(sight));
+        WatchLines.line(progress));
   }
 
   @Test
   void theClusterKnowsSinceWhenByItsOwnClock() {
     String row = row(0, "LOCAL", 0).replace("\"agent\"", "\"since\":4000,\"agent\"");
-    Sight sight = Sight.none(0).next(answer("EXECUTING", 5_000, row), 0);
-    assertEquals(2_000, sight.tasks().get(0).phaseMillis());
-    assertTrue(sight.tasks().get(0).sawIt());
+    WatchedCheckpoint progress = WatchedCheckpoint.none(0).next(answer("EXECUTING", 5_000, row), 0);
+    assertEquals(2_000, progress.tasks().get(0).phaseMillis());
+    assertTrue(progress.tasks().get(0).startKnown());
   }
 
   @Test
   void aScreenHoldsNoMoreLinesThanItHas() {
     String[] rows =
         IntStream.range(0, 100).mapToObj(i -> row(i, "PENDING", 0)).toArray(String[]::new);
-    Sight sight = Sight.none(0).next(answer("EXECUTING", 12_000, rows), 0);
-    List<String> lines = WatchLines.screen("words", sight, look(24));
+    WatchedCheckpoint progress =
+        WatchedCheckpoint.none(0).next(answer("EXECUTING", 12_000, rows), 0);
+    List<String> lines = WatchLines.screen("words", progress, look(24));
     assertTrue(lines.size() < 24, String.join("\n", lines));
-    assertEquals("and 83 tasks that are further", lines.get(lines.size() - 1));
+    assertEquals("and 83 tasks that are further along", lines.get(lines.size() - 1));
     lines.forEach(line -> assertTrue(line.length() <= 80, line));
   }
 
   @Test
   void aScreenShowsStateCountsAndEachTask() {
-    Sight sight =
-        Sight.none(0)
+    WatchedCheckpoint progress =
+        WatchedCheckpoint.none(0)
             .next(answer("EXECUTING", 12_000, row(0, "ACKED", 2_048), row(1, "PENDING", 0)), 0);
     assertEquals(
         """
@@ -120,19 +127,19 @@ final class SightTest {
         count/1  a1     [.........]  PENDING  12 s       0 B
         count/0  a1     [#########]  ACKED    took 6 ms  2.0 KiB
         """,
-        WatchLines.screen("words", sight, look(24)).stream()
+        WatchLines.screen("words", progress, look(24)).stream()
             .collect(Collectors.joining("\n", "", "\n")));
     assertEquals(
         "13 EXECUTING  1/3 acked, 1 local, 2.0 KiB, 12.0 s; slowest count/1 on a1 PENDING 12 s",
-        WatchLines.line(sight));
+        WatchLines.line(progress));
   }
 
   @Test
   void onlyACompletedOneHasSucceeded() {
-    assertFalse(Sight.none(0).hasEnded());
-    assertFalse(Sight.none(0).next(answer("COMMITTING", 1), 0).hasEnded());
-    assertTrue(Sight.none(0).next(answer("SUBSUMED", 1), 0).hasSucceeded());
-    Sight aborted = Sight.none(0).next(answer("ABORTED", 900), 0);
+    assertFalse(WatchedCheckpoint.none(0).hasEnded());
+    assertFalse(WatchedCheckpoint.none(0).next(answer("COMMITTING", 1), 0).hasEnded());
+    assertTrue(WatchedCheckpoint.none(0).next(answer("SUBSUMED", 1), 0).hasSucceeded());
+    WatchedCheckpoint aborted = WatchedCheckpoint.none(0).next(answer("ABORTED", 900), 0);
     assertTrue(aborted.hasEnded() && !aborted.hasSucceeded());
     assertEquals("#13 of words ABORTED after 900 ms: TIMEOUT", WatchLines.end("words", aborted));
   }

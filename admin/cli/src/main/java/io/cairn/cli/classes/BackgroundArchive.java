@@ -12,10 +12,10 @@ import org.slf4j.LoggerFactory;
  * one. The process does not wait for the archive, which speeds up only later starts. If several
  * processes start together, only one of them creates it.
  */
-public final class ArchiveBeside {
-  private static final Logger LOG = LoggerFactory.getLogger(ArchiveBeside.class);
+public final class BackgroundArchive {
+  private static final Logger LOG = LoggerFactory.getLogger(BackgroundArchive.class);
 
-  private ArchiveBeside() {}
+  private BackgroundArchive() {}
 
   /**
    * Starts creating the archive, if {@code bin/cairn} has named a path for it and the file does not

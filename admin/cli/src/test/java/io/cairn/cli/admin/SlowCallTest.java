@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A coordinator that takes the whole file, and answers when it was asked often enough. */
-final class PatientCallTest {
+final class SlowCallTest {
   private static final Duration LOOK = Duration.ofMillis(100);
   private static final int QUESTIONS = 25;
 
@@ -78,9 +78,9 @@ final class PatientCallTest {
 
   private StaggeredCall.Answer upload(Duration silence, String question) throws Exception {
     HostPort address = new HostPort("127.0.0.1", server.getAddress().getPort());
-    PatientCall.Patience patience = new PatientCall.Patience(silence, LOOK, Duration.ofMinutes(1));
-    return new PatientCall(
-            HttpClient.newHttpClient(), to("jars"), to(question), patience, PatientCallTest::clock)
+    SlowCall.Patience patience = new SlowCall.Patience(silence, LOOK, Duration.ofMinutes(1));
+    return new SlowCall(
+            HttpClient.newHttpClient(), to("jars"), to(question), patience, SlowCallTest::clock)
         .send(List.of(address), BodyPublishers.ofFile(jar));
   }
 
@@ -106,7 +106,7 @@ final class PatientCallTest {
   void aSilentOneIsGivenUp() {
     AdminException silent =
         assertThrows(AdminException.class, () -> upload(Duration.ofSeconds(1), "jars"));
-    assertTrue(silent.getMessage().contains("nothing moved for 1 s"), silent.getMessage());
+    assertTrue(silent.getMessage().contains("no progress for 1 s"), silent.getMessage());
     assertEquals(QUESTIONS, asked.getCount());
   }
 
@@ -118,13 +118,13 @@ final class PatientCallTest {
     assertTrue(asked.await(1, TimeUnit.SECONDS));
     HostPort closed = new HostPort("127.0.0.1", 1);
     HostPort open = new HostPort("127.0.0.1", server.getAddress().getPort());
-    PatientCall upload =
-        new PatientCall(
+    SlowCall upload =
+        new SlowCall(
             HttpClient.newHttpClient(),
             to("jars"),
             to("replica"),
-            PatientCall.Patience.USUAL,
-            PatientCallTest::clock);
+            SlowCall.Patience.USUAL,
+            SlowCallTest::clock);
     assertEquals(open, upload.send(List.of(closed, open), BodyPublishers.ofFile(jar)).from());
   }
 }

@@ -35,7 +35,7 @@ import java.util.function.Supplier;
  * @param living creates a probe that a live coordinator responds to at once
  * @param clocks starts a clock for the time that counts against a coordinator
  */
-record PatientCall(
+record SlowCall(
     HttpClient http,
     Function<HostPort, CompletableFuture<HttpRequest>> request,
     Function<HostPort, CompletableFuture<HttpRequest>> living,
@@ -85,7 +85,7 @@ record PatientCall(
     if (busy != null) {
       return busy;
     }
-    throw StaggeredCall.unreachable(failures, "no coordinator did it");
+    throw StaggeredCall.unreachable(failures, "no coordinator handled the request");
   }
 
   private StaggeredCall.Answer send(HostPort address, BodyPublisher bytes)
@@ -124,7 +124,7 @@ record PatientCall(
         }
         lookedNanos = clock.waitedNanos();
         if (body.isLate(patience)) {
-          return failed(address, "nothing moved for " + patience.silence().toSeconds() + " s");
+          return failed(address, "no progress for " + patience.silence().toSeconds() + " s");
         }
         if (body.sent) {
           askWhetherItLives(address, body);

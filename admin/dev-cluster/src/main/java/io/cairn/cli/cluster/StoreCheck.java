@@ -12,14 +12,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Whether a store that somebody named can be written, told before a cluster waits for it. */
-final class StoreTrial {
+/**
+ * Checks that a blob store of the user is writable. The check runs before the cluster starts, so
+ * that the user gets an error instead of a cluster that waits for the store.
+ */
+final class StoreCheck {
   private static final int SECONDS = 60;
 
-  private StoreTrial() {}
+  private StoreCheck() {}
 
   /**
-   * Writes a file and deletes it.
+   * Creates an empty file in the store, and deletes it.
    *
    * @throws IOException if that fails, or takes longer than a minute
    */
@@ -28,7 +31,7 @@ final class StoreTrial {
     try {
       trial.get(SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
-      throw new IOException(root + " has not taken a file within " + SECONDS + " s", e);
+      throw new IOException(root + " has not accepted a file within " + SECONDS + " s", e);
     } catch (ExecutionException e) {
       Throwable why = e;
       for (Throwable next = e.getCause(); next != null; ) {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.ArgSpec;
  * @param savepoint the savepoint's name, an empty string for the default name, or null to stop
  *     without a savepoint
  */
-record StopWords(String job, @Nullable String savepoint) {
+record StopArguments(String job, @Nullable String savepoint) {
   private static final String SAVEPOINT = "--savepoint";
 
   /**
@@ -24,14 +24,14 @@ record StopWords(String job, @Nullable String savepoint) {
    *
    * @throws MissingParameterException if no job is given
    */
-  static StopWords of(CommandLine stop, @Nullable String job, @Nullable String savepoint) {
+  static StopArguments of(CommandLine stop, @Nullable String job, @Nullable String savepoint) {
     if (job != null) {
-      return new StopWords(job, savepoint);
+      return new StopArguments(job, savepoint);
     }
     // The form '--savepoint=flights' is not ambiguous, and always names the savepoint.
     List<String> typed = stop.getParseResult().originalArgs();
     if (savepoint != null && !savepoint.isEmpty() && typed.contains(SAVEPOINT)) {
-      return new StopWords(savepoint, "");
+      return new StopArguments(savepoint, "");
     }
     ArgSpec missing = stop.getCommandSpec().positionalParameters().get(0);
     throw new MissingParameterException(

@@ -9,15 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Where a local cluster is, for a person and for a script. */
-final class ClusterCard {
+/** Describes a running local cluster: as text for the user, and as JSON for scripts. */
+final class ClusterSummary {
   private static final String VARIABLE = "CAIRN_COORDINATORS";
 
   private final LocalCluster cluster;
   private final String coordinators;
   private final boolean withJob;
 
-  ClusterCard(LocalCluster cluster, boolean withJob) {
+  ClusterSummary(LocalCluster cluster, boolean withJob) {
     this.withJob = withJob;
     this.cluster = cluster;
     this.coordinators =
@@ -48,7 +48,7 @@ final class ClusterCard {
     return lines;
   }
 
-  /** That a process has ended, and how a person starts it again. */
+  /** Returns the message that a process has ended, with the command that starts it again. */
   String ended(String name) {
     boolean agent = cluster.agents().contains(name);
     return name

@@ -21,7 +21,7 @@ import java.util.Locale;
  * @param problems the reasons why this status is incomplete or may be out of date; empty if it is
  *     complete and a majority has confirmed it
  */
-record Picture(
+record ClusterStatus(
     JsonNode cluster,
     JsonNode members,
     List<ReportedAlarm> alarms,
@@ -56,7 +56,7 @@ record Picture(
     }
   }
 
-  Picture {
+  ClusterStatus {
     alarms = List.copyOf(alarms);
     recent = List.copyOf(recent);
     problems = List.copyOf(problems);
@@ -72,8 +72,8 @@ record Picture(
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("complete", isComplete());
     problems.forEach(json.putArray("problems")::add);
-    ArrayNode told = json.putArray("alarms");
-    alarms.forEach(alarm -> told.add(alarm.json()));
+    ArrayNode reported = json.putArray("alarms");
+    alarms.forEach(alarm -> reported.add(alarm.json()));
     json.put("verdict", StatusVerdict.of(alarms).name().toLowerCase(Locale.ROOT));
     json.set("cluster", cluster);
     json.set("members", members);

@@ -22,18 +22,18 @@ import java.util.concurrent.Future;
  * stale read that one coordinator answers alone. If there is no majority, the stale response is
  * ready as soon as the confirmed read has failed.
  */
-final class PictureReader implements AutoCloseable {
+final class StatusReader implements AutoCloseable {
   /** The number of jobs whose recent checkpoints are read. One screen has no room for more. */
   static final int MAX_DETAILED = 8;
 
-  private static final int LATELY = 20;
+  private static final int RECENT_CHECKPOINTS = 20;
   private static final String STALE = "consistency=stale";
   private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "CANCELLED");
 
   private final AdminClient client;
   private final ExecutorService threads = Executors.newCachedThreadPool(Daemons.named("status"));
 
-  PictureReader(AdminClient client) {
+  StatusReader(AdminClient client) {
     this.client = client;
   }
 
@@ -44,11 +44,12 @@ final class PictureReader implements AutoCloseable {
   private record Answers(JsonNode cluster, JsonNode jobs, JsonNode health) {}
 
   /**
-   * Returns as much of the status as can be read. {@link Picture#problems} says what is missing.
+   * Returns as much of the status as can be read. {@link ClusterStatus#problems} says what is
+   * missing.
    *
    * @throws AdminException if no coordinator responds at all
    */
-  Picture read() throws InterruptedException {
+  ClusterStatus read() throws InterruptedException {
     Asked confirmed = ask("");
     Asked known = ask("?" + STALE);
     List<String> problems = new ArrayList<>();
@@ -64,7 +65,7 @@ final class PictureReader implements AutoCloseable {
                   ? "a majority is too busy to confirm this: "
                   : "no majority confirms this: ")
               + answers.cluster().path("id").asText()
-              + " knows it by itself; it may be old");
+              + " knows it by itself; it may be out of date");
     }
     List<ReportedAlarm> alarms = new ArrayList<>(ReportedAlarm.of(answers.health()));
     if (!problems.isEmpty() && alarms.stream().noneMatch(ReportedAlarm::isCritical)) {
@@ -74,9 +75,9 @@ final class PictureReader implements AutoCloseable {
               ? ReportedAlarm.busy()
               : ReportedAlarm.noMajority());
     }
-    List<Picture.JobCheckpoints> recent =
+    List<ClusterStatus.JobCheckpoints> recent =
         recent(answers.jobs().path("jobs"), alarms, consistency, problems);
-    return new Picture(
+    return new ClusterStatus(
         answers.cluster(),
         answers.health().path("members"),
         alarms,
@@ -114,7 +115,7 @@ final class PictureReader implements AutoCloseable {
   /**
    * Reads the recent checkpoints of the jobs that have not ended. Jobs with an alarm come first.
    */
-  private List<Picture.JobCheckpoints> recent(
+  private List<ClusterStatus.JobCheckpoints> recent(
       JsonNode jobs, List<ReportedAlarm> alarms, String consistency, List<String> problems)
       throws InterruptedException {
     List<JsonNode> living = new ArrayList<>();
@@ -127,13 +128,13 @@ final class PictureReader implements AutoCloseable {
     List<JsonNode> shown = living.subList(0, Math.min(living.size(), MAX_DETAILED));
     List<Future<JsonNode>> asked = new ArrayList<>();
     for (JsonNode job : shown) {
-      String path = "jobs/" + job.path("id").asLong() + "/checkpoints?limit=" + LATELY;
+      String path = "jobs/" + job.path("id").asLong() + "/checkpoints?limit=" + RECENT_CHECKPOINTS;
       asked.add(get(path + consistency));
     }
-    List<Picture.JobCheckpoints> recent = new ArrayList<>();
+    List<ClusterStatus.JobCheckpoints> recent = new ArrayList<>();
     for (int i = 0; i < asked.size(); i++) {
       try {
-        recent.add(new Picture.JobCheckpoints(shown.get(i), result(asked.get(i))));
+        recent.add(new ClusterStatus.JobCheckpoints(shown.get(i), result(asked.get(i))));
       } catch (AdminException failure) {
         problems.add(String.valueOf(failure.getMessage()));
       }

@@ -6,12 +6,12 @@ import io.cairn.cli.cluster.ClusterPlan;
 import io.cairn.cli.cluster.LocalCluster;
 import org.junit.jupiter.api.Test;
 
-class ClusterCardTest {
+class ClusterSummaryTest {
   @Test
   void theEndOfAProcessIsToldWithTheCommandThatStartsItAgain() throws Exception {
     ClusterPlan plan = ClusterPlan.small("card", ClusterPlan.Store.FILE, false);
     try (LocalCluster cluster = LocalCluster.create(plan, line -> {})) {
-      ClusterCard card = new ClusterCard(cluster, false);
+      ClusterSummary card = new ClusterSummary(cluster, false);
       String config = cluster.directory() + "/config/";
       assertEquals(
           "a1 has ended; to start it again, in another terminal:\n  bin/cairn agent --config "

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param bytesPerSecond the upload rate of all tasks together
  * @param millis the time of the latest response, on a monotonic clock
  */
-record Sight(JsonNode checkpoint, List<TaskSight> tasks, long bytesPerSecond, long millis) {
+record WatchedCheckpoint(
+    JsonNode checkpoint, List<WatchedTask> tasks, long bytesPerSecond, long millis) {
   private static final String PENDING = "PENDING";
   private static final String ALIGNING = "ALIGNING";
   private static final List<String> PHASES = List.of(PENDING, "STARTED", "LOCAL", "ACKED");
@@ -36,23 +37,23 @@ record Sight(JsonNode checkpoint, List<TaskSight> tasks, long bytesPerSecond, lo
    * @param phase the phase that the coordinators report, or {@code ALIGNING} while the task has
    *     received only some of its barriers
    * @param barriers the state of the alignment while the phase is {@code ALIGNING}, otherwise null
-   * @param phaseMillis how long the task has been in this phase; a lower bound unless {@code sawIt}
-   *     is true
-   * @param sawIt whether the start of the phase is known
+   * @param phaseMillis how long the task has been in this phase; a lower bound unless {@code
+   *     startKnown} is true
+   * @param startKnown whether the start of the phase is known
    * @param tookMillis the time for alignment, local snapshot and upload together, once the task is
    *     done
    * @param rate the task's upload rate
    * @param trouble the error of the task's last upload attempt, or an empty string if it did not
    *     fail
    */
-  record TaskSight(
+  record WatchedTask(
       int task,
       String name,
       String agent,
       String phase,
       @Nullable Barriers barriers,
       long phaseMillis,
-      boolean sawIt,
+      boolean startKnown,
       long tookMillis,
       long bytes,
       Rate rate,
@@ -105,63 +106,63 @@ record Sight(JsonNode checkpoint, List<TaskSight> tasks, long bytesPerSecond, lo
     }
   }
 
-  Sight {
+  WatchedCheckpoint {
     tasks = List.copyOf(tasks);
   }
 
   /** Returns the state before the first response. */
-  static Sight none(long millis) {
-    return new Sight(MissingNode.getInstance(), List.of(), 0, millis);
+  static WatchedCheckpoint none(long millis) {
+    return new WatchedCheckpoint(MissingNode.getInstance(), List.of(), 0, millis);
   }
 
   /** Returns the state after one more response. */
-  Sight next(JsonNode answer, long now) {
-    Map<Integer, TaskSight> before = new HashMap<>();
+  WatchedCheckpoint next(JsonNode answer, long now) {
+    Map<Integer, WatchedTask> before = new HashMap<>();
     tasks.forEach(task -> before.put(task.task(), task));
-    List<TaskSight> after = new ArrayList<>();
+    List<WatchedTask> after = new ArrayList<>();
     long rate = 0;
     for (JsonNode row : answer.path("tasks")) {
-      TaskSight task = task(row, before.get(row.path("task").asInt()), answer, now);
+      WatchedTask task = task(row, before.get(row.path("task").asInt()), answer, now);
       rate += task.isDone() ? 0 : task.rate().bytesPerSecond();
       after.add(task);
     }
     after.sort(
-        Comparator.comparingInt(TaskSight::step)
-            .thenComparing(Comparator.comparingLong(TaskSight::tookMillis).reversed())
-            .thenComparing(Comparator.comparingLong(TaskSight::phaseMillis).reversed())
-            .thenComparingInt(TaskSight::task));
-    return new Sight(answer, after, rate, now);
+        Comparator.comparingInt(WatchedTask::step)
+            .thenComparing(Comparator.comparingLong(WatchedTask::tookMillis).reversed())
+            .thenComparing(Comparator.comparingLong(WatchedTask::phaseMillis).reversed())
+            .thenComparingInt(WatchedTask::task));
+    return new WatchedCheckpoint(answer, after, rate, now);
   }
 
-  private TaskSight task(JsonNode row, @Nullable TaskSight before, JsonNode answer, long now) {
+  private WatchedTask task(JsonNode row, @Nullable WatchedTask before, JsonNode answer, long now) {
     JsonNode aligning = row.path("aligning");
     String phase = aligning.isObject() ? ALIGNING : row.path("phase").asText();
     long inPhase = 0;
-    boolean sawIt = before != null;
+    boolean startKnown = before != null;
     if (before != null && before.phase().equals(phase)) {
       inPhase = before.phaseMillis() + now - millis;
-      sawIt = before.sawIt();
+      startKnown = before.startKnown();
     }
     if (phase.equals(PENDING) || phase.equals(ALIGNING)) {
       inPhase = answer.path("durationMillis").asLong();
-      sawIt = true;
+      startKnown = true;
     }
     if (row.path("since").isNumber()) {
       // Both times come from the coordinator's clock, which may differ from the clock of this
       // process.
       long there = answer.path("requestedAt").asLong() + answer.path("durationMillis").asLong();
       inPhase = Math.max(0, there - row.path("since").asLong());
-      sawIt = true;
+      startKnown = true;
     }
     long bytes = row.path("uploadedBytes").asLong();
-    return new TaskSight(
+    return new WatchedTask(
         row.path("task").asInt(),
         row.path("operator").asText() + "/" + row.path("instance").asInt(),
         row.path("agent").asText(),
         phase,
         aligning.isObject() ? Barriers.of(aligning) : null,
         inPhase,
-        sawIt,
+        startKnown,
         row.path("alignMillis").asLong()
             + row.path("localMillis").asLong()
             + row.path("uploadMillis").asLong(),

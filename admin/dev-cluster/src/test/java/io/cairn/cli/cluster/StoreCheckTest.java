@@ -10,22 +10,22 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class StoreTrialTest {
+class StoreCheckTest {
   @TempDir Path directory;
 
   @Test
   void aStoreThatCannotBeWrittenIsNamedAtOnce() throws Exception {
     Path file = Files.writeString(directory.resolve("a file"), "no directory");
     String root = file.resolve("below").toUri().toString();
-    IOException refused = assertThrows(IOException.class, () -> StoreTrial.run(root));
-    String said = String.valueOf(refused.getMessage());
-    assertTrue(said.startsWith(root + " cannot be written: "), said);
+    IOException refused = assertThrows(IOException.class, () -> StoreCheck.run(root));
+    String output = String.valueOf(refused.getMessage());
+    assertTrue(output.startsWith(root + " cannot be written: "), output);
   }
 
   @Test
   void nothingIsLeftInOneThatCan() throws Exception {
     Path root = directory.resolve("store");
-    StoreTrial.run(root.toUri().toString());
+    StoreCheck.run(root.toUri().toString());
     String[] left = root.toFile().list();
     assertArrayEquals(new String[0], left);
   }

@@ -9,30 +9,31 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a local cluster wants of those who connect to it.
+ * The security settings of a local cluster.
  *
- * @param tls a certificate of its authority; empty: it speaks no TLS
- * @param access a token or a secret; empty: nobody is asked
+ * @param tls the cluster's certificate authority, or empty if the cluster does not use TLS
+ * @param access the cluster's tokens and secrets, or empty if the cluster does not authenticate its
+ *     clients
  */
-record ClusterGuard(Optional<ClusterTls> tls, Optional<ClusterAccess> access) {
-  static final ClusterGuard NONE = new ClusterGuard(Optional.empty(), Optional.empty());
+record ClusterSecurity(Optional<ClusterTls> tls, Optional<ClusterAccess> access) {
+  static final ClusterSecurity NONE = new ClusterSecurity(Optional.empty(), Optional.empty());
 
-  /** What the plan says, with files in this directory. */
-  static ClusterGuard create(ClusterPlan plan, Path directory) throws IOException {
-    return new ClusterGuard(
+  /** Creates the settings that the plan asks for, and writes their files into the directory. */
+  static ClusterSecurity create(ClusterPlan plan, Path directory) throws IOException {
+    return new ClusterSecurity(
         plan.tls() ? Optional.of(ClusterTls.create(directory.resolve("tls"))) : Optional.empty(),
         plan.access()
             ? Optional.of(ClusterAccess.create(directory.resolve("access")))
             : Optional.empty());
   }
 
-  /** The sections of a process's configuration. */
+  /** Returns the {@code tls} and {@code security} sections of a process's configuration. */
   String sections(String kind, String id) throws IOException {
     String sections = tls.isPresent() ? tls.get().section(kind, id) : "";
     return access.isPresent() ? sections + access.get().section(kind) : sections;
   }
 
-  /** A client that may do everything. */
+  /** Returns a client with the admin role. */
   AdminClient client(List<HostPort> addresses) {
     AdminClient anybody =
         tls.isPresent() ? AdminClient.of(addresses, tls.get().client()) : AdminClient.of(addresses);
