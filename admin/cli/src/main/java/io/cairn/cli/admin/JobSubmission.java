@@ -118,7 +118,17 @@ public record JobSubmission(
       restore.dropState().forEach(from.putArray("dropState")::add);
     }
     request.put("jarSha256", client.postFile("jars", jar).path("sha256").asText());
-    return client.post("jobs", request);
+    try {
+      return client.post("jobs", request);
+    } catch (AdminException refused) {
+      // Coordinators before 0.4.0 refuse the fields of edges that they do not know.
+      if (refused.isRefusal()
+          && String.valueOf(refused.getMessage()).contains("is not a known field")
+          && GraphJson.removeEdgeDetails(request.path("graph"))) {
+        return client.post("jobs", request);
+      }
+      throw refused;
+    }
   }
 
   /**

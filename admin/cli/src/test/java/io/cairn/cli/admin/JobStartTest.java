@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.cairn.api.Job;
+import io.cairn.api.JobArguments;
+import io.cairn.api.JobBuilder;
+import io.cairn.api.generator.Generator;
 import io.cairn.cli.CairnMain;
 import io.cairn.cli.CliException;
 import io.cairn.process.ExitCode;
@@ -155,6 +159,41 @@ class JobStartTest {
       out.getBuffer().setLength(0);
       assertEquals(ExitCode.OK, run(words, out, err));
       assertEquals("{\"jobId\":7}", out.toString().replaceAll("\\s+", ""));
+    }
+  }
+
+  /** A job with an edge that begins at a side output. */
+  public static final class WithDeadLetters implements Job {
+    @Override
+    public void define(JobBuilder job, JobArguments arguments) {
+      job.deadLetters("dead", () -> null)
+          .source("numbers", Generator.numbers())
+          .sink("out", () -> null);
+    }
+  }
+
+  @Test
+  void aCoordinatorOfAnOlderReleaseIsAskedAgainWithoutTheFieldsThatItRefuses(
+      @TempDir Path directory) throws Exception {
+    Path jar = Files.write(directory.resolve("job.jar"), new byte[] {1});
+    try (RecordedApi api = new RecordedApi()) {
+      api.record("POST /api/v1/jars", 200, "{\"sha256\":\"00\"}")
+          .record(
+              "POST /api/v1/jobs",
+              400,
+              "{\"code\":\"invalid\",\"detail\":\"side is not a known field\"}");
+      List<String> words = new ArrayList<>(List.of("job", "submit", jar.toString()));
+      words.addAll(List.of("--coordinators", api.address(), "--name", "old"));
+      words.addAll(List.of("--class", WithDeadLetters.class.getName()));
+
+      int unused = run(words, new StringWriter(), new StringWriter());
+
+      assertEquals(
+          List.of(true, false),
+          api.asked().stream()
+              .filter(request -> request.startsWith("POST /api/v1/jobs"))
+              .map(request -> request.contains("\"side\""))
+              .toList());
     }
   }
 
