@@ -895,6 +895,7 @@ components:
         formatLevel: {$ref: "#/components/schemas/FormatLevel"}
         newestFormatLevel: {type: integer, minimum: 1, description: What the coordinator that answers can read}
         churn: {$ref: "#/components/schemas/Churn"}
+        blobStore: {type: string, description: The root of the blob store; absent if its URI holds a password}
         members:
           type: array
           items:

@@ -98,7 +98,9 @@ final class Coordinator implements AutoCloseable {
     Metrics metrics = opened(Metrics.ofThisProcess());
     tls.ifPresent(own -> metrics.certificateEnds(own::expires));
     ReplicatedState timed = new TimedProposals(replica, metrics.registry());
-    Cluster cluster = new Cluster(timed, replica.group(), replica.members(), config.formatLevel());
+    Cluster cluster =
+        new Cluster(timed, replica.group(), replica.members(), config.formatLevel())
+            .withBlobStore(config.blobStore());
     Path directory = config.replication().directory();
     ReplicaMeters.register(metrics, timed, cluster.group(), directory, cluster.ages()::of);
     JobMeters.register(metrics, timed::state);

@@ -4,6 +4,7 @@ import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.ReplicaGroup;
 import io.cairn.coordinator.replication.ReplicatedState;
 import io.cairn.protocol.FormatLevel;
+import java.net.URI;
 
 /**
  * This coordinator's access to the cluster: its replica, its Raft group and the addresses of the
@@ -14,21 +15,30 @@ import io.cairn.protocol.FormatLevel;
  * @param members the addresses of the coordinators
  * @param knownFormat the highest {@link FormatLevel} that this coordinator announces
  * @param ages records how long ago things changed in the state
+ * @param blobStore the root of the blob store as clients may see it, or empty if they may not
  */
 public record Cluster(
     ReplicatedState replica,
     ReplicaGroup group,
     CurrentMembership members,
     int knownFormat,
-    AgeWatch ages) {
+    AgeWatch ages,
+    String blobStore) {
   /** Creates a cluster handle, and starts recording ages. */
   public Cluster(
       ReplicatedState replica, ReplicaGroup group, CurrentMembership members, int knownFormat) {
-    this(replica, group, members, knownFormat, AgeWatch.of(replica));
+    this(replica, group, members, knownFormat, AgeWatch.of(replica), "");
   }
 
   /** Creates a cluster handle that announces the newest format level. */
   public Cluster(ReplicatedState replica, ReplicaGroup group, CurrentMembership members) {
     this(replica, group, members, FormatLevel.NEWEST);
+  }
+
+  /** Returns this handle with the blob store's root, unless that URI holds a password. */
+  public Cluster withBlobStore(URI root) {
+    boolean holdsPassword = String.valueOf(root.getRawAuthority()).matches("[^@]*:[^@]*@.*");
+    return new Cluster(
+        replica, group, members, knownFormat, ages, holdsPassword ? "" : root.toString());
   }
 }

@@ -12,6 +12,7 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import io.cairn.coordinator.checkpoint.state.Placement;
 import io.cairn.coordinator.checkpoint.value.AgentId;
 import io.cairn.coordinator.checkpoint.value.HashedMap;
+import io.cairn.coordinator.cluster.Cluster;
 import io.cairn.coordinator.health.Churn;
 import io.cairn.coordinator.health.ReplicaRoute;
 import io.cairn.coordinator.replication.ClusterMember;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param formatLevel the format level that every coordinator and agent can read
  * @param newestFormatLevel the highest format level that this coordinator can read
  * @param churn a report of too frequent leader changes, or null if there is none
+ * @param blobStore the root of the blob store, from which the CLI reads checkpoints
  * @param agents a list of {@link AgentJson}, or its cached JSON
  */
 public record ClusterJson(
@@ -46,6 +48,7 @@ public record ClusterJson(
     int formatLevel,
     int newestFormatLevel,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Churn churn,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String blobStore,
     List<MemberJson> members,
     Object agents) {
 
@@ -87,12 +90,9 @@ public record ClusterJson(
    * @param agents see {@link #AGENTS}
    */
   static ClusterJson of(
-      ClusterState state,
-      long index,
-      Leadership leadership,
-      CurrentMembership membership,
-      @Nullable Churn churn,
-      Object agents) {
+      ClusterState state, long index, Cluster cluster, @Nullable Churn churn, Object agents) {
+    Leadership leadership = cluster.replica().leadership();
+    CurrentMembership membership = cluster.members();
     Optional<ClusterMember> leader = leadership.leaderId().flatMap(membership::member);
     List<MemberJson> members = new ArrayList<>();
     for (ClusterMember member : membership.members()) {
@@ -117,6 +117,7 @@ public record ClusterJson(
         state.members().format(),
         FormatLevel.NEWEST,
         churn,
+        cluster.blobStore(),
         members,
         agents);
   }

@@ -15,7 +15,6 @@ import io.cairn.coordinator.http.Limits;
 import io.cairn.coordinator.http.ProblemException;
 import io.cairn.coordinator.http.Reply;
 import io.cairn.coordinator.leader.LiveProgress;
-import io.cairn.coordinator.replication.CurrentMembership;
 import io.cairn.coordinator.replication.ReplicatedState;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,7 @@ public final class Reads {
   private static final int DEFAULT_ROWS = 20;
 
   private final ReplicatedState replica;
-  private final CurrentMembership membership;
+  private final Cluster cluster;
   private final AgeWatch ages;
   private final LiveProgress live;
   private final Executor readers;
@@ -43,7 +42,7 @@ public final class Reads {
    */
   public Reads(Cluster cluster, LiveProgress live, Executor readers) {
     this.replica = cluster.replica();
-    this.membership = cluster.members();
+    this.cluster = cluster;
     this.ages = cluster.ages();
     this.live = live;
     this.readers = readers;
@@ -166,7 +165,7 @@ public final class Reads {
       ClusterState state = replica.state();
       if (index == replica.appliedIndex()) {
         Churn churn = Churn.of(state, ages.of(state), replica.lateness());
-        return ClusterJson.of(state, index, replica.leadership(), membership, churn, agents(state));
+        return ClusterJson.of(state, index, cluster, churn, agents(state));
       }
     }
   }
