@@ -22,7 +22,7 @@ data:
 # Session addresses of the coordinators.
 coordinators: ["127.0.0.1:7201", "127.0.0.1:7202", "127.0.0.1:7203"]
 
-# How many tasks may run here.
+# How many operator chains may run here. The tasks of a chain share one thread and one slot.
 #slots: 8
 
 # The checkpoint storage. It must be the same as the coordinators'.

@@ -27,7 +27,7 @@ class FailoverRegionsEndToEndIT {
       run.awaitRecords(RecordLedger.KEYS);
       long attempt = run.attempt();
       cluster.processes().kill(lost);
-      cluster.processes().restart(lost); // the other one has no slots for all
+      cluster.processes().restart(lost);
       Await.until(
           FlightDelaysRun.BOUND,
           () -> run.attempt() > attempt,

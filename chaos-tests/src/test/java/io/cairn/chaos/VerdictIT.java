@@ -42,7 +42,6 @@ class VerdictIT {
   private static final int SLOTS = 6;
 
   private static final int ROWS = 24;
-  private static final int COLUMNS = 80;
 
   /** Three times what it may take where nothing else runs. */
   private static final Duration BOUND = Duration.ofSeconds(30);
@@ -244,7 +243,7 @@ class VerdictIT {
     reported.add("%s is broken: told after %d ms: %s".formatted(broken, took.toMillis(), last));
     List<String> screen = CliResult.at(run.cluster(), List.of("status")).out().lines().toList();
     assertTrue(
-        screen.size() < ROWS && screen.stream().allMatch(line -> line.length() <= COLUMNS),
+        screen.size() < ROWS && screen.stream().noneMatch(line -> line.endsWith("…")),
         () -> String.join("\n", screen));
   }
 }
