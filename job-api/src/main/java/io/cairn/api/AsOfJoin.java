@@ -6,9 +6,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins each record with what another stream, a table, last said of its key at that moment. Once
- * the time of the table has passed that moment, the answer is known at once. Else the record waits,
- * and all that happened within a short span are answered together.
+ * The operator behind the temporal join {@link KeyedStream#asOf}. The second stream is a table,
+ * whose records are the versions of each key. Each record of the first stream is joined with the
+ * version that was valid at its timestamp.
+ *
+ * <p>If the table's watermark has passed that timestamp, the record is joined at once. Otherwise it
+ * waits in the state. All waiting records of a key within one short span of time share a timer.
  */
 final class AsOfJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   private static final long SPAN_MILLIS = 200;
@@ -17,10 +20,10 @@ final class AsOfJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   private @Nullable Opened<L, R> opened;
 
   /**
-   * What there is once it is open.
+   * The state and the timers that {@link #open} declares.
    *
-   * @param versions of the key's row, the oldest first: the one that was valid at the time that had
-   *     passed a span ago, and all after it
+   * @param versions the versions of the key, oldest first. The list begins with the version that
+   *     was valid one span before the watermark.
    */
   private record Opened<L, R>(
       SpanRecords<Kept<L>> waiting,
@@ -53,67 +56,67 @@ final class AsOfJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
 
   @Override
   public void process(K key, L record, Output<O> out) throws Exception {
-    Opened<L, R> of = opened();
-    long at = of.clock().ofFirst(record);
-    if (of.clock().isFirstOver(at, record, out)) {
+    Opened<L, R> state = opened();
+    long at = state.clock().ofFirst(record);
+    if (state.clock().isFirstLate(at, record, out)) {
       return;
     }
-    if (of.clock().time().passedInOther() > at) {
-      answer(of, at, record, out);
+    if (state.clock().time().passedInOther() > at) {
+      answer(state, at, record, out);
       return;
     }
     long span = Math.floorDiv(at, SPAN_MILLIS);
-    if (of.waiting().add(span, new Kept<>(at, false, record))) {
-      of.answers().set((span + 1) * SPAN_MILLIS);
+    if (state.waiting().add(span, new Kept<>(at, false, record))) {
+      state.answers().set((span + 1) * SPAN_MILLIS);
     }
-    long passed = of.clock().time().passed();
+    long passed = state.clock().time().passed();
     if (EventClock.isKnown(passed)) {
-      of.waiting().forgetBefore(Math.floorDiv(passed, SPAN_MILLIS));
+      state.waiting().forgetBefore(Math.floorDiv(passed, SPAN_MILLIS));
     }
   }
 
   @Override
   public void onTimer(K key, long atMillis, Output<O> out) throws Exception {
-    Opened<L, R> of = opened();
+    Opened<L, R> state = opened();
     List<Kept<L>> waiting = new ArrayList<>();
-    of.waiting().forEach(Math.floorDiv(atMillis, SPAN_MILLIS) - 1, waiting::add);
+    state.waiting().forEach(Math.floorDiv(atMillis, SPAN_MILLIS) - 1, waiting::add);
     for (Kept<L> each : waiting) {
-      answer(of, each.at(), each.value(), out);
+      answer(state, each.at(), each.value(), out);
     }
   }
 
-  private void answer(Opened<L, R> of, long at, L record, Output<O> out) throws Exception {
+  private void answer(Opened<L, R> state, long at, L record, Output<O> out) throws Exception {
     @Nullable R valid = null;
-    @Nullable List<Kept<R>> versions = of.versions().get();
+    @Nullable List<Kept<R>> versions = state.versions().get();
     for (Kept<R> version : versions == null ? List.<Kept<R>>of() : versions) {
       if (version.at() <= at) {
         valid = version.value();
       }
     }
-    if (valid != null || plan.all()) {
-      of.clock().timestamp().set(at);
+    if (valid != null || plan.isOuter()) {
+      state.clock().timestamp().set(at);
       out.emit(plan.result().apply(record, Optional.ofNullable(valid)));
     } else {
-      of.unmatched().increment();
+      state.unmatched().increment();
     }
   }
 
   @Override
   public void processOther(K key, R record, Output<O> out) throws Exception {
-    Opened<L, R> of = opened();
-    long at = of.clock().ofSecond(record);
-    @Nullable List<Kept<R>> known = of.versions().get();
+    Opened<L, R> state = opened();
+    long at = state.clock().ofSecond(record);
+    @Nullable List<Kept<R>> known = state.versions().get();
     List<Kept<R>> versions = new ArrayList<>(known == null ? List.of() : known);
     int place = versions.size();
     while (place > 0 && versions.get(place - 1).at() > at) {
       place--;
     }
     versions.add(place, new Kept<>(at, false, record));
-    long passed = of.clock().time().passed();
-    // Records wait for the end of their span, so they may be that much older than the time.
+    long passed = state.clock().time().passed();
+    // A record waits for the end of its span, so it may be that much older than the watermark.
     while (versions.size() > 1 && versions.get(1).at() + SPAN_MILLIS <= passed) {
-      versions.remove(0); // whatever is asked from now on, a later one was valid then
+      versions.remove(0); // A newer version is valid for every record that can still come.
     }
-    of.versions().put(versions);
+    state.versions().put(versions);
   }
 }

@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * How {@link Stream#processAsync} asks a service: a function that begins a call for a record and
- * does not wait for the answer, and what holds for all calls. Immutable.
+ * Describes the asynchronous I/O of {@link Stream#processAsync}: a function that starts a call for
+ * a record without waiting for the answer, and the settings for all calls. This class is immutable.
  *
  * <pre>{@code
  * AsyncCalls.one((Order order) -> client.price(order)).inOrder().atMost(50)
  * }</pre>
  *
- * <p>The function is called by the task's thread, and must not change the record. After a failure
- * of the job it may be called again for the same record.
+ * <p>The task's thread calls the function, which must not change the record. After a failure of the
+ * job, the function may be called again for the same record.
  *
- * @param <T> what is asked about
- * @param <R> what is emitted
+ * @param <T> the input type
+ * @param <R> the output type
  */
 public final class AsyncCalls<T, R> {
   private static final int AT_MOST = 100;
@@ -28,16 +28,16 @@ public final class AsyncCalls<T, R> {
   private final Settings<T, R> settings;
 
   /**
-   * Begins a call.
+   * Starts the call for one record, and returns without waiting for the answer.
    *
-   * @param <A> the answer
+   * @param <A> the type of the answer
    */
   @FunctionalInterface
   public interface Call<T, A> {
     CompletionStage<A> begin(T record) throws Exception;
   }
 
-  /** Gives a result for a call that has failed, or throws, which fails the task. */
+  /** Returns a fallback result for a call that has failed. If it throws, the task fails. */
   @FunctionalInterface
   public interface Instead<T, R> {
     R of(T record, Throwable failure) throws Exception;
@@ -50,7 +50,7 @@ public final class AsyncCalls<T, R> {
         throw new IllegalArgumentException("at most " + atMost + " calls: it must be 1 or more");
       }
       if (within.isNegative() || within.isZero()) {
-        throw new IllegalArgumentException("an answer within " + within + " cannot come");
+        throw new IllegalArgumentException("a timeout of " + within + ": it must be positive");
       }
     }
   }
@@ -61,12 +61,12 @@ public final class AsyncCalls<T, R> {
     this.settings = settings;
   }
 
-  /** Each answer is one result; null: there is none. */
+  /** Returns calls whose answer is one result. If an answer is null, nothing is emitted. */
   public static <T, R> AsyncCalls<T, R> one(Call<T, R> call) {
     return several(record -> call.begin(record).thenApply(AsyncCalls::listOf));
   }
 
-  /** Each answer has any number of results, which are emitted together. */
+  /** Returns calls whose answer is a collection of results, which are emitted together. */
   public static <T, R, A extends Collection<? extends R>> AsyncCalls<T, R> several(
       Call<T, A> call) {
     return new AsyncCalls<>(
@@ -91,28 +91,35 @@ public final class AsyncCalls<T, R> {
     return (Exception) failure;
   }
 
-  /** Results come in the order of the records; else as soon as they are there. */
+  /**
+   * Emits the results in the order of the records. By default, each result is emitted as soon as it
+   * arrives.
+   */
   public AsyncCalls<T, R> inOrder() {
     return new AsyncCalls<>(
         call, new Settings<>(true, settings.atMost(), settings.within(), settings.instead()));
   }
 
   /**
-   * So many calls of a task are under way at a time, by default 100; then it reads no further.
-   * Their records are in each checkpoint: all together may have 16 MiB.
+   * Sets how many calls a task may have in flight; the default is 100. At that limit the task stops
+   * reading. Each checkpoint stores the records of the calls in flight, which together may have at
+   * most 16 MiB.
    */
   public AsyncCalls<T, R> atMost(int calls) {
     return new AsyncCalls<>(
         call, new Settings<>(settings.ordered(), calls, settings.within(), settings.instead()));
   }
 
-  /** A call fails that takes longer; by default a minute. */
+  /** Sets the timeout after which a call counts as failed. The default is one minute. */
   public AsyncCalls<T, R> within(Duration time) {
     return new AsyncCalls<>(
         call, new Settings<>(settings.ordered(), settings.atMost(), time, settings.instead()));
   }
 
-  /** Gives a result where a call has failed; null: none. Without it the task fails. */
+  /**
+   * Sets a fallback for failed calls. If the fallback returns null, nothing is emitted. Without a
+   * fallback, a failed call fails the task.
+   */
   public AsyncCalls<T, R> orElse(Instead<? super T, ? extends R> result) {
     return new AsyncCalls<>(
         call,
@@ -123,7 +130,7 @@ public final class AsyncCalls<T, R> {
             (record, failure) -> listOf(result.of(record, failure))));
   }
 
-  /** The operator that makes these calls, for a test of it without a job. */
+  /** Returns the operator that makes these calls, so that a test can run it without a job. */
   public Operator<T, R> operator(Serializer<T> records) {
     return new AsyncOperator<>(this, records, Optional.empty());
   }

@@ -17,14 +17,17 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes {@link AsyncCalls}. Whoever completes a call only puts it into a queue and wakes the task;
- * everything else is of the task's thread. A record belongs to the task's state from when it comes
- * until its results are emitted, so that a restored task asks for it again.
+ * The operator behind {@link Stream#processAsync}. The thread that completes a call only puts it
+ * into a queue and wakes the task. Everything else happens on the task's thread.
+ *
+ * <p>A record is part of the operator state from its arrival until its results are emitted. A
+ * restored task therefore repeats the calls that were in flight.
  */
 final class AsyncOperator<T, R> implements WakingOperator<T, R> {
   private static final String IN_FLIGHT = "in-flight";
 
-  // Java has one thread for all timeouts, which keeps the class loader of whoever is the first.
+  // The JVM has one thread for all timeouts, which keeps the context class loader of its first
+  // user. Start that thread now, so that it does not keep the class loader of a job.
   static {
     Thread here = Thread.currentThread();
     ClassLoader ofJob = here.getContextClassLoader();
@@ -40,39 +43,40 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
   private final Serializer<T> serializer;
   private final Optional<KeyBy<T, ?>> keyBy;
 
-  /** Not asked yet: of a restored checkpoint, or more than there is room for. */
+  /** Requests whose calls have not started, because they were restored or exceed the limit. */
   private final ArrayDeque<Request<T, R>> waiting = new ArrayDeque<>();
 
-  /** In the order of the records. */
-  private final LinkedHashSet<Request<T, R>> asked = new LinkedHashSet<>();
+  /** Requests whose calls have started, in the order of their records. */
+  private final LinkedHashSet<Request<T, R>> inFlight = new LinkedHashSet<>();
 
-  /** Completed, in the order in which they were. */
-  private final BlockingQueue<Request<T, R>> answered = new LinkedBlockingQueue<>();
+  /** Requests whose calls have completed, in the order of completion. */
+  private final BlockingQueue<Request<T, R>> completed = new LinkedBlockingQueue<>();
 
   private Runnable wake = () -> {};
   private @Nullable OperatorState<T> state;
 
-  /** Of the stream. */
-  private long timeMillis = Long.MIN_VALUE;
+  /** The watermark of the input. */
+  private long watermark = Long.MIN_VALUE;
 
-  /** One call. Its identity counts. */
+  /** One call. Requests are compared by identity. */
   private static final class Request<T, R> {
     private final T record;
     private final CompletableFuture<Collection<? extends R>> answer = new CompletableFuture<>();
 
-    /** The time of the stream when the record came. */
-    private final long timeMillis;
+    /** The watermark at the time when the record arrived. */
+    private final long watermark;
 
-    Request(T record, long timeMillis) {
+    Request(T record, long watermark) {
       this.record = record;
-      this.timeMillis = timeMillis;
+      this.watermark = watermark;
     }
   }
 
   /**
-   * Opens nothing.
+   * Makes the operator.
    *
-   * @param keyBy if the records come by key: who owns it asks again
+   * @param keyBy the key, if the input is keyed. After a restore, the task that owns a record's key
+   *     repeats its call.
    */
   AsyncOperator(AsyncCalls<T, R> calls, Serializer<T> serializer, Optional<KeyBy<T, ?>> keyBy) {
     this.calls = calls;
@@ -93,10 +97,10 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
     state = list;
     for (T record : list.get()) {
       if (keyBy.isEmpty() || isMine(context, keyBy.get(), record)) {
-        waiting.add(new Request<>(record, timeMillis));
+        waiting.add(new Request<>(record, watermark));
       }
     }
-    askMore();
+    startCalls();
   }
 
   private static <T, K> boolean isMine(TaskContext context, KeyBy<T, K> keyBy, T record) {
@@ -106,18 +110,18 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
 
   @Override
   public void process(T record, Output<R> out) {
-    waiting.add(new Request<>(record, timeMillis));
-    askMore();
+    waiting.add(new Request<>(record, watermark));
+    startCalls();
   }
 
-  private void askMore() {
-    while (!waiting.isEmpty() && asked.size() < calls.settings().atMost()) {
-      ask(waiting.remove());
+  private void startCalls() {
+    while (!waiting.isEmpty() && inFlight.size() < calls.settings().atMost()) {
+      start(waiting.remove());
     }
   }
 
-  private void ask(Request<T, R> request) {
-    asked.add(request);
+  private void start(Request<T, R> request) {
+    inFlight.add(request);
     try {
       var unused =
           calls
@@ -130,7 +134,7 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
                       request.answer.completeExceptionally(failure);
                     }
                   });
-    } catch (Exception e) { // of user code, which may throw as well as complete with a failure
+    } catch (Exception e) { // User code may throw instead of returning a failed stage.
       request.answer.completeExceptionally(e);
     }
     var unused =
@@ -139,47 +143,48 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
             .orTimeout(calls.settings().within().toMillis(), TimeUnit.MILLISECONDS)
             .whenComplete(
                 (results, failure) -> {
-                  answered.add(request);
+                  completed.add(request);
                   wake.run();
                 });
   }
 
   @Override
   public boolean isReady() {
-    return !answered.isEmpty();
+    return !completed.isEmpty();
   }
 
-  /** Results have the time of their record: it waits for the oldest. */
+  /** Holds the watermark back behind the oldest call in flight, so that no result is late. */
   @Override
   public long time(long millis) {
-    timeMillis = millis;
-    if (asked.isEmpty()) {
+    watermark = millis;
+    if (inFlight.isEmpty()) {
       return millis;
     }
-    long oldest = asked.iterator().next().timeMillis;
-    return oldest == Long.MIN_VALUE ? oldest : oldest - 1; // which also undoes "nobody waits"
+    long oldest = inFlight.iterator().next().watermark;
+    // Subtracting 1 also turns the special watermark of an idle input into an ordinary one.
+    return oldest == Long.MIN_VALUE ? oldest : oldest - 1;
   }
 
   @Override
   public int room() {
-    return waiting.isEmpty() ? calls.settings().atMost() - asked.size() : 0;
+    return waiting.isEmpty() ? calls.settings().atMost() - inFlight.size() : 0;
   }
 
   @Override
   public void work(Output<R> out) throws Exception {
-    for (int left = answered.size(); left > 0; left--) {
-      take(answered.remove(), out);
+    for (int left = completed.size(); left > 0; left--) {
+      take(completed.remove(), out);
     }
-    askMore();
+    startCalls();
   }
 
   private void take(Request<T, R> request, Output<R> out) throws Exception {
     if (!calls.settings().ordered()) {
-      asked.remove(request);
+      inFlight.remove(request);
       emit(request, out);
       return;
     }
-    Iterator<Request<T, R>> oldest = asked.iterator();
+    Iterator<Request<T, R>> oldest = inFlight.iterator();
     while (oldest.hasNext()) {
       Request<T, R> next = oldest.next();
       if (!next.answer.isDone()) {
@@ -220,16 +225,16 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
 
   @Override
   public void endOfInput(Output<R> out) throws Exception {
-    while (!asked.isEmpty()) {
-      take(answered.take(), out);
-      askMore();
+    while (!inFlight.isEmpty()) {
+      take(completed.take(), out);
+      startCalls();
     }
   }
 
   @Override
   public byte[] snapshot() {
     List<T> records = new ArrayList<>();
-    asked.forEach(request -> records.add(request.record));
+    inFlight.forEach(request -> records.add(request.record));
     waiting.forEach(request -> records.add(request.record));
     if (state != null) {
       state.set(records);
@@ -237,10 +242,10 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
     return new byte[0];
   }
 
-  /** Nobody awaits what is still under way. */
+  /** Abandons the calls that are still in flight. */
   @Override
   public void close() {
-    for (Request<T, R> request : asked) {
+    for (Request<T, R> request : inFlight) {
       boolean unused = request.answer.cancel(false);
     }
   }

@@ -1,16 +1,17 @@
 package io.cairn.api;
 
 /**
- * Turns records into others, while each instance also gets all records of another stream: rules, or
- * a table that fits into memory. What is to be kept of them is best a {@link
- * TaskContext#operatorState list} with {@link OperatorState.Redistribution#SAME}.
+ * An operator that reads an ordinary stream and a broadcast stream. Every task receives all records
+ * of the broadcast stream, such as rules or a table that fits into memory. Keep those records in
+ * {@link TaskContext#operatorState operator state} with {@link
+ * OperatorState.Redistribution#BROADCAST}. Add the operator with {@link Stream#processBroadcast}.
  *
- * @param <T> what comes in
- * @param <B> what all instances get
- * @param <R> what goes out
+ * @param <T> the record type of the ordinary stream
+ * @param <B> the record type of the broadcast stream
+ * @param <R> the output type
  */
 public interface BroadcastOperator<T, B, R> extends Operator<T, R> {
 
-  /** A record has come that each instance gets. */
+  /** Processes a record of the broadcast stream. */
   void processBroadcast(B record, Output<R> out) throws Exception;
 }

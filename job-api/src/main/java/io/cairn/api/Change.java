@@ -10,11 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A change of one row of a table, as change data capture (CDC) reports it: an upsert or a delete.
+ * This class is immutable.
  *
- * <p>A database does not always log the whole row. A delete may know only the key, and an update
+ * <p>A database does not always log the whole row. A delete may carry only the key, and an update
  * may leave out large values that have not changed. Such a change is not {@linkplain #isComplete
- * complete}: it has no {@link #row}, only the components that it {@linkplain #has knows}. No value
- * is made up for the others. Immutable.
+ * complete}. It has no {@link #row}, and only its {@linkplain #has known} components can be read.
+ * No value is made up for the others.
+ *
+ * <pre>{@code
+ * changes
+ *     .filter(change -> !change.isDelete() && change.isComplete())
+ *     .map(Change::row, Customer.class)
+ * }</pre>
  *
  * @param <T> the record type of a row
  */
@@ -22,7 +29,7 @@ public final class Change<T extends Record> {
   private final Kind kind;
   private final Class<T> type;
 
-  /** Null unless the change is complete. */
+  /** The row, or null if the change is not complete. */
   private final @Nullable T row;
 
   /** The known components of a change that is not complete, in the order of the class. */
@@ -43,30 +50,32 @@ public final class Change<T extends Record> {
     this.partial = partial;
   }
 
-  /** The row was inserted, or updated to these values. */
+  /** Returns a change that inserts a row, or updates it to these values. */
   public static <T extends Record> Change<T> upsert(T row) {
     return complete(Kind.UPSERT, row);
   }
 
   /**
-   * The row was updated, and the components that are left out are unchanged.
+   * Returns a change that updates some components of a row, and leaves the others unchanged.
    *
-   * @param known values by the names of their components, each as the record would hold it
+   * @param known the values by the names of their components, each of the type that the record
+   *     declares
    * @throws IllegalArgumentException if a name or a value does not fit the class
    */
   public static <T extends Record> Change<T> upsert(Class<T> type, Map<String, ?> known) {
     return of(Kind.UPSERT, type, known);
   }
 
-  /** This row was deleted. */
+  /** Returns a change that deletes this row. */
   public static <T extends Record> Change<T> delete(T row) {
     return complete(Kind.DELETE, row);
   }
 
   /**
-   * The row with this key was deleted.
+   * Returns a change that deletes the row with this key.
    *
-   * @param key values by the names of their components, each as the record would hold it
+   * @param key the values by the names of their components, each of the type that the record
+   *     declares
    * @throws IllegalArgumentException if a name or a value does not fit the class
    */
   public static <T extends Record> Change<T> delete(Class<T> type, Map<String, ?> key) {
@@ -74,14 +83,14 @@ public final class Change<T extends Record> {
   }
 
   /**
-   * The serializer of changes, for the classes that {@link Serializers#records} can write. The
-   * class may evolve in the same ways. Make it once, not for each value.
+   * Returns the serializer of changes for any class that {@link Serializers#records} supports. The
+   * class may evolve as described there. Making a serializer is slow, so make it once.
    */
   public static <T extends Record> Serializer<Change<T>> serializer(Class<T> type) {
     return new ChangeSerializer<>(type);
   }
 
-  @SuppressWarnings("unchecked") // record classes are final
+  @SuppressWarnings("unchecked") // Record classes are final.
   static <T extends Record> Change<T> complete(Kind kind, T row) {
     return new Change<>(kind, (Class<T>) row.getClass(), row, Map.of());
   }
@@ -117,13 +126,13 @@ public final class Change<T extends Record> {
     return kind == Kind.DELETE;
   }
 
-  /** Whether all components are known, so that there is a {@link #row}. */
+  /** Returns whether all components are known, so that {@link #row} may be called. */
   public boolean isComplete() {
     return row != null;
   }
 
   /**
-   * The row after an upsert, or before a delete.
+   * Returns the row after an upsert, or the row before a delete.
    *
    * @throws IllegalStateException if the change is not complete
    */
@@ -134,14 +143,15 @@ public final class Change<T extends Record> {
     return row;
   }
 
-  /** Whether the value of a component is known. */
+  /** Returns whether the value of a component is known. */
   public boolean has(String component) {
     int unused = RecordComponents.of(type).indexOf(component);
     return row != null || partial.containsKey(component);
   }
 
   /**
-   * The value of a component, as the record would hold it: boxed, or an {@code Optional}.
+   * Returns the value of a component. A primitive is boxed, and an optional component is returned
+   * as an {@code Optional}.
    *
    * @throws IllegalArgumentException if the class has no such component
    * @throws IllegalStateException if the value is not known
@@ -159,14 +169,16 @@ public final class Change<T extends Record> {
     return value;
   }
 
-  /** The names of the components whose values are not known, in the order of the class. */
+  /** Returns the names of the components whose values are not known, in the order of the class. */
   public List<String> unknown() {
     return row != null
         ? List.of()
         : RecordComponents.of(type).names().stream().filter(n -> !partial.containsKey(n)).toList();
   }
 
-  /** The row of this change, with the components that it does not know taken from an older one. */
+  /**
+   * Returns the row of this change, taking the unknown components from an older version of the row.
+   */
   public T completedFrom(T older) {
     if (row != null) {
       return row;

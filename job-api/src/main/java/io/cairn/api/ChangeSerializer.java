@@ -6,8 +6,8 @@ import java.io.DataOutput;
 import java.io.IOException;
 
 /**
- * Writes a {@link Change}: one byte of flags, then the row if the change is complete, or else the
- * components that it knows. Immutable.
+ * The serializer of a {@link Change}. It writes one byte of flags. The whole row follows if the
+ * change is complete, and the known components follow otherwise. This class is immutable.
  */
 final class ChangeSerializer<T extends Record> implements Serializer<Change<T>> {
   private static final int DELETE = 1;

@@ -5,9 +5,13 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers for each key, by span of time, when a record was passed on. */
+/**
+ * The operator behind {@link KeyedStream#deduplicate}. For each key, it stores when it passed on a
+ * record. It keeps these times in a {@link SpanState} whose spans are as long as the deduplication
+ * interval, so old entries are dropped without timers.
+ */
 final class Deduplication<K, T> implements KeyedOperator<K, T, T> {
-  private static final int THE_ONE = 0;
+  private static final int ONLY_ENTRY = 0;
 
   private final Optional<ToLongFunction<? super T>> at;
   private final boolean eventTime;
@@ -18,9 +22,10 @@ final class Deduplication<K, T> implements KeyedOperator<K, T, T> {
       SpanState<Integer, Long> passed, LongSupplier clock, @Nullable EventClock time) {}
 
   /**
-   * By the clock, or by when records happened.
+   * Makes an operator that works in event time or in processing time.
    *
-   * @param at empty: the clock's
+   * @param at gets the timestamp from a record. If it is empty, the inherited timestamp or the
+   *     processing time is used.
    */
   Deduplication(boolean eventTime, Optional<ToLongFunction<? super T>> at, long withinMillis) {
     this.eventTime = eventTime;
@@ -46,16 +51,17 @@ final class Deduplication<K, T> implements KeyedOperator<K, T, T> {
     long now = at.isPresent() ? at.get().applyAsLong(record) : opened.clock().getAsLong();
     long over = opened.time() == null ? now : opened.time().passed();
     if (EventClock.isKnown(over)) {
-      // What comes this late is still known for what it is.
+      // Keep two intervals, so that a duplicate that is late by up to one interval is still
+      // recognized.
       passed.forgetBefore(Math.floorDiv(over - 2 * withinMillis, withinMillis));
     }
     long span = Math.floorDiv(now, withinMillis);
-    if (isNear(passed.get(span, THE_ONE), now)
-        || isNear(passed.get(span - 1, THE_ONE), now)
-        || isNear(passed.get(span + 1, THE_ONE), now)) {
+    if (isNear(passed.get(span, ONLY_ENTRY), now)
+        || isNear(passed.get(span - 1, ONLY_ENTRY), now)
+        || isNear(passed.get(span + 1, ONLY_ENTRY), now)) {
       return;
     }
-    passed.put(span, THE_ONE, now);
+    passed.put(span, ONLY_ENTRY, now);
     out.emit(record);
   }
 

@@ -1,10 +1,10 @@
 package io.cairn.api;
 
 /**
- * A way for records from one operator to another.
+ * An edge of a job's graph, along which records flow from one operator to another.
  *
- * @param from the id of the operator that emits
- * @param to the id of the operator that receives
+ * @param from the id of the sending operator
+ * @param to the id of the receiving operator
  */
 @Internal
 public record EdgeDescription(String from, String to, Partitioning partitioning) {}

@@ -1,25 +1,34 @@
 package io.cairn.api;
 
 /**
- * How far the time of the stream has come, in milliseconds since 1970. Asked for in {@code open};
- * of the task's thread only. Before anything is known it is {@link Long#MIN_VALUE}, and once the
- * input has ended {@link Long#MAX_VALUE}.
+ * Gives built-in operators the current watermark, in milliseconds since 1970. A watermark is {@link
+ * Long#MIN_VALUE} until the first one arrives, and {@link Long#MAX_VALUE} after the input has
+ * ended.
+ *
+ * <p>An operator must request the clock in {@code open}. Only the task's thread may use it.
  */
 @Internal
 public interface EventClock {
 
-  /** A record of the current key that is older is late. */
+  /**
+   * Returns the watermark of the current key. A record with an older timestamp is late. After a
+   * rescale, this watermark may be ahead of {@link #passed} for a while.
+   */
   long lateBefore();
 
   /**
-   * No task will see an older record that is not late, of any key, and timers before it have fired.
+   * Returns the watermark of the whole task. An older record is late whatever its key is, and all
+   * earlier timers have fired.
    */
   long passed();
 
-  /** How far the second of two streams has come that the operator reads, alone. */
+  /** Returns the watermark of the second input alone, for an operator that reads two streams. */
   long passedInOther();
 
-  /** Whether a time is known, and has not ended. */
+  /**
+   * Returns whether a watermark is a real time, and not the value for "unknown" or for the end of
+   * the input.
+   */
   static boolean isKnown(long time) {
     return time > Long.MIN_VALUE + 1 && time < Long.MAX_VALUE;
   }

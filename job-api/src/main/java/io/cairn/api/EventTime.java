@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * How the records of a source tell when they happened: what {@link Stream#withWatermarks} was
- * given.
+ * The event time settings of a source, as the job passed them to {@link Stream#withWatermarks}.
  *
- * @param millisOf milliseconds since 1970
+ * @param millisOf gets the timestamp from a record, in milliseconds since 1970
  * @param watermarks how the source's watermark advances
- * @param futureRecordsTo where records go that are far ahead of the clock; empty: they are kept
+ * @param futureRecordsTo the side output for records that are far ahead of the clock. If it is
+ *     empty, they stay in the stream.
  * @param rewinds whether a restored watermark that is far ahead of the clock is set back
  */
 @Internal
@@ -20,17 +20,20 @@ public record EventTime<T>(
     Optional<SideOutput<T>> futureRecordsTo,
     boolean rewinds) {
 
-  /** With the default settings; a record may be {@code latenessMillis} older than the newest. */
+  /** Makes the default settings for the given out-of-orderness. */
   public EventTime(ToLongFunction<? super T> millisOf, long latenessMillis) {
     this(millisOf, Watermarks.boundedOutOfOrderness(Duration.ofMillis(latenessMillis)));
   }
 
-  /** Keeps records that are far ahead of the clock, and rewinds nothing. */
+  /**
+   * Makes settings that keep records far ahead of the clock in the stream, and that never rewind
+   * the watermark.
+   */
   public EventTime(ToLongFunction<? super T> millisOf, Watermarks watermarks) {
     this(millisOf, watermarks, Optional.empty(), false);
   }
 
-  /** So much older than the newest record of its split a record may be. */
+  /** Returns how much older than the newest record of its split a record may be. */
   public long latenessMillis() {
     return watermarks.outOfOrdernessMillis();
   }

@@ -3,13 +3,15 @@ package io.cairn.api;
 import java.util.List;
 
 /**
- * The shape of a job as plain data, the same each time the job is defined with equal arguments.
+ * The graph of a job as plain data. It is the same each time that the job is defined with equal
+ * arguments.
  *
- * <p>Tasks have a dense number: operators in the order of the list, instances in order.
+ * <p>Tasks are numbered from 0 without gaps: first all tasks of the first operator, then those of
+ * the second, and so on.
  *
- * @param operators in the order in which they were defined
- * @param edges in the order in which they were defined
- * @param keyGroups how many key groups each keyed operator has
+ * @param operators the operators, in the order in which they were defined
+ * @param edges the edges, in the order in which they were defined
+ * @param keyGroups the number of key groups of each keyed operator
  */
 @Internal
 public record GraphDescription(
@@ -20,17 +22,17 @@ public record GraphDescription(
     edges = List.copyOf(edges);
   }
 
-  /** How many tasks the job has. */
+  /** Returns the number of tasks in the job. */
   public int tasks() {
     return operators.stream().mapToInt(OperatorDescription::parallelism).sum();
   }
 
-  /** The number of the first task of an operator. */
+  /** Returns the number of the first task of the operator with this index. */
   public int firstTask(int operator) {
     return operators.subList(0, operator).stream().mapToInt(OperatorDescription::parallelism).sum();
   }
 
-  /** Where in {@link #operators} the operator of this task stands. */
+  /** Returns the index in {@link #operators} of the operator that a task belongs to. */
   public int operatorOf(int task) {
     int first = 0;
     for (int i = 0; i < operators.size(); i++) {
@@ -42,12 +44,12 @@ public record GraphDescription(
     throw new IllegalArgumentException("task " + task + " of " + first);
   }
 
-  /** Which instance of its operator a task is. */
+  /** Returns the index of a task among the tasks of its operator. */
   public int instanceOf(int task) {
     return task - firstTask(operatorOf(task));
   }
 
-  /** Where in {@link #operators} the operator with this id stands. */
+  /** Returns the index in {@link #operators} of the operator with this id. */
   public int indexOf(String operatorId) {
     for (int i = 0; i < operators.size(); i++) {
       if (operators.get(i).id().equals(operatorId)) {

@@ -1,11 +1,11 @@
 package io.cairn.api;
 
 /**
- * How far a source is with what there is for it to read now. Both figures are of one unit, which
- * the source chooses: bytes of a file, records of a partition. Immutable.
+ * Reports the progress and the lag of a source. Both numbers have the same unit, which the source
+ * chooses, such as bytes of a file or records of a partition.
  *
- * @param read so much is read; 0 where that is not known
- * @param left so much is there and is not read
+ * @param read how much the source has read, or 0 if that is not known
+ * @param left how much input exists now that the source has not read
  */
 public record InputProgress(long read, long left) {
   public InputProgress {

@@ -2,57 +2,62 @@ package io.cairn.api;
 
 /**
  * A split of a source's input that has an order of its own, such as a partition or a file. The
- * watermark waits for the slowest split that is not idle. A source says which split it emits from;
- * one that reads a single split, or several in their order, need not. Of the task's thread only.
+ * watermark waits for the slowest split that is not idle. A source gets its splits from {@link
+ * TaskContext#inputSplit}, and calls {@link #begin} before it emits records from one. A source that
+ * reads a single split, or reads its splits one after the other, need not do that. Only the task's
+ * thread may use a split.
  *
- * <p>A split becomes idle only on proof that the source has read it to its end. On each poll, call
- * {@link #idle} for a split while there is such proof, and {@code pause(true)} while the source
- * cannot tell, for example because its server does not answer.
+ * <p>A split becomes idle only when the source has proof that it has read the split to its current
+ * end. On each poll, call {@link #idle} while there is such proof. Call {@code pause(true)} while
+ * the source cannot tell, for example because its server does not answer.
  */
 public interface InputSplit {
 
-  /** What is emitted from now on is of this split. */
+  /** Declares that the records emitted from now on come from this split. */
   void begin();
 
   /**
-   * The source has just seen that it has emitted everything that this split holds. Call it on each
-   * poll while that is so. {@link Poll#idle} says the same of every split for which the poll called
-   * neither this method nor {@link #pause}.
+   * Reports that the source has just seen that it has emitted everything in this split. Call it on
+   * each poll while that is true. Returning {@link Poll#idle} reports the same for every split on
+   * which the poll called neither this method nor {@link #pause}.
    */
   void idle();
 
   /**
-   * The same as {@link #idle()} for proof that was obtained earlier. The watermark then advances
-   * only as far as it could at that earlier time, so old proof never makes a record late.
+   * Does the same as {@link #idle()} for proof that was obtained earlier. The watermark then
+   * advances only as far as it could at that earlier time, so old proof never makes a record late.
    *
-   * @param proofAgeNanos everything that was written to the split until this long ago has been
-   *     emitted; count from when the question was sent, not from when the answer was read
+   * @param proofAgeNanos the source has emitted everything that was written to the split until this
+   *     long ago. Measure from when the request was sent, and not from when the answer was read.
    */
   default void idle(long proofAgeNanos) {
     idle();
   }
 
   /**
-   * No record that happened before this time will come any more, in milliseconds since 1970: for a
-   * source that knows more than its records tell.
+   * Advances the watermark of this split directly. Use it if the source knows that no older record
+   * will come.
+   *
+   * @param millis the new watermark, in milliseconds since 1970
    */
   void reached(long millis);
 
-  /** Nothing more will ever come of it. */
+  /** Reports that this split has ended and will never have another record. */
   void end();
 
   /**
-   * The source has nothing to emit from this split right now, but what comes next may be as old as
-   * what came last, so the clock does not move the split's watermark. Call it on each poll while
-   * that is so. It overrides {@link #idle} and {@link Poll#idle} for that poll.
+   * Reports that the source has nothing to emit from this split now, but that the next record may
+   * be as old as the last one. The split's watermark then does not follow the clock. Call it on
+   * each poll while that is true. It overrides {@link #idle} and {@link Poll#idle} for that poll.
    *
-   * @param holds whether the watermark waits for this split; otherwise only the other splits count
+   * @param holds whether the source's watermark waits for this split. If false, only the other
+   *     splits count.
    */
   default void pause(boolean holds) {
     idle();
   }
 
-  /** Of a stream that has no time. */
+  /** Returns a split that ignores all calls, for a source without watermarks. */
   static InputSplit untimed() {
     return new InputSplit() {
       @Override

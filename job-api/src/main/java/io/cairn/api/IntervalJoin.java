@@ -6,12 +6,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins records that happened within a time of each other. Both sides are kept by spans that are as
- * long as that time, so a record looks at two spans of the other side at most, and a span is
- * forgotten as a whole once nothing that is in time can need it.
+ * The operator behind the interval join of {@link KeyedStream}. It stores the records of both
+ * streams in spans of time that are at least as long as the interval. A record therefore looks at
+ * no more than two spans of the other stream. A span is dropped as a whole when only late records
+ * could still match it.
  */
 final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
-  /** Shorter ones would only make more rows. */
+  /** Shorter spans would only make more rows. */
   private static final long LEAST_SPAN_MILLIS = 1_000;
 
   private final JoinedStreams.Plan<L, R, O> plan;
@@ -21,16 +22,16 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   private @Nullable Opened<L, R> opened;
 
   /**
-   * What there is once it is open.
+   * The state and the timers that {@link #open} declares.
    *
-   * @param alone when it is certain that a record of the first stream stays alone; null: nobody
-   *     wants to know
+   * @param unmatched timers that fire when a record of the first stream can no longer find a match,
+   *     or null if this is not an outer join
    */
   private record Opened<L, R>(
       SpanRecords<Kept<L>> firsts,
       SpanRecords<Kept<R>> seconds,
       JoinClock<L, R> clock,
-      @Nullable Timers alone) {}
+      @Nullable Timers unmatched) {}
 
   IntervalJoin(JoinedStreams.Plan<L, R, O> plan, JoinRule.Within within) {
     this.plan = plan;
@@ -46,7 +47,7 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
             new SpanRecords<>(context, "first", Kept.serializer(plan.firsts())),
             new SpanRecords<>(context, "second", Kept.serializer(plan.seconds())),
             JoinClock.of(context, plan),
-            plan.all() ? context.eventTimers() : null);
+            plan.isOuter() ? context.eventTimers() : null);
   }
 
   private Opened<L, R> opened() {
@@ -62,15 +63,16 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
 
   @Override
   public void process(K key, L record, Output<O> out) throws Exception {
-    Opened<L, R> of = opened();
-    long at = of.clock().ofFirst(record);
-    if (of.clock().isFirstOver(at, record, out)) {
+    Opened<L, R> state = opened();
+    long at = state.clock().ofFirst(record);
+    if (state.clock().isFirstLate(at, record, out)) {
       return;
     }
-    forget(of);
+    forget(state);
     List<Kept<R>> others = new ArrayList<>();
     for (long span = spanOf(at + from); span <= spanOf(at + to); span++) {
-      of.seconds()
+      state
+          .seconds()
           .forEach(
               span,
               other -> {
@@ -79,41 +81,44 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
                 }
               });
     }
-    of.firsts().add(spanOf(at), new Kept<>(at, !others.isEmpty(), record));
-    if (of.alone() != null && others.isEmpty()) {
-      of.alone().set(at + to + 1);
+    state.firsts().add(spanOf(at), new Kept<>(at, !others.isEmpty(), record));
+    if (state.unmatched() != null && others.isEmpty()) {
+      state.unmatched().set(at + to + 1);
     }
-    for (Kept<R> other : plan.once() && !others.isEmpty() ? others.subList(0, 1) : others) {
-      of.clock().timestamp().set(Math.max(at, other.at()));
+    for (Kept<R> other : plan.isSemi() && !others.isEmpty() ? others.subList(0, 1) : others) {
+      state.clock().timestamp().set(Math.max(at, other.at()));
       out.emit(plan.result().apply(record, Optional.of(other.value())));
     }
   }
 
   @Override
   public void processOther(K key, R record, Output<O> out) throws Exception {
-    Opened<L, R> of = opened();
-    long at = of.clock().ofSecond(record);
-    if (of.clock().isSecondOver(at, record, out)) {
+    Opened<L, R> state = opened();
+    long at = state.clock().ofSecond(record);
+    if (state.clock().isSecondLate(at, record, out)) {
       return;
     }
-    forget(of);
+    forget(state);
     List<Kept<L>> others = new ArrayList<>();
     for (long span = spanOf(at - to); span <= spanOf(at - from); span++) {
-      of.firsts()
+      state
+          .firsts()
           .replaceAll(
               span,
               other -> {
-                boolean meets = other.at() >= at - to && other.at() <= at - from;
-                if (!meets || (plan.once() && other.met())) {
+                boolean matches = other.at() >= at - to && other.at() <= at - from;
+                if (!matches || (plan.isSemi() && other.matched())) {
                   return other;
                 }
                 others.add(other);
-                return other.met() || !(plan.all() || plan.once()) ? other : other.meeting();
+                return other.matched() || !(plan.isOuter() || plan.isSemi())
+                    ? other
+                    : other.asMatched();
               });
     }
-    of.seconds().add(spanOf(at), new Kept<>(at, true, record));
+    state.seconds().add(spanOf(at), new Kept<>(at, true, record));
     for (Kept<L> other : others) {
-      of.clock().timestamp().set(Math.max(at, other.at()));
+      state.clock().timestamp().set(Math.max(at, other.at()));
       out.emit(plan.result().apply(other.value(), Optional.of(record)));
     }
   }
@@ -121,30 +126,30 @@ final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   @Override
   public void onTimer(K key, long atMillis, Output<O> out) throws Exception {
     long at = atMillis - to - 1;
-    List<L> alone = new ArrayList<>();
+    List<L> unmatched = new ArrayList<>();
     opened()
         .firsts()
         .replaceAll(
             spanOf(at),
             each -> {
-              if (each.at() != at || each.met()) {
+              if (each.at() != at || each.matched()) {
                 return each;
               }
-              alone.add(each.value());
-              return each.meeting();
+              unmatched.add(each.value());
+              return each.asMatched();
             });
     opened().clock().timestamp().set(Math.max(at, at + to));
-    for (L record : alone) {
+    for (L record : unmatched) {
       out.emit(plan.result().apply(record, Optional.empty()));
     }
   }
 
-  private void forget(Opened<L, R> of) {
-    long passed = of.clock().time().passed();
+  private void forget(Opened<L, R> state) {
+    long passed = state.clock().time().passed();
     if (EventClock.isKnown(passed)) {
-      // One that only looks back is kept, too, until its timer has said that it is alone.
-      of.firsts().forgetBefore(spanOf(passed - Math.max(0, to)));
-      of.seconds().forgetBefore(spanOf(passed + from));
+      // Even if the interval lies wholly in the past, a record must stay until its timer has fired.
+      state.firsts().forgetBefore(spanOf(passed - Math.max(0, to)));
+      state.seconds().forgetBefore(spanOf(passed + from));
     }
   }
 }

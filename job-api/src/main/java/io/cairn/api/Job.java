@@ -1,18 +1,29 @@
 package io.cairn.api;
 
 /**
- * The entry of a job. The class named at submission implements it and has a public constructor
- * without parameters.
+ * The entry point of a job. The class that is named at submission implements this interface, and
+ * has a public constructor without parameters.
  *
- * <p>The definition runs on the machine that submits and again on every agent, so it must give the
- * same graph each time: it depends on its arguments only, not on time, randomness or the machine.
+ * <pre>{@code
+ * public final class LongLines implements Job {
+ *   public void define(JobBuilder job, JobArguments arguments) {
+ *     job.source("lines", FileSource.lines(arguments.location("input")))
+ *         .filter(line -> line.length() > 80)
+ *         .sink("results", MySink::new);
+ *   }
+ * }
+ * }</pre>
+ *
+ * <p>The definition runs on the machine that submits the job, and again on every agent. It must
+ * build the same graph each time. So it may depend on its arguments, but not on the time, on random
+ * numbers or on the machine.
  */
 public interface Job {
 
   /**
-   * Defines the operators and how records flow between them.
+   * Defines the operators, and how records flow between them.
    *
-   * @param arguments what was given at submission, the same on each machine
+   * @param arguments the arguments given at submission, which are the same on each machine
    * @throws JobDefinitionException if the graph or an argument is not acceptable
    */
   void define(JobBuilder job, JobArguments arguments);

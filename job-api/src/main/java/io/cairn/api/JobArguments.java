@@ -6,7 +6,16 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What was given at submission as {@code name=value}. Immutable. */
+/**
+ * The arguments that were given as {@code name=value} when the job was submitted. This class is
+ * immutable.
+ *
+ * <pre>{@code
+ * URI input = arguments.location("input");
+ * long minutes = arguments.integer("minutes", 1, 60, 5);
+ * Secret password = arguments.secret("password");
+ * }</pre>
+ */
 public final class JobArguments {
   private final Map<String, String> values;
 
@@ -22,7 +31,7 @@ public final class JobArguments {
     return new JobArguments(Map.of());
   }
 
-  /** All arguments in the order of their names. */
+  /** Returns all arguments, sorted by name. */
   public Map<String, String> asMap() {
     return values;
   }
@@ -32,9 +41,9 @@ public final class JobArguments {
   }
 
   /**
-   * The value of a required argument.
+   * Returns the value of a required argument.
    *
-   * @throws JobDefinitionException if it is missing
+   * @throws JobDefinitionException if the argument is missing
    */
   public String text(String name) {
     String value = values.get(name);
@@ -49,9 +58,10 @@ public final class JobArguments {
   }
 
   /**
-   * A whole number within {@code [min, max]}; {@code otherwise} if the argument is missing.
+   * Returns a whole number from {@code min} to {@code max}, or {@code otherwise} if the argument is
+   * missing.
    *
-   * @throws JobDefinitionException if the value is no whole number or out of range
+   * @throws JobDefinitionException if the value is not a whole number, or is out of range
    */
   public long integer(String name, long min, long max, long otherwise) {
     String value = values.get(name);
@@ -64,7 +74,7 @@ public final class JobArguments {
         return number;
       }
     } catch (NumberFormatException e) {
-      // The answer is the same as for a number out of range.
+      // Fall through to the error for a number that is out of range.
     }
     throw new JobDefinitionException(
         "argument '"
@@ -78,9 +88,9 @@ public final class JobArguments {
   }
 
   /**
-   * {@code true} or {@code false}; {@code otherwise} if the argument is missing.
+   * Returns a boolean, or {@code otherwise} if the argument is missing.
    *
-   * @throws JobDefinitionException if the value is neither
+   * @throws JobDefinitionException if the value is neither {@code true} nor {@code false}
    */
   public boolean bool(String name, boolean otherwise) {
     String value = values.get(name);
@@ -97,21 +107,22 @@ public final class JobArguments {
   }
 
   /**
-   * A secret to which an argument refers: {@code password=file:/run/secrets/db} or {@code
-   * password=env:DB_PASSWORD}.
+   * Returns the secret that an argument refers to, as in {@code password=file:/run/secrets/db} or
+   * {@code password=env:DB_PASSWORD}.
    *
-   * @throws JobDefinitionException if it is missing, or no reference
+   * @throws JobDefinitionException if the argument is missing, or is not such a reference
    */
   public Secret secret(String name) {
     return new Secret(name, text(name));
   }
 
   /**
-   * Where a file or a directory is: a URI, such as {@code file:///data/in.csv} or {@code
-   * hdfs://host:8020/data/in.csv}, or the path of one on the agents' machines. Spaces and other
-   * characters may stand as they are.
+   * Returns the location of a file or a directory. The value is either a URI, such as {@code
+   * file:///data/in.csv} or {@code hdfs://host:8020/data/in.csv}, or an absolute path on the
+   * agents' machines. Spaces and other special characters need not be escaped.
    *
-   * @throws JobDefinitionException if it is missing or neither
+   * @throws JobDefinitionException if the argument is missing, or is neither a URI nor an absolute
+   *     path
    */
   public URI location(String name) {
     String value = text(name);
@@ -146,7 +157,7 @@ public final class JobArguments {
     }
   }
 
-  /** A path in which no character stands for another. */
+  /** Returns the URI of a path whose special characters are not escaped yet. */
   private static URI asRead(String before, String path) throws URISyntaxException {
     return new URI(before + new URI(null, null, path, null, null).getRawPath());
   }

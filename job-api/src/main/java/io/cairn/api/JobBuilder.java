@@ -61,7 +61,10 @@ public final class JobBuilder {
     this(JobArguments.none());
   }
 
-  /** The runtime's own arguments, such as {@link Watermarks#REWIND_ARGUMENT}, apply to the job. */
+  /**
+   * Makes a builder that applies the runtime's own arguments, such as {@link
+   * Watermarks#REWIND_ARGUMENT}, to the job.
+   */
   JobBuilder(JobArguments arguments) {
     this.times = new SourceTimes(arguments);
   }
@@ -189,19 +192,28 @@ public final class JobBuilder {
     return emittedBy(id, serializer);
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #source(String, int, Supplier, Serializer)} with a class instead of its
+   * serializer.
+   */
   public <T> Stream<T> source(
       String id, int parallelism, Supplier<? extends Source<T>> code, Class<T> type) {
     return source(id, parallelism, code, Serializers.of(type));
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #source(String, int, Supplier, Serializer)} with the job's default
+   * parallelism.
+   */
   public <T> Stream<T> source(
       String id, Supplier<? extends Source<T>> code, Serializer<T> serializer) {
     return source(id, defaultParallelism, code, serializer);
   }
 
-  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  /**
+   * Does the same as {@link #source(String, int, Supplier, Serializer)} with the default
+   * parallelism, and a class instead of its serializer.
+   */
   public <T> Stream<T> source(String id, Supplier<? extends Source<T>> code, Class<T> type) {
     return source(id, code, Serializers.of(type));
   }

@@ -6,18 +6,19 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * A defined job. The runtime reads its {@link #plan}; the other methods show parts of that as the
- * first releases did. Immutable.
+ * The result of running a job's definition. The runtime reads its {@link #plan}. The other
+ * accessors offer views of that plan in the form that the first releases had. This class is
+ * immutable.
  */
 @Internal
 public final class JobDefinition {
   private final JobPlan plan;
 
   /**
-   * The code of an edge.
+   * An edge with the code that the runtime needs to send records over it.
    *
-   * @param serializer of the records that flow over it
-   * @param keyBy present if and only if the edge partitions by {@link Partitioning#HASH}
+   * @param serializer the serializer of the records on the edge
+   * @param keyBy the key, which is present exactly if the partitioning is {@link Partitioning#HASH}
    */
   public record Link<T>(
       EdgeDescription edge, Serializer<T> serializer, Optional<KeyBy<T, ?>> keyBy) {}
@@ -29,7 +30,7 @@ public final class JobDefinition {
   /**
    * Runs a job's definition.
    *
-   * @throws JobDefinitionException if it is not acceptable
+   * @throws JobDefinitionException if the definition or an argument is not acceptable
    */
   public static JobDefinition of(Job job, JobArguments arguments) {
     JobBuilder builder = new JobBuilder(arguments);
@@ -37,12 +38,12 @@ public final class JobDefinition {
     return builder.build();
   }
 
-  /** All that is known of the job. */
+  /** Returns the complete plan of the job. */
   public JobPlan plan() {
     return plan;
   }
 
-  /** Its shape as plain data. */
+  /** Returns the graph of the job as plain data. */
   public GraphDescription graph() {
     return new GraphDescription(
         plan.nodes().stream()
@@ -52,15 +53,16 @@ public final class JobDefinition {
         plan.keyGroups());
   }
 
-  private EdgeDescription edge(JobPlan.Edge<?> way) {
+  private EdgeDescription edge(JobPlan.Edge<?> edge) {
     return new EdgeDescription(
-        plan.nodes().get(way.from()).id(), plan.nodes().get(way.to()).id(), way.partitioning());
+        plan.nodes().get(edge.from()).id(), plan.nodes().get(edge.to()).id(), edge.partitioning());
   }
 
   /**
-   * The same job at another parallelism: that with which it was defined is only its first one.
+   * Returns the same job with other parallelisms, as after a rescale.
    *
-   * @param parallelism for each operator, in the order of {@link GraphDescription#operators}
+   * @param parallelism one number for each operator, in the order of {@link
+   *     GraphDescription#operators}
    */
   public JobDefinition withParallelism(List<Integer> parallelism) {
     Iterator<Integer> next = parallelism.iterator();
@@ -68,44 +70,52 @@ public final class JobDefinition {
   }
 
   /**
-   * The same job with other code, of the same types: for tests that watch it.
+   * Returns the same job with other code of the same types. Tests use it to observe operators.
    *
-   * @param change given the id of each operator and its code
+   * @param change takes the id and the code of each operator, and returns the new code
    */
   public JobDefinition withCode(BiFunction<String, OperatorCode, OperatorCode> change) {
     return new JobDefinition(plan.with(node -> node.with(change.apply(node.id(), node.code()))));
   }
 
-  /** The user code of an operator, by its place in {@link GraphDescription#operators}. */
+  /**
+   * Returns the user code of the operator with this index in {@link GraphDescription#operators}.
+   */
   public OperatorCode code(int operator) {
     return plan.nodes().get(operator).code();
   }
 
-  /** The code of an edge, by its place in {@link GraphDescription#edges}. */
+  /** Returns the edge with this index in {@link GraphDescription#edges}, together with its code. */
   public Link<?> link(int edge) {
     return link(plan.edges().get(edge));
   }
 
-  private <T> Link<T> link(JobPlan.Edge<T> way) {
-    return new Link<>(edge(way), way.serializer(), way.keyBy());
+  private <T> Link<T> link(JobPlan.Edge<T> edge) {
+    return new Link<>(edge(edge), edge.serializer(), edge.keyBy());
   }
 
-  /** Whether the reader of an edge may share the thread of the operator that feeds it. */
+  /** Returns whether the receiver of an edge may join the operator chain of the sender. */
   public boolean isChained(int edge) {
     return plan.edges().get(edge).isChained();
   }
 
-  /** Whether a rescale leaves this operator as it is; see {@link JobBuilder#keepParallelism}. */
+  /**
+   * Returns whether a rescale leaves this operator unchanged; see {@link
+   * JobBuilder#keepParallelism}.
+   */
   public boolean keepsParallelism(String operatorId) {
     return plan.nodes().get(plan.indexOf(operatorId)).traits().keepsParallelism();
   }
 
-  /** Whether the job promises what {@link JobBuilder#recordsNeverChange} says. */
+  /** Returns whether the job has called {@link JobBuilder#recordsNeverChange}. */
   public boolean recordsNeverChange() {
     return plan.recordsNeverChange();
   }
 
-  /** The side output at which an edge begins; empty: the operator's usual one. */
+  /**
+   * Returns the id of the side output at which an edge begins, or an empty string for the main
+   * output.
+   */
   public String sideOf(int edge) {
     return plan.edges().get(edge).side();
   }

@@ -1,6 +1,9 @@
 package io.cairn.api;
 
-/** A job's definition or one of its arguments is wrong. The message says what and what to do. */
+/**
+ * Thrown if a job's definition or one of its arguments is wrong. The message names the mistake and
+ * says how to correct it.
+ */
 public final class JobDefinitionException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

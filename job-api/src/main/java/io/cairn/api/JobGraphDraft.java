@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The operators and edges that a {@link JobBuilder} has collected so far. It checks each addition,
- * and finally turns them into the nodes and edges of a {@link JobPlan}. Operators stand behind
- * those that feed them, and edges are in the order of their receivers.
+ * The operators and edges that a {@link JobBuilder} has collected so far. This class checks each
+ * addition, and the builder finally turns its content into a {@link JobPlan}. Each operator comes
+ * after the operators that feed it, and edges are in the order of their receivers.
  */
 final class JobGraphDraft {
   private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");

@@ -8,21 +8,24 @@ import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * A defined job as the runtime reads it: all that is known of an operator is in its {@link Node},
- * all that is known of what flows between two in its {@link Edge}. Immutable.
+ * A defined job, in the form that the runtime reads. Each operator is a {@link Node}, and each
+ * connection between two operators is an {@link Edge}. This class is immutable.
  *
- * <p>Tasks have a dense number: nodes in the order of the list, instances in order.
+ * <p>Tasks are numbered from 0 without gaps: first all tasks of the first node, then those of the
+ * second, and so on.
  *
- * @param nodes in the order in which they were defined: behind those that feed them
- * @param edges in the order in which they were defined
- * @param keyGroups how many key groups each keyed operator has
- * @param recordsNeverChange whether a neighbour may get the record itself
+ * @param nodes the operators in the order of their definition, so each comes after those that feed
+ *     it
+ * @param edges the edges in the order of their definition
+ * @param keyGroups the number of key groups of each keyed operator
+ * @param recordsNeverChange whether records may be passed along an operator chain without being
+ *     copied
  */
 @Internal
 public record JobPlan(
     List<Node> nodes, List<Edge<?>> edges, int keyGroups, boolean recordsNeverChange) {
 
-  /** An operator. */
+  /** One operator of the job. */
   public record Node(
       String id, OperatorKind kind, int parallelism, OperatorCode code, Traits traits) {
     Node with(int otherParallelism) {
@@ -35,23 +38,23 @@ public record JobPlan(
   }
 
   /**
-   * What is known of an operator only when the whole job is defined.
+   * The properties of an operator that are known only when the whole job has been defined.
    *
-   * @param keepsParallelism whether a rescale leaves it as it is
-   * @param time how the records of a source tell when they happened
-   * @param isTimed whether what it reads, or a source emits, has a time
+   * @param keepsParallelism whether a rescale leaves the operator unchanged
+   * @param time the event time settings, if the operator is a source with watermarks
+   * @param isTimed whether the operator has a watermark
    */
   public record Traits(boolean keepsParallelism, Optional<EventTime<?>> time, boolean isTimed) {}
 
   /**
-   * How records go from one operator to another.
+   * Describes how records flow from one operator to another.
    *
-   * @param from the place of the sender in {@link JobPlan#nodes}
-   * @param to that of the receiver
-   * @param keyBy present if and only if they are shared out by {@link Partitioning#HASH}
-   * @param side the side output at which it begins; empty: the usual one
+   * @param from the index of the sender in {@link JobPlan#nodes}
+   * @param to the index of the receiver
+   * @param keyBy the key, which is present exactly if the partitioning is {@link Partitioning#HASH}
+   * @param side the id of the side output at which the edge begins, or empty for the main output
    * @param isChained whether the receiver may share the sender's thread
-   * @param entry how the receiver's code takes the records
+   * @param entry how the records are handed to the receiver's code
    * @param step the last of the stateless steps that the sender applies, if there are any
    * @param timestamp gets the timestamp from a record; present only if the receiver needs it
    */
@@ -67,14 +70,14 @@ public record JobPlan(
       Optional<Step<?, T>> step,
       Optional<ToLongFunction<? super T>> timestamp) {
 
-    /** Whether every instance of the receiver gets every record. */
+    /** Returns whether every task of the receiver gets every record. */
     public boolean isBroadcast() {
       return partitioning == Partitioning.BROADCAST;
     }
 
     /**
-     * What is said to coordinators. For them it makes no difference whether records go round robin,
-     * to a fixed instance or to all, and they know only the first.
+     * Returns the partitioning that is reported to the coordinators. They treat broadcast and
+     * pointwise edges like round robin edges, and know only the last kind.
      */
     public Partitioning told() {
       return isBroadcast() || partitioning == Partitioning.POINTWISE
@@ -84,22 +87,22 @@ public record JobPlan(
   }
 
   /**
-   * How an operator takes what comes to it.
+   * Describes how the records of an edge are handed to the receiving operator.
    *
-   * @param input 1 for the second of two streams that it reads, else 0
-   * @param as makes of a record what the operator's code gets
-   * @param aheadMillis records wait that are so much ahead of the time of the slowest input; {@link
-   *     Long#MAX_VALUE}: they never do
+   * @param input 1 for the second of two input streams, and 0 otherwise
+   * @param as converts a record to the value that the operator's code receives
+   * @param aheadMillis the edge is not read while its watermark is this far ahead of the slowest
+   *     input. {@link Long#MAX_VALUE} means that there is no limit.
    */
   public record Entry<T>(int input, Function<? super T, ?> as, long aheadMillis) {
     private static final Function<Object, Object> ITSELF = Function.identity();
 
-    /** Of an operator that reads one stream. */
+    /** Returns the entry of an operator that reads one stream. */
     static <T> Entry<T> only() {
       return new Entry<>(0, ITSELF, Long.MAX_VALUE);
     }
 
-    /** Whether the operator's code gets the record itself. */
+    /** Returns whether the operator's code receives the record unconverted. */
     public boolean isPlain() {
       return as == ITSELF;
     }
@@ -123,17 +126,17 @@ public record JobPlan(
         .findFirst();
   }
 
-  /** How many tasks the job has. */
+  /** Returns the number of tasks in the job. */
   public int tasks() {
     return firstTask(nodes.size());
   }
 
-  /** The number of the first task of a node. */
+  /** Returns the number of the first task of a node. */
   public int firstTask(int node) {
     return nodes.subList(0, node).stream().mapToInt(Node::parallelism).sum();
   }
 
-  /** Where in {@link #nodes} the operator of this task stands. */
+  /** Returns the index in {@link #nodes} of the operator that a task belongs to. */
   public int nodeOf(int task) {
     int first = 0;
     for (int node = 0; node < nodes.size(); node++) {
@@ -145,7 +148,7 @@ public record JobPlan(
     throw new IllegalArgumentException("task " + task + " of " + first);
   }
 
-  /** Where in {@link #nodes} the operator with this id stands. */
+  /** Returns the index in {@link #nodes} of the operator with this id. */
   public int indexOf(String operatorId) {
     for (int node = 0; node < nodes.size(); node++) {
       if (nodes.get(node).id().equals(operatorId)) {
@@ -155,11 +158,14 @@ public record JobPlan(
     throw new IllegalArgumentException("no operator '" + operatorId + "'");
   }
 
-  /** The sources whose watermarks reach a node; of a source with event time, that source. */
+  /**
+   * Returns the sources whose watermarks reach a node. For a source with watermarks, the result is
+   * that source.
+   */
   public List<Node> timedSourcesOf(int node) {
     boolean[] reaches = new boolean[node + 1];
     reaches[node] = true;
-    // Edges are in the order of their receivers, and each sender stands before its receiver.
+    // Edges are in the order of their receivers, and each sender comes before its receiver.
     for (int i = edges.size() - 1; i >= 0; i--) {
       Edge<?> edge = edges.get(i);
       if (edge.to() <= node && reaches[edge.to()] && !edge.isBroadcast()) {
@@ -176,9 +182,9 @@ public record JobPlan(
   }
 
   /**
-   * The same job with other nodes, which have the same edges.
+   * Returns the same job with changed nodes and the same edges.
    *
-   * @param change given each one
+   * @param change is applied to each node
    */
   JobPlan with(UnaryOperator<Node> change) {
     List<Node> changed = new ArrayList<>();

@@ -37,7 +37,7 @@ record JoinClock<L, R>(
    *
    * @param moment the record is late if the watermark has passed this time
    */
-  boolean isFirstOver(long moment, L record, Output<?> out) throws Exception {
+  boolean isFirstLate(long moment, L record, Output<?> out) throws Exception {
     if (moment >= time.lateBefore()) {
       return false;
     }
@@ -45,8 +45,8 @@ record JoinClock<L, R>(
     return true;
   }
 
-  /** Does the same as {@link #isFirstOver} for a record of the second stream. */
-  boolean isSecondOver(long moment, R record, Output<?> out) throws Exception {
+  /** Does the same as {@link #isFirstLate} for a record of the second stream. */
+  boolean isSecondLate(long moment, R record, Output<?> out) throws Exception {
     if (moment >= time.lateBefore()) {
       return false;
     }

@@ -1,14 +1,17 @@
 package io.cairn.api;
 
-/** Which records of two streams belong together, of those that have the same key. */
+/** The condition under which two records with the same key are joined. */
 sealed interface JoinRule {
 
-  /** The second happened within a time of the first. */
+  /**
+   * An interval join: the second record's timestamp is within these bounds, relative to that of the
+   * first.
+   */
   record Within(long fromMillis, long toMillis) implements JoinRule {}
 
-  /** Both are in the same window. */
+  /** A window join: both records are in the same window. */
   record SameWindow(Windows windows) implements JoinRule {}
 
-  /** The second was the newest when the first happened. */
+  /** A temporal join: the second record was the newest of its key at the timestamp of the first. */
   record Newest() implements JoinRule {}
 }

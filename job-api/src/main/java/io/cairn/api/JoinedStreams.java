@@ -7,14 +7,25 @@ import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * Records of two streams that belong together. Immutable.
+ * An interval join, a window join or a temporal join of two streams, which still needs its result
+ * function. {@link #map} makes it an inner join, {@link #mapAll} a left outer join, and {@link
+ * #matched} a semi-join. This class is immutable.
  *
- * @param <K> the key that they have in common
- * @param <L> the records of the first
- * @param <R> the records of the second
+ * <pre>{@code
+ * orders.keyBy(Order::id, String.class)
+ *     .join(payments.keyBy(Payment::order, String.class), ZERO, ofHours(1))
+ *     .map("paid", PaidOrder::new, PaidOrder.class)
+ * }</pre>
+ *
+ * @param <K> the key type of both streams
+ * @param <L> the record type of the first stream
+ * @param <R> the record type of the second stream
  */
 public final class JoinedStreams<K, L, R> {
-  /** So much further one stream may be, beside what the join itself has to keep. */
+  /**
+   * How far one stream's watermark may be ahead of the other's, in addition to the interval of the
+   * join.
+   */
   private static final long AHEAD_MILLIS = Duration.ofMinutes(1).toMillis();
 
   private final KeyedStream<K, L> first;
@@ -23,13 +34,14 @@ public final class JoinedStreams<K, L, R> {
   private final long spanMillis;
   private final Optional<Late<L, R>> late;
 
-  /** Where records go that come too late to be joined. */
+  /** The side outputs for the late records of the two streams. */
   record Late<L, R>(SideOutput<L> first, SideOutput<R> second) {}
 
   /**
-   * What a join is made of.
+   * The settings that all join operators need.
    *
-   * @param result of a record and another, or of a record without one
+   * @param result makes the result from a record of the first stream and its match, which is empty
+   *     if it has none
    */
   record Plan<L, R, O>(
       Optional<ToLongFunction<? super L>> firstAt,
@@ -37,33 +49,35 @@ public final class JoinedStreams<K, L, R> {
       Serializer<L> firsts,
       Serializer<R> seconds,
       BiFunction<? super L, Optional<R>, ? extends O> result,
-      Wanted wanted,
+      JoinType joinType,
       Optional<Late<L, R>> late) {
 
-    /** Whether records without another are wanted. */
-    boolean all() {
-      return wanted == Wanted.ALL;
+    /** Returns whether records of the first stream without a match have a result too. */
+    boolean isOuter() {
+      return joinType == JoinType.LEFT_OUTER;
     }
 
-    boolean once() {
-      return wanted == Wanted.FIRSTS;
+    boolean isSemi() {
+      return joinType == JoinType.SEMI;
     }
 
     void emit(L first, List<R> others, Output<O> out) throws Exception {
-      for (R other : once() && !others.isEmpty() ? others.subList(0, 1) : others) {
+      for (R other : isSemi() && !others.isEmpty() ? others.subList(0, 1) : others) {
         out.emit(result.apply(first, Optional.of(other)));
       }
     }
   }
 
-  /** Of which records there is a result. */
-  enum Wanted {
-    /** Of each two that belong together. */
-    PAIRS,
-    /** Of those too of the first stream that stay alone. */
-    ALL,
-    /** Of each of the first stream that does not, once. */
-    FIRSTS
+  /** The type of a join, which decides for which records there is a result. */
+  enum JoinType {
+    /** An inner join has one result for each matching pair. */
+    INNER,
+    /**
+     * A left outer join also has one result for each record of the first stream without a match.
+     */
+    LEFT_OUTER,
+    /** A semi-join has one result for each record of the first stream that has any match. */
+    SEMI
   }
 
   JoinedStreams(KeyedStream<K, L> first, KeyedStream<K, R> second, JoinRule rule, long spanMillis) {
@@ -84,8 +98,9 @@ public final class JoinedStreams<K, L, R> {
   }
 
   /**
-   * Emits records that come too late to a side output each. Else they are only counted, as {@code
-   * cairn_user_late_records_total}.
+   * Emits the late records of each stream to a side output. Without this call they are counted in
+   * {@code cairn_user_late_records_total}, and go to the job's {@link JobBuilder#deadLetters
+   * dead-letter sink} if it has one.
    */
   public JoinedStreams<K, L, R> lateTo(SideOutput<L> ofFirst, SideOutput<R> ofSecond) {
     return new JoinedStreams<>(
@@ -93,11 +108,11 @@ public final class JoinedStreams<K, L, R> {
   }
 
   /**
-   * Makes a record of each two that belong together.
+   * Adds an inner join, which emits one result for each matching pair of records.
    *
-   * @param id unique in the job, stable over its versions: {@code [a-z0-9][a-z0-9_-]{0,63}}
-   * @param parallelism at most the number of key groups
-   * @param serializer of the records that it makes
+   * @param id the operator's id; see {@link JobBuilder}
+   * @param parallelism the number of tasks, at most the number of key groups
+   * @param serializer the serializer of the results
    */
   public <O> Stream<O> map(
       String id,
@@ -108,11 +123,14 @@ public final class JoinedStreams<K, L, R> {
         id,
         parallelism,
         (one, other) -> result.apply(one, other.orElseThrow()),
-        Wanted.PAIRS,
+        JoinType.INNER,
         serializer);
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #map(String, int, BiFunction, Serializer)} with a class instead of its
+   * serializer.
+   */
   public <O> Stream<O> map(
       String id,
       int parallelism,
@@ -121,44 +139,54 @@ public final class JoinedStreams<K, L, R> {
     return map(id, parallelism, result, Serializers.of(type));
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #map(String, int, BiFunction, Serializer)} with the job's default
+   * parallelism.
+   */
   public <O> Stream<O> map(
       String id, BiFunction<? super L, ? super R, ? extends O> result, Serializer<O> serializer) {
     return map(id, first.records().job().defaultParallelism(), result, serializer);
   }
 
-  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  /**
+   * Does the same as {@link #map(String, int, BiFunction, Serializer)} with the default
+   * parallelism, and a class instead of its serializer.
+   */
   public <O> Stream<O> map(
       String id, BiFunction<? super L, ? super R, ? extends O> result, Class<O> type) {
     return map(id, result, Serializers.of(type));
   }
 
   /**
-   * Passes on each record of the first stream to which one of the second belongs: once, however
-   * many there are.
+   * Adds a semi-join, which passes on each record of the first stream that has a match. The record
+   * is passed on once, however many matches it has.
    */
   public Stream<L> matched(String id, int parallelism) {
-    return add(id, parallelism, (one, other) -> one, Wanted.FIRSTS, first.records().serializer());
+    return add(id, parallelism, (one, other) -> one, JoinType.SEMI, first.records().serializer());
   }
 
-  /** Does the same with the job's default parallelism. */
+  /** Does the same as {@link #matched(String, int)} with the job's default parallelism. */
   public Stream<L> matched(String id) {
     return matched(id, first.records().job().defaultParallelism());
   }
 
   /**
-   * The same, and one of each record of the first stream to which none of the second belongs: once
-   * it is certain that none will.
+   * Adds a left outer join, which emits one result for each matching pair of records. For a record
+   * of the first stream without a match, it calls the function with an empty {@code Optional} as
+   * soon as the watermark shows that no match can come.
    */
   public <O> Stream<O> mapAll(
       String id,
       int parallelism,
       BiFunction<? super L, Optional<R>, ? extends O> result,
       Serializer<O> serializer) {
-    return add(id, parallelism, result, Wanted.ALL, serializer);
+    return add(id, parallelism, result, JoinType.LEFT_OUTER, serializer);
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #mapAll(String, int, BiFunction, Serializer)} with a class instead of
+   * its serializer.
+   */
   public <O> Stream<O> mapAll(
       String id,
       int parallelism,
@@ -167,13 +195,19 @@ public final class JoinedStreams<K, L, R> {
     return mapAll(id, parallelism, result, Serializers.of(type));
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #mapAll(String, int, BiFunction, Serializer)} with the job's default
+   * parallelism.
+   */
   public <O> Stream<O> mapAll(
       String id, BiFunction<? super L, Optional<R>, ? extends O> result, Serializer<O> serializer) {
     return mapAll(id, first.records().job().defaultParallelism(), result, serializer);
   }
 
-  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  /**
+   * Does the same as {@link #mapAll(String, int, BiFunction, Serializer)} with the default
+   * parallelism, and a class instead of its serializer.
+   */
   public <O> Stream<O> mapAll(
       String id, BiFunction<? super L, Optional<R>, ? extends O> result, Class<O> type) {
     return mapAll(id, result, Serializers.of(type));
@@ -183,7 +217,7 @@ public final class JoinedStreams<K, L, R> {
       String id,
       int parallelism,
       BiFunction<? super L, Optional<R>, ? extends O> result,
-      Wanted wanted,
+      JoinType joinType,
       Serializer<O> serializer) {
     Plan<L, R, O> plan =
         new Plan<>(
@@ -192,10 +226,11 @@ public final class JoinedStreams<K, L, R> {
             first.records().serializer(),
             second.records().serializer(),
             result,
-            wanted,
+            joinType,
             late);
-    // In an interval join, which record matches first is chance, and so would be the timestamp.
-    boolean byChance = wanted == Wanted.FIRSTS && rule instanceof JoinRule.Within;
+    // In an interval join it is chance which record matches first, so the timestamp would be chance
+    // too.
+    boolean byChance = joinType == JoinType.SEMI && rule instanceof JoinRule.Within;
     TimestampUse use = byChance ? TimestampUse.READS_AND_DROPS : TimestampUse.READS;
     return new PairedStreams<>(first, second, spanMillis + AHEAD_MILLIS)
         .add(id, parallelism, () -> code(plan), use, serializer);

@@ -5,12 +5,15 @@ import java.io.DataOutput;
 import java.io.IOException;
 
 /**
- * A record that a join keeps for others: when it happened (8 bytes), whether it has met one (1),
- * and the record.
+ * A record that a join keeps in its state. It is stored as the timestamp (8 bytes), the flag (1
+ * byte) and the record.
+ *
+ * @param at the timestamp of the record
+ * @param matched whether the record has found a match, or has been emitted as having none
  */
-record Kept<T>(long at, boolean met, T value) {
+record Kept<T>(long at, boolean matched, T value) {
 
-  Kept<T> meeting() {
+  Kept<T> asMatched() {
     return new Kept<>(at, true, value);
   }
 
@@ -19,7 +22,7 @@ record Kept<T>(long at, boolean met, T value) {
       @Override
       public void write(Kept<T> kept, DataOutput out) throws IOException {
         out.writeLong(kept.at());
-        out.writeBoolean(kept.met());
+        out.writeBoolean(kept.matched());
         values.write(kept.value(), out);
       }
 

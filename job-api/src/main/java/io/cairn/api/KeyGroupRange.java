@@ -1,9 +1,10 @@
 package io.cairn.api;
 
 /**
- * The key groups of one task, both ends included. Instance i of p over g key groups owns {@code
- * ceil(i*g/p)} to {@code ceil((i+1)*g/p) - 1}, as Apache Flink's {@code
- * KeyGroupRangeAssignment.computeKeyGroupRangeForOperatorIndex} has it.
+ * The range of key groups that one task owns, with both ends included. With g key groups and a
+ * parallelism of p, task i owns the groups from {@code ceil(i*g/p)} to {@code ceil((i+1)*g/p) - 1}.
+ * This is the formula of Apache Flink's {@code
+ * KeyGroupRangeAssignment.computeKeyGroupRangeForOperatorIndex}.
  *
  * @param first the first key group, at least 0
  * @param last the last key group

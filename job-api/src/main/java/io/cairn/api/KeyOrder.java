@@ -7,13 +7,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Keeps the records of a key in their order on the way to a {@link KeyedOutput}.
+ * Changes the edges of a job so that the records of a key reach a {@link KeyedOutput} in their
+ * order.
  *
- * <p>Round robin lets two records of a key take different paths, and the older one may arrive last.
- * So the edge into such a sink is partitioned by the output's key. Before that edge the key is not
- * known, because operators may change the records: there each instance sends to one fixed instance
- * instead, back to the nearest {@code keyBy} or source. Forward edges keep the order as they are,
- * and a job that says {@code rebalance()} before the last edge has chosen speed over order.
+ * <p>With round robin, two records of a key can take different paths, and the older one may arrive
+ * last. So the edge into such a sink is partitioned by the output's key. Further upstream that key
+ * is not known, because operators may change the records. There, each task sends to one fixed task
+ * instead, back to the nearest {@code keyBy} or source.
+ *
+ * <p>Forward edges already keep the order. An explicit {@code rebalance()} before the last edge is
+ * left alone, because the job has chosen speed over order.
  */
 final class KeyOrder {
   private KeyOrder() {}
@@ -57,7 +60,8 @@ final class KeyOrder {
         : Optional.empty();
   }
 
-  @SuppressWarnings("unchecked") // a sink's key is of the records that the sink takes
+  // The key of a sink is defined for the records that the sink receives.
+  @SuppressWarnings("unchecked")
   private static <T> JobPlan.Edge<T> partitioned(
       JobPlan.Edge<T> edge, Partitioning partitioning, Optional<KeyBy<?, ?>> key) {
     return new JobPlan.Edge<>(

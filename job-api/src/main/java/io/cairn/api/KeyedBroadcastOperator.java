@@ -1,16 +1,19 @@
 package io.cairn.api;
 
 /**
- * Turns records into others with state for each key, while each instance also gets all records of
- * another stream; see {@link BroadcastOperator}.
+ * A {@link KeyedOperator} that also reads a broadcast stream, as a {@link BroadcastOperator} does.
+ * Add it with {@link KeyedStream#processBroadcast}.
  *
- * @param <K> the key
- * @param <T> what comes in
- * @param <B> what all instances get
- * @param <R> what goes out
+ * @param <K> the key type
+ * @param <T> the record type of the keyed stream
+ * @param <B> the record type of the broadcast stream
+ * @param <R> the output type
  */
 public interface KeyedBroadcastOperator<K, T, B, R> extends KeyedOperator<K, T, R> {
 
-  /** A record has come that each instance gets. It has no key, so state of keys is out of reach. */
+  /**
+   * Processes a record of the broadcast stream. Such a record has no key, so this method must not
+   * use keyed state.
+   */
   void processBroadcast(B record, Output<R> out) throws Exception;
 }

@@ -4,51 +4,68 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * What a keyed operator is told when it opens, and where it declares its state.
+ * The context in which a {@link KeyedOperator} declares its keyed state and its timers. It must do
+ * so in {@code open}.
  *
- * <p>A state's name is stable over versions of the job: {@code [a-z0-9][a-z0-9_-]{0,63}}, once
- * each.
+ * <pre>{@code
+ * count = context.value("count", Long.class);
+ * seen = context.map("seen", String.class, Instant.class, Ttl.of(ofDays(7)));
+ * timeout = context.eventTimer("timeout");
+ * }</pre>
+ *
+ * <p>Checkpoints store each state under its name. The name must therefore be unique in the
+ * operator, and stay the same in later versions of the job. It matches {@code
+ * [a-z0-9][a-z0-9_-]{0,63}}.
  */
 public interface KeyedContext extends TaskContext {
 
-  /** One value for each key. */
+  /** Declares a state with one value for each key. */
   <V> ValueState<V> value(String name, Serializer<V> serializer);
 
-  /** Does the same with a class instead of its serializer. */
+  /** Does the same as {@link #value(String, Serializer)} with a class instead of its serializer. */
   default <V> ValueState<V> value(String name, Class<V> type) {
     return value(name, Serializers.of(type));
   }
 
-  /** A list that only grows, until it is cleared, for each key. */
+  /** Declares a state with a list for each key. The list can be appended to and cleared. */
   <V> ListState<V> list(String name, Serializer<V> serializer);
 
-  /** Does the same with a class instead of its serializer. */
+  /** Does the same as {@link #list(String, Serializer)} with a class instead of its serializer. */
   default <V> ListState<V> list(String name, Class<V> type) {
     return list(name, Serializers.of(type));
   }
 
-  /** A map for each key, whose entries are read and written one by one. */
+  /** Declares a state with a map for each key. Its entries are read and written one by one. */
   <M, V> MapState<M, V> map(String name, Serializer<M> keySerializer, Serializer<V> serializer);
 
-  /** Does the same with classes instead of their serializers. */
+  /**
+   * Does the same as {@link #map(String, Serializer, Serializer)} with classes instead of their
+   * serializers.
+   */
   default <M, V> MapState<M, V> map(String name, Class<M> keyType, Class<V> type) {
     return map(name, Serializers.of(keyType), Serializers.of(type));
   }
 
   /**
-   * One value for each key, for a time after it was written. It costs no timer, and no deletion
-   * either.
+   * Declares a state with one value for each key, which expires when its TTL has passed since it
+   * was last written. The TTL costs neither a timer nor a deletion for each value.
    */
   default <V> ValueState<V> value(String name, Serializer<V> serializer, Ttl ttl) {
     return new TtlValueState<>(map(name, Serializers.integers(), serializer, ttl));
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #value(String, Serializer, Ttl)} with a class instead of its
+   * serializer.
+   */
   default <V> ValueState<V> value(String name, Class<V> type, Ttl ttl) {
     return value(name, Serializers.of(type), ttl);
   }
 
-  /** A map for each key, whose entries are there for a time after they were written. */
+  /**
+   * Declares a state with a map for each key. Each entry expires when its TTL has passed since it
+   * was last written.
+   */
   default <M, V> MapState<M, V> map(
       String name, Serializer<M> keySerializer, Serializer<V> serializer, Ttl ttl) {
     return new TtlMapState<>(
@@ -57,7 +74,10 @@ public interface KeyedContext extends TaskContext {
         ttl.millis());
   }
 
-  /** Does the same with classes instead of their serializers. */
+  /**
+   * Does the same as {@link #map(String, Serializer, Serializer, Ttl)} with classes instead of
+   * their serializers.
+   */
   default <M, V> MapState<M, V> map(String name, Class<M> keyType, Class<V> type, Ttl ttl) {
     return map(name, Serializers.of(keyType), Serializers.of(type), ttl);
   }
@@ -68,63 +88,77 @@ public interface KeyedContext extends TaskContext {
     return new RecordTimestamp();
   }
 
-  /** A map for each key and span of time, to be forgotten span by span. */
+  /**
+   * Declares a state with a map for each key and each span of time. Old spans are dropped as a
+   * whole.
+   */
   @Internal
   default <M, V> SpanState<M, V> spans(
       String name, Serializer<M> keySerializer, Serializer<V> serializer) {
-    throw new UnsupportedOperationException("no spans are kept here, so not " + name + " either");
-  }
-
-  /** The time of the stream, which {@link Stream#withWatermarks} gives it. */
-  @Internal
-  default EventClock eventClock() {
-    throw new UnsupportedOperationException("no time is kept here");
+    throw new UnsupportedOperationException("this context has no state by spans: " + name);
   }
 
   /**
-   * Declares that this operator emits one result for each span of event time of up to this length,
-   * including any allowed lateness. After a {@link Watermarks#REWIND_ARGUMENT rewind}, its
-   * watermark then stays so far ahead that no span which may have been emitted opens again. Call it
-   * in {@code open}.
+   * Returns the operator's watermark. The stream must have {@link Stream#withWatermarks
+   * watermarks}.
+   */
+  @Internal
+  default EventClock eventClock() {
+    throw new UnsupportedOperationException("this context has no event time");
+  }
+
+  /**
+   * Declares the length of the windows that this operator implements itself, including any allowed
+   * lateness. Call it in {@code open}. After a {@link Watermarks#REWIND_ARGUMENT rewind}, the
+   * operator's watermark then stays this far ahead of the clock, so that no window that may have
+   * been emitted opens again.
    */
   default void declareWindowLength(Duration length) {}
 
-  /** What time it is for the task, in milliseconds since 1970; in a test, the test says it. */
+  /**
+   * Returns the task's processing time, in milliseconds since 1970. In a test, the test controls
+   * this clock.
+   */
   default LongSupplier clock() {
     return System::currentTimeMillis;
   }
 
-  /** Timers for each key; they fire in {@link KeyedOperator#onTimer}. */
+  /**
+   * Returns the timers in processing time. They fire in {@link KeyedOperator#onTimer(Object, long,
+   * Output)}.
+   */
   Timers timers();
 
   /**
-   * A timer that each key has once, by the clock of the machine; it fires in {@link
+   * Declares a named timer in processing time, of which each key has one. It fires in {@link
    * KeyedOperator#onTimer(Object, String, long, Output)}.
    *
-   * @param name as a state's: a new version of the job is called with the names of the old one
+   * @param name follows the rules for the name of a state. Timers that an older version of the job
+   *     has set fire with their old names.
    */
   default Timer timer(String name) {
-    throw new UnsupportedOperationException("no timers are kept here, so not " + name + " either");
+    throw new UnsupportedOperationException("this context has no named timers: " + name);
   }
 
   /**
-   * The same by the time of the stream, which {@link Stream#withWatermarks} gives it: the timer
-   * fires when no record is to be expected any more that is older. Until all that are due have
-   * fired, no further record is processed. When the input ends, time ends: each timer that is set
-   * fires, once, and one that is set after that does not.
+   * Declares a named timer in event time, of which each key has one. It fires when the {@link
+   * Stream#withWatermarks watermark} reaches its time. All timers that are due fire before the next
+   * record is processed. {@link Timer#nowMillis} returns the watermark.
    *
-   * <p>{@link Timer#nowMillis} is that time; a record that is older is late.
+   * <p>When the input ends, each timer that is set fires once. A timer that is set after that does
+   * not fire.
    */
   default Timer eventTimer(String name) {
-    throw new UnsupportedOperationException("no time is kept here, so no " + name + " either");
+    throw new UnsupportedOperationException("this context has no event time: " + name);
   }
 
   /**
-   * As {@link #timers}, by the time of the stream; as {@link #eventTimer} in all else. An operator
-   * that has both cannot tell them apart when they fire.
+   * Returns the timers in event time. They behave like an {@link #eventTimer}, except that they
+   * have no names and a key may have many. They fire in the same method as those of {@link
+   * #timers}, so an operator that uses both kinds cannot tell them apart.
    */
   default Timers eventTimers() {
-    throw new UnsupportedOperationException("no time is kept here");
+    throw new UnsupportedOperationException("this context has no event time");
   }
 
   /**

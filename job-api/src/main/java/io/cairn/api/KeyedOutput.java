@@ -3,21 +3,22 @@ package io.cairn.api;
 import java.util.Optional;
 
 /**
- * Output in which a newer record replaces an older one of the same key, such as a table that is
- * written by upsert. A connector implements this in the supplier that it gives to {@link
- * Stream#sink}.
+ * An output in which a newer record replaces an older one with the same key, such as a table that
+ * is written by upsert. A connector implements this interface in the supplier that it gives to
+ * {@link Stream#sink}.
  *
- * <p>The job then keeps the records of each key in their order on the way to the sink, at any
- * parallelism: where it would send them round robin, it sends them by this key, or from each
- * instance to one fixed instance.
+ * <p>The job then keeps the records of each key in order on their way to the sink, at any
+ * parallelism. Instead of sending them round robin, it partitions them by this key, or sends them
+ * from each task to one fixed task.
  *
  * @param <T> the record type
  */
 public interface KeyedOutput<T> {
 
   /**
-   * The key of a record in the output; empty if records do not replace each other. The selector and
-   * the serializer must not throw, whatever is in the record: the sink deals with bad records.
+   * Returns the key of the output, or nothing if records do not replace each other. The selector
+   * and the serializer must not throw for any record, because it is the sink that handles bad
+   * records.
    */
   Optional<KeyBy<T, ?>> outputKey();
 }

@@ -1,22 +1,23 @@
 package io.cairn.api;
 
 /**
- * Turns records of two streams into others, with state for each key that both have in common. What
- * {@link KeyedOperator} says holds for either; {@link #process} gets the records of the first.
+ * A {@link KeyedOperator} that reads two streams with the same key. Both streams share the keyed
+ * state. {@link #process} receives the records of the first stream, and {@link #processOther} those
+ * of the second. Flink calls this a {@code KeyedCoProcessFunction}.
  *
  * <pre>{@code
- * auctions.keyBy(Auction::id, longs())
- *     .with(bids.keyBy(Bid::auction, longs()))
- *     .process("closing", 4, Closing::new, records(Sold.class));
+ * auctions.keyBy(Auction::id, Long.class)
+ *     .with(bids.keyBy(Bid::auction, Long.class))
+ *     .process("closing", Closing::new, Sold.class);
  * }</pre>
  *
- * @param <K> the key
- * @param <L> what comes in the first stream
- * @param <R> what comes in the second one
- * @param <O> what goes out
+ * @param <K> the key type
+ * @param <L> the record type of the first stream
+ * @param <R> the record type of the second stream
+ * @param <O> the output type
  */
 public interface KeyedPair<K, L, R, O> extends KeyedOperator<K, L, O> {
 
-  /** A record of the second stream has come. */
+  /** Processes a record of the second stream. */
   void processOther(K key, R record, Output<O> out) throws Exception;
 }

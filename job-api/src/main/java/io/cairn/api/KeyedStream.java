@@ -12,6 +12,12 @@ import java.util.function.ToLongFunction;
  * operators that read it may have keyed state. Each of them takes an id (see {@link JobBuilder}),
  * and its parallelism is at most the number of key groups. This class is immutable.
  *
+ * <pre>{@code
+ * KeyedStream<String, Click> byPage = clicks.keyBy(Click::page, String.class);
+ * byPage.window(Windows.tumbling(ofHours(1))).aggregate("hourly", count(), Views::of, Views.class);
+ * byPage.process("alerts", Alerts::new, Alert.class);
+ * }</pre>
+ *
  * @param <K> the key type
  * @param <T> the record type
  */
@@ -38,19 +44,28 @@ public final class KeyedStream<K, T> {
     return add(id, parallelism, code, TimestampUse.PASSES_ON, serializer);
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #process(String, int, Supplier, Serializer)} with a class instead of
+   * its serializer.
+   */
   public <R> Stream<R> process(
       String id, int parallelism, Supplier<? extends KeyedOperator<K, T, R>> code, Class<R> type) {
     return process(id, parallelism, code, Serializers.of(type));
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #process(String, int, Supplier, Serializer)} with the job's default
+   * parallelism.
+   */
   public <R> Stream<R> process(
       String id, Supplier<? extends KeyedOperator<K, T, R>> code, Serializer<R> serializer) {
     return process(id, records.job().defaultParallelism(), code, serializer);
   }
 
-  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  /**
+   * Does the same as {@link #process(String, int, Supplier, Serializer)} with the default
+   * parallelism, and a class instead of its serializer.
+   */
   public <R> Stream<R> process(
       String id, Supplier<? extends KeyedOperator<K, T, R>> code, Class<R> type) {
     return process(id, code, Serializers.of(type));
@@ -77,7 +92,10 @@ public final class KeyedStream<K, T> {
     return mapWithState(id, records.job().defaultParallelism(), state, function, type);
   }
 
-  /** Does the same with a parallelism of its own. */
+  /**
+   * Does the same as {@link #mapWithState(String, Class, StatefulFunction, Class)} with a
+   * parallelism of its own.
+   */
   public <S, R> Stream<R> mapWithState(
       String id,
       int parallelism,
@@ -87,7 +105,10 @@ public final class KeyedStream<K, T> {
     return mapWithState(id, parallelism, Serializers.of(state), function, Serializers.of(type));
   }
 
-  /** Does the same with the default parallelism, and serializers instead of classes. */
+  /**
+   * Does the same as {@link #mapWithState(String, Class, StatefulFunction, Class)} with serializers
+   * instead of classes.
+   */
   public <S, R> Stream<R> mapWithState(
       String id,
       Serializer<S> state,
@@ -96,7 +117,10 @@ public final class KeyedStream<K, T> {
     return mapWithState(id, records.job().defaultParallelism(), state, function, serializer);
   }
 
-  /** Does the same with a parallelism of its own, and serializers instead of classes. */
+  /**
+   * Does the same as {@link #mapWithState(String, Class, StatefulFunction, Class)} with a
+   * parallelism of its own, and serializers instead of classes.
+   */
   public <S, R> Stream<R> mapWithState(
       String id,
       int parallelism,
@@ -124,7 +148,10 @@ public final class KeyedStream<K, T> {
     return mapWithState(id, parallelism, records.serializer(), next, records.serializer());
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #reduce(String, int, BinaryOperator)} with the job's default
+   * parallelism.
+   */
   public Stream<T> reduce(String id, BinaryOperator<T> function) {
     return reduce(id, records.job().defaultParallelism(), function);
   }
@@ -183,9 +210,10 @@ public final class KeyedStream<K, T> {
   }
 
   /**
-   * Begins a temporal join. Each record is joined with the version of its key in another stream
-   * that was valid at the record's timestamp: the newest record there that is not younger. An order
-   * gets the price of its own time, for example, even if the price has changed since.
+   * Begins a temporal join. The other stream is a table, whose records are the versions of each
+   * key. Each record of this stream is joined with the version that was valid at its timestamp,
+   * which is the last version up to that time. For example, an order gets the price of its own
+   * time, even if the price has changed since.
    */
   public <U> JoinedStreams<K, T, U> asOf(KeyedStream<K, U> table) {
     return new JoinedStreams<>(this, table, new JoinRule.Newest(), 0);
@@ -205,7 +233,7 @@ public final class KeyedStream<K, T> {
       Serializer<R> serializer) {
     Serializer<T> firsts = records.serializer();
     Serializer<U> seconds = other.records().serializer();
-    // Which of two records comes last is chance, so neither timestamp would be right.
+    // It is chance which of two records comes last, so neither timestamp would be right.
     return with(other)
         .add(
             id,
@@ -215,7 +243,10 @@ public final class KeyedStream<K, T> {
             serializer);
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #joinAll(String, int, KeyedStream, BiFunction, Serializer)} with a
+   * class instead of its serializer.
+   */
   public <U, R> Stream<R> joinAll(
       String id,
       int parallelism,
@@ -225,7 +256,10 @@ public final class KeyedStream<K, T> {
     return joinAll(id, parallelism, other, result, Serializers.of(type));
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #joinAll(String, int, KeyedStream, BiFunction, Serializer)} with the
+   * job's default parallelism.
+   */
   public <U, R> Stream<R> joinAll(
       String id,
       KeyedStream<K, U> other,
@@ -234,7 +268,10 @@ public final class KeyedStream<K, T> {
     return joinAll(id, records.job().defaultParallelism(), other, result, serializer);
   }
 
-  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  /**
+   * Does the same as {@link #joinAll(String, int, KeyedStream, BiFunction, Serializer)} with the
+   * default parallelism, and a class instead of its serializer.
+   */
   public <U, R> Stream<R> joinAll(
       String id,
       KeyedStream<K, U> other,
@@ -255,7 +292,10 @@ public final class KeyedStream<K, T> {
     return deduplicate(id, parallelism, within, records.hasTimestamps());
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #deduplicate(String, int, Duration)} with the job's default
+   * parallelism.
+   */
   public Stream<T> deduplicate(String id, Duration within) {
     return deduplicate(id, records.job().defaultParallelism(), within);
   }
@@ -304,7 +344,10 @@ public final class KeyedStream<K, T> {
     return records.job().emittedBy(id, serializer);
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #processBroadcast(String, int, Stream, Supplier, Serializer)} with a
+   * class instead of its serializer.
+   */
   public <B, R> Stream<R> processBroadcast(
       String id,
       int parallelism,
@@ -314,7 +357,10 @@ public final class KeyedStream<K, T> {
     return processBroadcast(id, parallelism, toAll, code, Serializers.of(type));
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #processBroadcast(String, int, Stream, Supplier, Serializer)} with the
+   * job's default parallelism.
+   */
   public <B, R> Stream<R> processBroadcast(
       String id,
       Stream<B> toAll,
@@ -323,7 +369,10 @@ public final class KeyedStream<K, T> {
     return processBroadcast(id, records.job().defaultParallelism(), toAll, code, serializer);
   }
 
-  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  /**
+   * Does the same as {@link #processBroadcast(String, int, Stream, Supplier, Serializer)} with the
+   * default parallelism, and a class instead of its serializer.
+   */
   public <B, R> Stream<R> processBroadcast(
       String id,
       Stream<B> toAll,
@@ -341,19 +390,28 @@ public final class KeyedStream<K, T> {
     return records.hashed(keyBy).processAsync(id, parallelism, calls, serializer);
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #processAsync(String, int, Supplier, Serializer)} with a class instead
+   * of its serializer.
+   */
   public <R> Stream<R> processAsync(
       String id, int parallelism, Supplier<AsyncCalls<T, R>> calls, Class<R> type) {
     return processAsync(id, parallelism, calls, Serializers.of(type));
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #processAsync(String, int, Supplier, Serializer)} with the job's
+   * default parallelism.
+   */
   public <R> Stream<R> processAsync(
       String id, Supplier<AsyncCalls<T, R>> calls, Serializer<R> serializer) {
     return processAsync(id, records.job().defaultParallelism(), calls, serializer);
   }
 
-  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  /**
+   * Does the same as {@link #processAsync(String, int, Supplier, Serializer)} with the default
+   * parallelism, and a class instead of its serializer.
+   */
   public <R> Stream<R> processAsync(String id, Supplier<AsyncCalls<T, R>> calls, Class<R> type) {
     return processAsync(id, calls, Serializers.of(type));
   }

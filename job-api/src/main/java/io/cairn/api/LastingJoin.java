@@ -3,7 +3,10 @@ package io.cairn.api;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Joins all records of a key with each other, and keeps them for those that come later. */
+/**
+ * The operator behind {@link KeyedStream#joinAll}. It joins each record with all earlier records of
+ * the other stream that have the same key, and keeps every record for ever.
+ */
 final class LastingJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   private final Serializer<L> firstForm;
   private final Serializer<R> secondForm;

@@ -2,10 +2,17 @@ package io.cairn.api;
 
 import java.util.List;
 
-/** A list for the current key. Adding does not read. Of the task's thread only. */
+/**
+ * Keyed state that holds a list for the current key. Adding an element does not read the list, so
+ * it is cheap however long the list is. Declare it with {@link KeyedContext#list}. Only the task's
+ * thread may use it.
+ */
 public interface ListState<V> {
 
-  /** All elements in the order in which they were added; empty if the key has none. */
+  /**
+   * Returns all elements in the order in which they were added, or an empty list if the key has
+   * none.
+   */
   List<V> get();
 
   void add(V value);

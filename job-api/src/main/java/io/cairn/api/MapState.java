@@ -4,17 +4,21 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** A map for the current key. Of the task's thread only. */
+/**
+ * Keyed state that holds a map for the current key. Its entries are read and written one by one, so
+ * the map may be larger than the memory. Declare it with {@link KeyedContext#map}. Only the task's
+ * thread may use it.
+ */
 public interface MapState<M, V> {
 
-  /** The value of {@code mapKey}, or null. */
+  /** Returns the value of a map key, or null if there is none. */
   @Nullable V get(M mapKey);
 
   void put(M mapKey, V value);
 
   void remove(M mapKey);
 
-  /** Whether the current key has no entry. */
+  /** Returns whether the current key has no entries. */
   default boolean isEmpty() {
     boolean[] empty = {true};
     forEach((mapKey, value) -> empty[0] = false);
@@ -25,12 +29,12 @@ public interface MapState<M, V> {
   void forEach(BiConsumer<M, V> action);
 
   /**
-   * Calls {@code action} for the entries from a map key on, in the same order, until it has enough.
-   * That order is the natural one for whole numbers that are not negative; of texts, the shorter
-   * ones come first.
+   * Calls {@code action} for the entries from a map key on, ordered by the bytes of the map key.
+   * For whole numbers that are not negative, that is their natural order. Shorter strings come
+   * before longer ones.
    *
-   * @param first need not be there
-   * @param action returns whether it wants the next entry
+   * @param first the map key to start from, which need not be in the map
+   * @param action returns true to continue with the next entry, and false to stop
    */
   default void forEachFrom(M first, BiPredicate<? super M, ? super V> action) {
     throw new UnsupportedOperationException("this map has no order");

@@ -2,11 +2,11 @@ package io.cairn.api;
 
 import java.util.function.Supplier;
 
-/** The user code of an operator: what a task makes its instance from. */
+/** The user code of an operator: a supplier from which each task makes its own instance. */
 @Internal
 public sealed interface OperatorCode {
 
-  /** Forgetting a kind of operator does not compile. */
+  /** Calls the case for this kind of operator. Code that forgets a kind does not compile. */
   <X> X match(Cases<X> cases);
 
   /** One function for each kind of operator. */
@@ -20,7 +20,7 @@ public sealed interface OperatorCode {
     <T> X sink(OfSink<T> sink);
   }
 
-  /** A source. */
+  /** The code of a source. */
   record OfSource<T>(Supplier<? extends Source<T>> code) implements OperatorCode {
     @Override
     public <X> X match(Cases<X> cases) {
@@ -28,7 +28,7 @@ public sealed interface OperatorCode {
     }
   }
 
-  /** An operator without keyed state. */
+  /** The code of an operator without keyed state. */
   record OfOperator<T, R>(Supplier<? extends Operator<T, R>> code) implements OperatorCode {
     @Override
     public <X> X match(Cases<X> cases) {
@@ -36,7 +36,7 @@ public sealed interface OperatorCode {
     }
   }
 
-  /** An operator with keyed state. */
+  /** The code of an operator with keyed state, and its key. */
   record OfKeyed<K, T, R>(Supplier<? extends KeyedOperator<K, T, R>> code, KeyBy<T, K> keyBy)
       implements OperatorCode {
     @Override
@@ -45,7 +45,7 @@ public sealed interface OperatorCode {
     }
   }
 
-  /** A sink. */
+  /** The code of a sink. */
   record OfSink<T>(Supplier<? extends Sink<T>> code) implements OperatorCode {
     @Override
     public <X> X match(Cases<X> cases) {

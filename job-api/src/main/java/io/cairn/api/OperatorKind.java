@@ -1,6 +1,6 @@
 package io.cairn.api;
 
-/** The place of an operator in a graph. */
+/** Tells whether an operator is a source, a sink, or an operator between them. */
 @Internal
 public enum OperatorKind {
   SOURCE,

@@ -1,19 +1,21 @@
 package io.cairn.api;
 
 /**
- * Where an operator puts its records. Of the task's thread only.
+ * The output to which a source, an operator or a step emits its records. Only the task's thread may
+ * use it.
  *
- * @param <T> the record type; records are serialized at once and may be reused
+ * @param <T> the record type. A record is serialized or copied at once, so the caller may reuse it.
  */
 public interface Output<T> {
 
   /**
-   * Passes one record on. It does not wait for receivers that are slower: then the operator gets no
-   * more records until they have caught up.
+   * Emits one record. This method does not wait for slow receivers. Under backpressure, the
+   * operator instead gets no more input until they have caught up.
    *
-   * @throws BadRecordException only to a source, for a record that nothing has seen and that cannot
-   *     enter the job; the source may go on
-   * @throws Exception if the record cannot be serialized or the channel has failed; let it pass
+   * @throws BadRecordException if a source emits a record that cannot enter the job. No operator
+   *     has seen that record, and the source may continue.
+   * @throws Exception if the record cannot be serialized or the channel has failed. Do not catch
+   *     it.
    */
   void emit(T record) throws Exception;
 
@@ -37,8 +39,8 @@ public interface Output<T> {
   }
 
   /**
-   * Whether a source that emits several records in one {@link Source#poll} may emit another. If it
-   * asks, tests can have a checkpoint between any two records.
+   * Returns whether a source may emit another record in the current {@link Source#poll}. If a
+   * source checks this, tests can take a checkpoint between any two of its records.
    */
   default boolean takesMore() {
     return true;

@@ -4,11 +4,12 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * Two streams that are grouped by the same key. Immutable.
+ * Two streams that are grouped by the same key, for a {@link KeyedPair} operator that reads both.
+ * {@link KeyedStream#with} returns it. Flink calls this connected streams. This class is immutable.
  *
- * @param <K> the key
- * @param <L> the records of the first
- * @param <R> the records of the second
+ * @param <K> the key type
+ * @param <L> the record type of the first stream
+ * @param <R> the record type of the second stream
  */
 public final class PairedStreams<K, L, R> {
   private final KeyedStream<K, L> first;
@@ -22,22 +23,23 @@ public final class PairedStreams<K, L, R> {
   }
 
   /**
-   * Has the stream that is further in time wait where it is read, so that its records do not pile
-   * up in the state when old input is read again. The lateness that {@link Stream#withWatermarks}
-   * was given is added. Joins do it by themselves.
+   * Aligns the watermarks of the two streams. The operator stops reading a stream whose watermark
+   * is too far ahead of the other's. So its records do not pile up in the state when old input is
+   * replayed. The built-in joins do this without being asked.
    *
-   * @param ahead so much further it may be
+   * @param ahead how far a stream may be ahead. The out-of-orderness from {@link
+   *     Stream#withWatermarks} is added to it.
    */
   public PairedStreams<K, L, R> inStep(Duration ahead) {
     return new PairedStreams<>(first, second, ahead.toMillis());
   }
 
   /**
-   * Adds an operator with state for each key.
+   * Adds an operator with keyed state that reads both streams.
    *
-   * @param id unique in the job, stable over its versions: {@code [a-z0-9][a-z0-9_-]{0,63}}
-   * @param parallelism at most the number of key groups
-   * @param serializer of the records that it emits
+   * @param id the operator's id; see {@link JobBuilder}
+   * @param parallelism the number of tasks, at most the number of key groups
+   * @param serializer the serializer of the results
    */
   public <O> Stream<O> process(
       String id,
@@ -47,19 +49,28 @@ public final class PairedStreams<K, L, R> {
     return add(id, parallelism, code, TimestampUse.PASSES_ON, serializer);
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #process(String, int, Supplier, Serializer)} with a class instead of
+   * its serializer.
+   */
   public <O> Stream<O> process(
       String id, int parallelism, Supplier<? extends KeyedPair<K, L, R, O>> code, Class<O> type) {
     return process(id, parallelism, code, Serializers.of(type));
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #process(String, int, Supplier, Serializer)} with the job's default
+   * parallelism.
+   */
   public <O> Stream<O> process(
       String id, Supplier<? extends KeyedPair<K, L, R, O>> code, Serializer<O> serializer) {
     return process(id, first.records().job().defaultParallelism(), code, serializer);
   }
 
-  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  /**
+   * Does the same as {@link #process(String, int, Supplier, Serializer)} with the default
+   * parallelism, and a class instead of its serializer.
+   */
   public <O> Stream<O> process(
       String id, Supplier<? extends KeyedPair<K, L, R, O>> code, Class<O> type) {
     return process(id, code, Serializers.of(type));

@@ -7,13 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A piece of one or several {@link Windows}: what is known of a key's records in a span of time.
- * All that a key has are one value of its state: start, end (8 bytes each) and value of each, after
- * their number (4).
+ * The accumulator of a key's records in one span of time. A window consists of one or more panes;
+ * see {@link Windows}.
+ *
+ * @param start the first millisecond of the pane, since 1970
+ * @param end the first millisecond after the pane
  */
 record Pane<A>(long start, long end, A value) {
 
-  /** Of the panes of a key. */
+  /**
+   * Returns the serializer of the list of a key's panes. It writes their number (4 bytes), and then
+   * the start (8 bytes), the end (8 bytes) and the accumulator of each.
+   */
   static <A> Serializer<List<Pane<A>>> serializer(Serializer<A> values) {
     return new Serializer<>() {
       @Override

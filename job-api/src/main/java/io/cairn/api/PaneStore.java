@@ -1,6 +1,7 @@
 package io.cairn.api;
 
 import io.cairn.api.PaneNode.Address;
+import io.cairn.encoding.bytes.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,10 @@ final class PaneStore<T, A> {
   private final ValueState<List<Pane<A>>> lists;
 
   /** Null if a window has only a few panes, or if the cluster's format level is too low. */
-  private final @Nullable MapState<Address, PaneNode> trees;
+  private final PaneTree.@Nullable Storage trees;
+
+  /** Whether the previous key had a tree. The next key then probably has one too. */
+  private boolean expectsTree;
 
   /** Declares the states. */
   PaneStore(KeyedContext context, PaneRules<T, A> rules) {
@@ -43,19 +47,30 @@ final class PaneStore<T, A> {
     this.lists = context.value(LISTS, Pane.serializer(accumulators));
     this.trees =
         usesTrees
-            ? context.map(TREES, Address.SERIALIZER, PaneNode.serializer(accumulators))
+            ? new PaneTree.Storage(
+                context.map(TREES, Address.SERIALIZER, PaneNode.serializer(accumulators)),
+                lists,
+                new ByteWriter())
             : null;
   }
 
   /** Returns the panes of the current key. */
   Panes<T, A> load() {
+    if (trees != null && expectsTree) { // Saves reading the marker.
+      PaneTree<T, A> tree = PaneTree.load(rules, trees);
+      if (!tree.isEmpty() && tree.paneMillis() == rules.windows().paneMillis()) {
+        return tree;
+      }
+      expectsTree = false;
+    }
     List<Pane<A>> panes = lists.get();
     if (panes == null) {
       return new PaneList<>(rules, lists, new ArrayList<>(1));
     }
     if (trees != null && panes.isEmpty()) {
-      PaneTree<T, A> tree = PaneTree.load(rules, trees, lists);
+      PaneTree<T, A> tree = PaneTree.load(rules, trees);
       if (tree.paneMillis() == rules.windows().paneMillis()) {
+        expectsTree = true;
         return tree;
       }
       // A new version of the job has changed the length of the panes. Only a list can mix lengths.
@@ -63,7 +78,7 @@ final class PaneStore<T, A> {
       lists.put(panes);
     } else if (trees != null && panes.size() > MOST_PANES_IN_A_LIST && fitTree(panes)) {
       lists.put(List.of());
-      return PaneTree.of(rules, trees, lists, panes);
+      return PaneTree.of(rules, trees, panes);
     }
     return new PaneList<>(rules, lists, panes);
   }

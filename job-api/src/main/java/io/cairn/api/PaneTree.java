@@ -39,31 +39,35 @@ final class PaneTree<T, A> implements Panes<T, A> {
   private static final int HEADER_BYTES = 2 * Long.BYTES + 1;
 
   private final PaneRules<T, A> rules;
+  private final Storage storage;
   private final MapState<Address, PaneNode> nodes;
-
-  /** The row that marks that the key has a tree. It is cleared together with the last pane. */
-  private final ValueState<?> marker;
-
   private long paneMillis;
   private long firstPane;
   private int rootLevel;
   private boolean empty = true;
   private boolean headerChanged;
 
-  private PaneTree(PaneRules<T, A> rules, MapState<Address, PaneNode> nodes, ValueState<?> marker) {
+  /**
+   * What the trees of all keys of a task share.
+   *
+   * @param marker the row that marks that a key has a tree; it is cleared with the last pane
+   * @param buffer a reusable buffer for serializing accumulators
+   */
+  record Storage(MapState<Address, PaneNode> nodes, ValueState<?> marker, ByteWriter buffer) {}
+
+  private PaneTree(PaneRules<T, A> rules, Storage storage) {
     this.rules = rules;
-    this.nodes = nodes;
-    this.marker = marker;
+    this.storage = storage;
+    this.nodes = storage.nodes();
     this.paneMillis = rules.windows().paneMillis();
   }
 
-  /** Returns the tree of the current key. It is empty if a person has dropped the nodes' state. */
-  static <T, A> PaneTree<T, A> load(
-      PaneRules<T, A> rules, MapState<Address, PaneNode> nodes, ValueState<?> marker) {
-    PaneTree<T, A> tree = new PaneTree<>(rules, nodes, marker);
-    PaneNode header = nodes.get(HEADER);
+  /** Returns the tree of the current key, which is empty if the key has none. */
+  static <T, A> PaneTree<T, A> load(PaneRules<T, A> rules, Storage storage) {
+    PaneTree<T, A> tree = new PaneTree<>(rules, storage);
+    PaneNode header = storage.nodes().get(HEADER);
     if (header == null) {
-      tree.headerChanged = true;
+      tree.headerChanged = true; // Clears a marker whose tree was dropped with --drop-state.
     } else {
       ByteBuffer fields = ByteBuffer.wrap(Objects.requireNonNull(header.value(0)));
       tree.paneMillis = fields.getLong();
@@ -75,12 +79,8 @@ final class PaneTree<T, A> implements Panes<T, A> {
   }
 
   /** Stores the given panes as a new tree of the current key. */
-  static <T, A> PaneTree<T, A> of(
-      PaneRules<T, A> rules,
-      MapState<Address, PaneNode> nodes,
-      ValueState<?> marker,
-      List<Pane<A>> panes) {
-    PaneTree<T, A> tree = new PaneTree<>(rules, nodes, marker);
+  static <T, A> PaneTree<T, A> of(PaneRules<T, A> rules, Storage storage, List<Pane<A>> panes) {
+    PaneTree<T, A> tree = new PaneTree<>(rules, storage);
     for (Pane<A> pane : panes) {
       long number = tree.numberOf(pane.start());
       tree.put(number, tree.node(0, parentOf(positionOf(number))), pane.value());
@@ -329,7 +329,7 @@ final class PaneTree<T, A> implements Panes<T, A> {
   public void save() {
     if (headerChanged && empty) {
       nodes.remove(HEADER);
-      marker.clear();
+      storage.marker().clear();
     } else if (headerChanged) {
       ByteBuffer fields = ByteBuffer.allocate(HEADER_BYTES);
       fields.putLong(paneMillis).putLong(firstPane).put((byte) rootLevel);
@@ -382,7 +382,8 @@ final class PaneTree<T, A> implements Panes<T, A> {
   }
 
   private byte[] serialize(A accumulator) {
-    ByteWriter out = new ByteWriter();
+    ByteWriter out = storage.buffer();
+    out.clear();
     try {
       rules.accumulators().write(accumulator, out);
     } catch (IOException e) {

@@ -1,19 +1,19 @@
 package io.cairn.api;
 
-/** Which task of the next operator gets a record. */
+/** Decides which task of the receiving operator gets a record. */
 @Internal
 public enum Partitioning {
-  /** Instance i to instance i; both parallelisms are equal. */
+  /** Task i sends to task i. Both operators have the same parallelism. */
   FORWARD,
-  /** By the key group of the record's key. */
+  /** A record goes to the task that owns the key group of its key. */
   HASH,
-  /** Round robin. */
+  /** Records are distributed round robin. */
   REBALANCE,
   /** Every task gets every record. */
   BROADCAST,
   /**
-   * Instance i to instance i modulo the parallelism of the receiver. It stands in for round robin
-   * before a {@link KeyedOutput}, because it keeps the order of the records.
+   * Task i sends to task i modulo the parallelism of the receiver. This replaces round robin before
+   * a {@link KeyedOutput}, because it keeps the order of the records.
    */
   POINTWISE
 }

@@ -3,10 +3,10 @@ package io.cairn.api;
 import java.time.Duration;
 
 /**
- * What a source says after a poll. Immutable.
+ * The result of {@link Source#poll}, which tells the task when to poll again.
  *
- * @param state whether there is more
- * @param pauseNanos with {@link State#IDLE}: not to be polled again before this time has passed
+ * @param state whether there is more to read
+ * @param pauseNanos for {@link State#IDLE}, how long the task waits before the next poll
  */
 public record Poll(State state, long pauseNanos) {
   private static final Poll MORE = new Poll(State.MORE, 0);
@@ -14,11 +14,11 @@ public record Poll(State state, long pauseNanos) {
 
   /** Whether there is more to read. */
   public enum State {
-    /** There may be more right now. */
+    /** There may be more input right now. */
     MORE,
-    /** Nothing right now. */
+    /** There is no input right now. */
     IDLE,
-    /** Nothing for ever: the source is not polled again, but still takes part in checkpoints. */
+    /** The input has ended. The source is not polled again, but still takes part in checkpoints. */
     END
   }
 
@@ -36,12 +36,17 @@ public record Poll(State state, long pauseNanos) {
     return END;
   }
 
-  /** Nothing now; poll again after {@code pause}. Barriers are taken in between. */
+  /**
+   * Reports that there is no input now, and asks for the next poll after a pause. Checkpoints go on
+   * during the pause.
+   */
   public static Poll idle(Duration pause) {
     return new Poll(State.IDLE, Math.max(0, pause.toNanos()));
   }
 
-  /** As {@link #idle}, with nanoseconds; a past time is a pause of zero. */
+  /**
+   * Does the same as {@link #idle} with a pause in nanoseconds. A negative pause counts as zero.
+   */
   public static Poll idleNanos(long pauseNanos) {
     return new Poll(State.IDLE, Math.max(0, pauseNanos));
   }

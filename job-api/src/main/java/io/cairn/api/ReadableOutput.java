@@ -3,25 +3,27 @@ package io.cairn.api;
 import java.util.List;
 
 /**
- * A place outside that a sink writes to, such as a topic or a table, and that can be read back. A
- * connector implements it in what it gives to {@link Stream#sink}. Then {@code JobTrial} and {@code
- * cairn chaos} can judge the jobs that use it: they let each run write to a new place beside the
- * job's own, read that, and remove it. Nothing else calls these methods.
+ * The destination of a sink, such as a topic or a table, if it can be read back. A connector
+ * implements this interface in the supplier that it gives to {@link Stream#sink}.
+ *
+ * <p>Only {@code JobTrial} and {@code cairn chaos} call these methods, to check the output of a
+ * job. For each run they create a new destination beside the job's own, let the job write to it,
+ * read it, and remove it.
  */
 public interface ReadableOutput {
-  /** Its name, as the job has given it. */
+  /** Returns the name of the destination, as the job has given it. */
   String place();
 
   /**
-   * Makes the place, empty. It fails if the place is there.
+   * Creates the destination, empty. This method fails if the destination exists.
    *
-   * @param model the name of one that is there, whose columns or partitions it gets
+   * @param model the name of an existing destination whose columns or partitions are copied
    */
   void makeLike(String model) throws Exception;
 
-  /** What others can read there: a text for each record, in any order. */
+  /** Returns the committed records of the destination, each as a text, in any order. */
   List<String> committed() throws Exception;
 
-  /** Removes the place; called only for one that {@link #makeLike} has made. */
+  /** Removes the destination. It is called only for one that {@link #makeLike} has created. */
   void remove() throws Exception;
 }

@@ -6,8 +6,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /**
- * A password or a key that an argument only refers to: the cluster keeps and shows the reference,
- * never the secret. It is read on the agent, where the code that needs it runs. Immutable.
+ * A reference to a password or a key, which {@link JobArguments#secret} returns. The cluster stores
+ * and shows only the reference. The secret itself is read on the agent that runs the code that
+ * needs it. This class is immutable.
  */
 public final class Secret {
   private static final String FILE = "file:";
@@ -16,7 +17,10 @@ public final class Secret {
   private final String name;
   private final String reference;
 
-  /** Does not repeat what was given: it may be the secret itself. */
+  /**
+   * Checks the reference. The error does not quote it, because it may be the secret itself by
+   * mistake.
+   */
   Secret(String name, String reference) {
     if (!reference.startsWith(FILE) && !reference.startsWith(VARIABLE)) {
       throw new JobDefinitionException(
@@ -29,10 +33,11 @@ public final class Secret {
   }
 
   /**
-   * The secret as it is now, without a line end after it. Call it in {@code open}, not in a job's
-   * definition: that also runs where the job is submitted.
+   * Reads the current value of the secret. Trailing white space in a file is removed. Call this
+   * method in {@code open}. Do not call it in a job's definition, which also runs on the machine
+   * that submits the job.
    *
-   * @throws IOException if it is not there
+   * @throws IOException if the file or the environment variable cannot be read
    */
   public String value() throws IOException {
     if (reference.startsWith(VARIABLE)) {
@@ -50,7 +55,7 @@ public final class Secret {
     }
   }
 
-  /** Names it, and where it is. */
+  /** Returns the name and the reference, but never the secret. */
   @Override
   public String toString() {
     return "secret '" + name + "' (" + reference + ")";

@@ -5,12 +5,17 @@ import java.io.DataOutput;
 import java.io.IOException;
 
 /**
- * Turns values into bytes and back: for records between tasks, for keys and for keyed state.
+ * Turns values into bytes and back. Serializers are used for records between tasks, for keys and
+ * for state. {@link Serializers} has serializers for Java records and other common types.
  *
- * <p>Implementations have no mutable state; one instance is used by many threads. {@code read} must
- * consume exactly what {@code write} produced, and equal keys must give equal bytes, for a key's
- * bytes decide which task owns it. What is written lives in checkpoints: a changed format cannot
- * read the older ones.
+ * <p>An implementation must follow these rules:
+ *
+ * <ul>
+ *   <li>It has no mutable state, because many threads use one instance.
+ *   <li>{@code read} consumes exactly the bytes that {@code write} produced.
+ *   <li>Equal keys give equal bytes, because the bytes of a key decide which task owns it.
+ *   <li>The format does not change, because checkpoints hold bytes in the old format.
+ * </ul>
  */
 public interface Serializer<T> {
 
@@ -19,10 +24,13 @@ public interface Serializer<T> {
   T read(DataInput in) throws IOException;
 
   /**
-   * Names the format, such as {@code flight/2}. It is kept with keys and keyed state, which are
-   * opened only under the name that they were written under. Change it with the format. The
-   * serializers of records and messages in {@link Serializers} describe their types instead, and
-   * older versions that can be read are then accepted.
+   * Returns the name of the format, such as {@code flight/2}. The name is stored with keys and
+   * keyed state, and state can be opened only with the name under which it was written. Change the
+   * name whenever the format changes.
+   *
+   * <p>The serializers of records and protobuf messages in {@link Serializers} return a description
+   * of their type instead. State of an older version of that type is accepted if it can still be
+   * read.
    */
   default String schema() {
     return "unnamed";

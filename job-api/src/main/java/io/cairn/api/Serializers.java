@@ -15,7 +15,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Ready serializers of common types. All are stateless. */
+/**
+ * The serializers of common types. All of them are thread-safe. Most methods of the API also accept
+ * a class, and then call {@link #of(Class)} themselves.
+ *
+ * <pre>{@code
+ * Serializer<Trip> trips = Serializers.records(Trip.class);
+ * Serializer<List<String>> names = Serializers.listOf(Serializers.string());
+ * }</pre>
+ */
 public final class Serializers {
   private static final Serializer<String> STRING =
       of(
@@ -68,7 +76,7 @@ public final class Serializers {
    *
    * @throws IllegalArgumentException if values of the class cannot be serialized
    */
-  @SuppressWarnings("unchecked") // each serializer is that of the class it was looked up with
+  @SuppressWarnings("unchecked") // Each serializer is stored under the class that it serializes.
   public static <T> Serializer<T> of(Class<T> type) {
     Class<T> boxed = (Class<T>) MethodType.methodType(type).wrap().returnType();
     Serializer<?> simple = BY_CLASS.get(boxed);
@@ -85,7 +93,7 @@ public final class Serializers {
     return of(serializer.schema(), serializer::write, serializer::read);
   }
 
-  /** Text as its UTF-8 bytes. */
+  /** Returns the serializer of strings, which writes their length and their UTF-8 bytes. */
   public static Serializer<String> string() {
     return STRING;
   }
@@ -111,29 +119,34 @@ public final class Serializers {
   }
 
   /**
-   * Records by their components: primitives, strings, {@code byte[]}, {@code BigDecimal}, {@code
-   * BigInteger}, {@code UUID}, days, times and durations of {@code java.time}, enums, other
-   * records, protobuf messages, and {@code Optional}, {@code List}, {@code Set} and {@code Map} of
-   * these. Components may be null, but elements of collections may not. State that was written
-   * under an older version of the class is still read if the newer one only has further {@code
-   * Optional} components at its end, or further constants at the end of its enums. Make it once,
-   * not for each value.
+   * Returns the serializer of a Java record class. Making it is slow, so make it once.
    *
-   * @throws IllegalArgumentException naming the component that cannot be written
+   * <p>A component may be a primitive, a string, a {@code byte[]}, a {@code BigDecimal}, a {@code
+   * BigInteger}, a {@code UUID}, a date, time or duration of {@code java.time}, an enum, another
+   * record or a protobuf message. It may also be an {@code Optional}, {@code List}, {@code Set} or
+   * {@code Map} of these. Components may be null, but elements of collections may not.
+   *
+   * <p>The class may evolve in two ways without losing its state. It may gain {@code Optional}
+   * components at its end, and its enums may gain constants at their end.
+   *
+   * @throws IllegalArgumentException if a component has an unsupported type; the message names the
+   *     component
    */
   public static <R extends Record> Serializer<R> records(Class<R> type) {
     return records(type, Map.of());
   }
 
   /**
-   * The same for records that also hold values of other classes, wherever in them.
+   * Does the same as {@link #records(Class)} for records that also hold values of other classes, at
+   * any depth.
    *
    * <pre>{@code
    * Serializers.records(Order.class, Map.of(Money.class, Money.SERIALIZER))
    * }</pre>
    *
-   * @param others for each such class its serializer
-   * @throws IllegalArgumentException naming the component that cannot be written
+   * @param others the serializer for each of those classes
+   * @throws IllegalArgumentException if a component has an unsupported type; the message names the
+   *     component
    */
   public static <R extends Record> Serializer<R> records(
       Class<R> type, Map<Class<?>, ? extends Serializer<?>> others) {
@@ -143,7 +156,7 @@ public final class Serializers {
     return of(serializer.schema(), serializer::write, serializer::read);
   }
 
-  @SuppressWarnings("unchecked") // it is only given values of its class
+  @SuppressWarnings("unchecked") // The serializer is only given values of its own class.
   private static OwnSerializer own(Class<?> type, Serializer<?> serializer) {
     Serializer<Object> given = (Serializer<Object>) serializer;
     return new OwnSerializer() {
@@ -165,18 +178,19 @@ public final class Serializers {
   }
 
   /**
-   * Protobuf messages. State that was written under an older version of the message is still read,
-   * unless a field's number has got another type. Make it once, not for each value.
+   * Returns the serializer of a protobuf message class. Making it is slow, so make it once. State
+   * of an older version of the message can still be read, unless a field number now has another
+   * type.
    *
-   * @param type a class that protoc has generated; the job brings its protobuf library in its jar
-   * @throws IllegalArgumentException if it is not such a class
+   * @param type a class that protoc has generated. The job's jar must contain the protobuf library.
+   * @throws IllegalArgumentException if protoc has not generated the class
    */
   public static <M> Serializer<M> messages(Class<M> type) {
     ProtobufSerializer<M> serializer = ProtobufSerializer.of(type);
     return of(serializer.schema(), serializer::write, serializer::read);
   }
 
-  /** A list of at most {@link Integer#MAX_VALUE} values; read back as an unmodifiable list. */
+  /** Returns the serializer of lists. A list that it reads is unmodifiable. */
   public static <T> Serializer<List<T>> listOf(Serializer<T> element) {
     return of(
         "list(" + element.schema() + ")",
@@ -196,7 +210,7 @@ public final class Serializers {
         });
   }
 
-  /** A key and a value. */
+  /** Returns the serializer of pairs of a key and a value. */
   public static <K, V> Serializer<Map.Entry<K, V>> pairOf(Serializer<K> key, Serializer<V> value) {
     return of(
         "pair(" + key.schema() + "," + value.schema() + ")",
@@ -208,9 +222,9 @@ public final class Serializers {
   }
 
   /**
-   * A serializer from two functions, for a record class: one writes the fields, one reads them.
+   * Returns a serializer made of two functions, of which one writes a value and the other reads it.
    *
-   * @param schema names the format; see {@link Serializer#schema}
+   * @param schema the name of the format; see {@link Serializer#schema}
    */
   public static <T> Serializer<T> of(String schema, Writer<T> writer, Reader<T> reader) {
     return new Serializer<>() {

@@ -1,20 +1,20 @@
 package io.cairn.api;
 
 /**
- * A second way out of an operator or a source, for records of another type: broken ones, late ones,
- * those for somebody else. Made once and used in both places:
+ * A side output: an additional output of an operator or a source, which may have another record
+ * type. Typical uses are late records and alerts. Define it once, and use it both in the operator
+ * and in the job's definition:
  *
  * <pre>{@code
- * static final SideOutput<Complaint> COMPLAINTS =
- *     new SideOutput<>("complaints", Serializers.records(Complaint.class));
+ * static final SideOutput<Complaint> COMPLAINTS = new SideOutput<>("complaints", Complaint.class);
  *
- * out.emit(COMPLAINTS, new Complaint(record));              // in the operator
- * orders.side(COMPLAINTS).sink("complaints", 1, …);         // in the definition
+ * out.emit(COMPLAINTS, new Complaint(record));      // in the operator
+ * orders.side(COMPLAINTS).sink("complaints", …);    // in the definition
  * }</pre>
  *
- * <p>What nobody reads is dropped.
+ * <p>If no operator reads a side output, its records are dropped.
  *
- * @param id unique among those of an operator
+ * @param id the id, which must be unique among the side outputs of an operator
  * @param <S> the record type
  */
 public record SideOutput<S>(String id, Serializer<S> serializer) {

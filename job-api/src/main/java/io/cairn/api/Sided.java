@@ -2,7 +2,10 @@ package io.cairn.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** A record of one of the two streams that an operator reads; the other one is null. */
+/**
+ * Wraps a record for an operator that reads two streams. The component for the record's stream
+ * holds the record, and the other component is null.
+ */
 record Sided<L, R>(@Nullable L first, @Nullable R second) {
   /** Returns the text of the record itself, for dead letters. */
   @Override

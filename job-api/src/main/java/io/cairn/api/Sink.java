@@ -4,13 +4,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes records to the outside exactly once, by transactions in two phases.
+ * Writes records to an external system exactly once, with a two-phase commit.
  *
- * <p>At each barrier the sink <em>prepares</em>: it makes durable, but not yet visible, what was
- * written since the last one, and describes it in some bytes, which the checkpoint keeps. When that
- * checkpoint or a later one of the same attempt is complete, each transaction prepared until then
- * is <em>committed</em>. All methods are called by one thread, in this order: {@code open}, {@code
- * restore}, then {@code write}, {@code prepare} and {@code commit} in any order, {@code close}.
+ * <p>At each checkpoint barrier the sink <em>prepares</em> a transaction. It makes the records
+ * written since the previous barrier durable, but not yet visible. It returns a few bytes that
+ * describe the transaction, and the checkpoint stores them. When that checkpoint or a later one of
+ * the same attempt is complete, the sink <em>commits</em> the transaction, which makes its records
+ * visible.
+ *
+ * <p>One thread calls all methods, in this order:
+ *
+ * <pre>{@code
+ * open, restore, (write | prepare | commit)*, close
+ * }</pre>
  *
  * @param <T> the record type
  */
@@ -19,30 +25,43 @@ public interface Sink<T> {
   void open(TaskContext context) throws Exception;
 
   /**
-   * Called once after {@code open}, at the first start too: commits what {@code prepared} names and
-   * rolls back everything else that <em>older</em> attempts left prepared: this instance's, and
-   * when the parallelism has changed, that of each instance which it {@link TaskContext#standsFor}.
-   * Each named transaction may have been committed already. What another job left stays, and one of
-   * another cluster may have the same number: {@link TaskContext#clusterId} tells them apart.
+   * Recovers the transactions of earlier attempts. It is called once after {@code open}, also at
+   * the first start.
    *
-   * @param prepared what the restored checkpoint names, oldest first; empty at the first start
+   * <p>The sink must commit the given transactions, any of which may have been committed already.
+   * It must roll back all other transactions that <em>older</em> attempts left prepared. That
+   * covers the transactions of this task and, after a rescale, those of each task that it
+   * {@linkplain TaskContext#standsFor stands for}.
+   *
+   * <p>The sink must not touch the transactions of other jobs. A job in another cluster may have
+   * the same job id, so compare the {@link TaskContext#clusterId} too.
+   *
+   * @param prepared the transactions that the restored checkpoint holds, oldest first; empty at the
+   *     first start
    */
   void restore(List<byte[]> prepared) throws Exception;
 
   void write(T record) throws Exception;
 
   /**
-   * Ends the current transaction: once this returns it must survive a crash of process and machine,
-   * and nobody may see it.
+   * Ends the current transaction. When this method returns, the transaction must survive a crash of
+   * the process or the machine, and must not be visible to readers.
    *
-   * @param checkpointId the checkpoint whose barrier came; grows from call to call
-   * @return what {@link #commit} needs; empty if there is nothing to commit
+   * @param checkpointId the id of the checkpoint whose barrier has arrived; it grows from call to
+   *     call
+   * @return the description that {@link #commit} needs, or nothing if there is nothing to commit
    */
   Optional<byte[]> prepare(long checkpointId) throws Exception;
 
-  /** Makes a prepared transaction visible. May be called again for one that is visible already. */
+  /**
+   * Makes a prepared transaction visible. It may be called again for a transaction that is visible
+   * already.
+   */
   void commit(byte[] transaction) throws Exception;
 
-  /** Releases what is open. What is not prepared may be dropped; never commits. */
+  /**
+   * Releases the sink's resources. It may drop records that are not prepared, and it must not
+   * commit.
+   */
   default void close() throws Exception {}
 }

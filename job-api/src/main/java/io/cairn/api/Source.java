@@ -3,59 +3,87 @@ package io.cairn.api;
 import java.util.Optional;
 
 /**
- * Reads records from outside, from a position that it can go back to.
+ * Reads records from an external system, from a position to which it can return after a failure.
+ * Add a source with {@link JobBuilder#source}.
  *
- * <p>All methods are called by one thread. A checkpoint is taken between two polls: what was
- * emitted before belongs to it, and a source opened with the {@link #snapshot} of that moment must
- * emit exactly what came after.
+ * <pre>{@code
+ * class Numbers implements Source<Long> {
+ *   private long next;
+ *
+ *   public void open(TaskContext context) {
+ *     next = context.restored().map(bytes -> ByteBuffer.wrap(bytes).getLong()).orElse(0L);
+ *   }
+ *
+ *   public Poll poll(Output<Long> out) throws Exception {
+ *     out.emit(next++);
+ *     return next < 1_000 ? Poll.more() : Poll.end();
+ *   }
+ *
+ *   public byte[] snapshot() {
+ *     return ByteBuffer.allocate(Long.BYTES).putLong(next).array();
+ *   }
+ * }
+ * }</pre>
+ *
+ * <p>One thread calls all methods. A checkpoint is taken between two polls, and includes all
+ * records emitted before it. A source that is restored from the {@link #snapshot} of that moment
+ * must emit exactly the records that came after it.
  *
  * @param <T> the record type
  */
 public interface Source<T> {
 
-  /** Called once, before all else. {@link TaskContext#restored()} holds the position, if any. */
+  /**
+   * Prepares the source. It is called once, before all other methods. After a restore, {@link
+   * TaskContext#restored()} holds the position.
+   */
   void open(TaskContext context) throws Exception;
 
   /**
-   * Emits some records, few enough to return within some milliseconds, and never waits: a barrier
-   * waits for it. To be slower, return {@link Poll#idle}.
+   * Emits some records. This method must not block and should return within a few milliseconds,
+   * because checkpoints wait for it. If there is nothing to read, or to limit the rate, return
+   * {@link Poll#idle}.
    */
   Poll poll(Output<T> out) throws Exception;
 
-  /** The position now, in a form of the source's own. Kept in each checkpoint: keep it small. */
+  /**
+   * Returns the current position, in a format that the source chooses. Every checkpoint stores it,
+   * so keep it small.
+   */
   byte[] snapshot() throws Exception;
 
   /**
-   * How much of its input is left, for the people who watch the job: they are told when it will
-   * have caught up, and that it stands still although there is something to read. Asked for once a
-   * second or so, between two polls: it must not take long.
+   * Returns the source's progress and lag. Cairn uses them to show when the job will have caught
+   * up, and to notice a source that makes no progress although it has input. This method is called
+   * about once a second, between two polls, and must return quickly.
    *
-   * @return empty where that is not known, as of an input without end
+   * @return the progress, or nothing if it is not known
    */
   default Optional<InputProgress> inputProgress() throws Exception {
     return Optional.empty();
   }
 
   /**
-   * Why the source cannot read at the moment, although it keeps trying: its server is down, for
-   * example. A trouble that lasts is an alarm. Asked for once a second or so, between two polls: it
-   * must not wait.
+   * Returns why the source cannot read at the moment although it keeps trying, for example because
+   * its server is down. If the problem lasts, Cairn raises an alarm. This method is called about
+   * once a second, between two polls, and must not block.
    *
-   * @return one line that names the server and the last error, without any password or values of
-   *     records; empty while the source can read, also if there is nothing to read
+   * @return one line that names the server and the last error, without passwords or values of
+   *     records. It is empty while the source is able to read, even if there is no input.
    */
   default Optional<String> inputTrouble() {
     return Optional.empty();
   }
 
   /**
-   * What is to be done once the checkpoint is complete whose {@link #snapshot} was just taken, or a
-   * later one: for telling the outside how far it has been read. The task's thread does it.
+   * Returns an action for the {@link #snapshot} that was just taken. The task's thread runs it when
+   * that checkpoint or a later one is complete. Use it to tell the external system how far it has
+   * been read, for example to commit offsets.
    */
   default Optional<Runnable> afterCheckpoint() {
     return Optional.empty();
   }
 
-  /** Releases what is open; called once, even after a failure. */
+  /** Releases the source's resources. It is called once, even after a failure. */
   default void close() throws Exception {}
 }

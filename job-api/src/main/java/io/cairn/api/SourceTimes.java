@@ -5,13 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Collects, for a {@link JobBuilder}, what a job says about the event time of its sources. */
+/** Collects and checks the event time settings of a job's sources, for a {@link JobBuilder}. */
 final class SourceTimes {
   private final Map<String, EventTime<?>> bySource = new HashMap<>();
   private final boolean allowsFuture;
   private final boolean rewinds;
 
-  /** The arguments apply to every source, so that people can set them without changing the job. */
+  /**
+   * Reads the job arguments about watermarks. They apply to every source, so that they can be set
+   * without changing the job's code.
+   */
   SourceTimes(JobArguments arguments) {
     String future = arguments.text(Watermarks.FUTURE_ARGUMENT, "");
     if (!future.isEmpty() && !future.equals("allow")) {
@@ -40,8 +43,12 @@ final class SourceTimes {
     }
   }
 
-  /** A job that sends future records elsewhere does not expect them, so its limit is firm. */
-  @SuppressWarnings("unchecked") // both were said of the same source's stream
+  /**
+   * Sets the side output for a source's future records. Such a job does not expect future
+   * timestamps, so its limit for them is never lifted.
+   */
+  // The settings and the side output belong to the stream of the same source.
+  @SuppressWarnings("unchecked")
   <T> void futureRecordsTo(Origin<T> origin, SideOutput<T> output) {
     EventTime<T> time = (EventTime<T>) bySource.get(origin.operator());
     if (time == null || !origin.side().isEmpty()) {
@@ -67,8 +74,9 @@ final class SourceTimes {
   }
 
   /**
-   * Refuses a job whose settings would fail silently: an operator that follows the clock for one
-   * source cannot wait for another, and future records that nothing reads would be lost.
+   * Refuses two settings that would go wrong without an error. First, an operator cannot follow the
+   * clock for one idle source and wait for another. Second, future records would be lost if no
+   * operator read their side output.
    */
   static void check(JobPlan plan) {
     for (int node = 0; node < plan.nodes().size(); node++) {
@@ -87,7 +95,7 @@ final class SourceTimes {
     if (byChoice.size() > 1) {
       throw new JobDefinitionException(
           ("operator '%s' reads source '%s', which waits when idle, and source '%s', which follows"
-                  + " the clock; say waitWhenIdle of both or of neither")
+                  + " the clock; call waitWhenIdle for both or for neither")
               .formatted(reader.id(), byChoice.get(true), byChoice.get(false)));
     }
   }
@@ -98,7 +106,7 @@ final class SourceTimes {
         source.traits().time().flatMap(time -> time.futureRecordsTo().map(SideOutput::id));
     if (side.isPresent()
         && plan.edges().stream()
-            .noneMatch(way -> way.from() == node && way.side().equals(side.get()))) {
+            .noneMatch(edge -> edge.from() == node && edge.side().equals(side.get()))) {
       throw new JobDefinitionException(
           "source '%s' sends future records to side output '%s', which nothing reads; add a sink"
               .formatted(source.id(), side.get()));

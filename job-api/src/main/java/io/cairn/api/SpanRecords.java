@@ -10,20 +10,22 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records of the current key, in the order in which they came, by span of time. Some are in a row,
- * so that it costs no more to add one to many than to few.
+ * Stores the records of the current key for a join, by span of time and in the order of their
+ * arrival. Each row of the state holds a limited number of records, so adding a record costs the
+ * same however many the span has.
  *
- * <p>Row 0 has the newest ones. Once it is full they become row 1, then 2, and so on.
+ * <p>Row 0 holds the newest records. Each time it is full, its records move to the next free row:
+ * first to row 1, then to row 2, and so on.
  */
 final class SpanRecords<T> {
-  private static final int IN_A_ROW = 16;
+  private static final int RECORDS_PER_ROW = 16;
 
   private final SpanState<Integer, Row<T>> rows;
 
   /**
-   * A row of records.
+   * One row of the state.
    *
-   * @param full in row 0: how many other rows there are
+   * @param full in row 0, the number of other rows in the span
    */
   private record Row<T>(int full, List<T> records) {}
 
@@ -52,7 +54,7 @@ final class SpanRecords<T> {
     };
   }
 
-  /** Adds one; returns whether it is the first of the span. */
+  /** Adds a record, and returns whether it is the first one in its span. */
   boolean add(long span, T record) {
     @Nullable Row<T> newest = rows.get(span, 0);
     if (newest == null) {
@@ -60,7 +62,7 @@ final class SpanRecords<T> {
       return true;
     }
     int full = newest.full();
-    if (newest.records().size() == IN_A_ROW) {
+    if (newest.records().size() == RECORDS_PER_ROW) {
       full++;
       rows.put(span, full, new Row<>(0, newest.records()));
       newest = new Row<>(full, List.of());
@@ -75,7 +77,7 @@ final class SpanRecords<T> {
     return rows.get(span, 0) == null;
   }
 
-  /** Visits those of a span. */
+  /** Visits the records of a span, in the order of their arrival. */
   void forEach(long span, Consumer<? super T> action) {
     @Nullable Row<T> newest = rows.get(span, 0);
     for (int row = 1; newest != null && row <= newest.full(); row++) {
@@ -89,7 +91,7 @@ final class SpanRecords<T> {
     }
   }
 
-  /** Visits those of a span, each of which may be replaced. */
+  /** Applies a function to each record of a span, and stores the rows that have changed. */
   void replaceAll(long span, UnaryOperator<T> change) {
     @Nullable Row<T> newest = rows.get(span, 0);
     for (int row = newest == null ? -1 : newest.full(); row >= 0; row--) {

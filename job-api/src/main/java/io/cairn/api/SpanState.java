@@ -4,24 +4,25 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map for the current key in each span of time, such as each hour, whose spans are forgotten as a
- * whole: of all keys at once, and without a timer or a deletion for each. What is kept for a time
- * only, such as in {@link Ttl}, is this. Of the task's thread only.
+ * Keyed state that holds a map for the current key in each span of time, such as each hour. An old
+ * span is dropped as a whole, for all keys at once, without a timer or a deletion for each entry.
+ * Joins, deduplication and state with a {@link Ttl} are built on it. Only the task's thread may use
+ * it.
  *
- * @param <M> the map key
- * @param <V> the value
+ * @param <M> the type of the map keys
+ * @param <V> the type of the values
  */
 @Internal
 public interface SpanState<M, V> {
 
   /**
-   * The value of a map key in a span, or null.
+   * Returns the value of a map key in a span, or null if there is none.
    *
-   * @param span any number that grows with time
+   * @param span the number of the span, which must grow with time
    */
   @Nullable V get(long span, M mapKey);
 
-  /** Keeps a value, unless the span is forgotten. */
+  /** Stores a value, unless its span has been dropped. */
   void put(long span, M mapKey, V value);
 
   void remove(long span, M mapKey);
@@ -30,8 +31,8 @@ public interface SpanState<M, V> {
   void forEach(long span, BiConsumer<? super M, ? super V> action);
 
   /**
-   * Forgets all spans before this one, of the current key and of others that are kept beside it:
-   * say it only if it holds for every key.
+   * Drops all spans before the given one. This also affects other keys than the current one, so
+   * call it only if no key needs those spans.
    */
   void forgetBefore(long span);
 }

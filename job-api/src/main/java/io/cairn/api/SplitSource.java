@@ -3,27 +3,28 @@ package io.cairn.api;
 import java.util.List;
 
 /**
- * A source whose position is made of parts that any of its instances can go on with: the rest of a
- * file, a partition and its offset.
+ * A source that can be rescaled, because its position consists of splits that any of its tasks can
+ * continue. A split is, for example, the rest of a file, or a partition with its offset.
  *
- * <p>A checkpoint keeps the parts of all instances. When the job goes on with another parallelism,
- * they are dealt out in turn, each to one instance; with the same one, each instance gets its own
- * back. A source opens with {@link TaskContext#restoredSplits}: if that is empty the job starts
- * from nothing, and the source divides its input by {@link TaskContext#instance}; if it is there,
- * even with no part in it, the input has been divided already. A part that has been read to its end
- * can be left out of later checkpoints.
+ * <p>A checkpoint stores the splits of all tasks. If the job is restored with the same parallelism,
+ * each task gets its own splits back. Otherwise the splits are distributed round robin, each to one
+ * task. A split that has been read to its end may be left out of later checkpoints.
+ *
+ * <p>In {@code open}, the source checks {@link TaskContext#restoredSplits}. If that is absent, the
+ * job starts without state, and the source divides its input by {@link TaskContext#instance}. If it
+ * is present, the input has been divided already, even if the list has no elements.
  *
  * @param <T> the record type
  */
 public interface SplitSource<T> extends Source<T> {
 
   /**
-   * The parts of the position now, each in a form of the source's own. Kept in each checkpoint:
-   * keep them small.
+   * Returns the current position of each split, in a format that the source chooses. Every
+   * checkpoint stores them, so keep them small.
    */
   List<byte[]> splits() throws Exception;
 
-  /** Not called: the position is in {@link #splits}. */
+  /** Is never called, because {@link #splits} returns the position. */
   @Override
   default byte[] snapshot() {
     throw new UnsupportedOperationException("the position of this source is in its splits");

@@ -5,62 +5,66 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A {@link Sink} whose task goes on while the place it writes to is slow or away: it writes to the
- * agent's disk, and a thread beside the task's brings that to its place.
+ * A {@link Sink} whose task keeps running while the destination is slow or unavailable. The sink
+ * writes to the agent's local disk, and a background thread delivers the data to the destination.
  *
- * <p>An agent calls {@link #spoolTo} before {@code open}. From then on that thread makes the calls
- * of {@code restore}, {@link #persist} and {@code commit}, in the order in which they fell due, and
- * a checkpoint is complete only when all before it have returned. An {@link java.io.IOException}
- * counts as an outage: the same call comes again, until it succeeds; it may have been done in part,
- * or wholly. Anything else that is thrown ends the task, and so do a {@link
- * java.nio.file.NoSuchFileException} and a place that goes on refusing.
+ * <p>An agent calls {@link #spoolTo} before {@code open}. From then on, the background thread calls
+ * {@code restore}, {@link #persist} and {@code commit}, in the order in which they became due. A
+ * checkpoint completes only when all calls before it have returned.
  *
- * <p>Without {@code spoolTo}, as within a sink that wraps this one, {@code prepare} makes durable
- * what it describes.
+ * <p>An {@link java.io.IOException} from one of those calls counts as an outage. The call is then
+ * repeated until it succeeds, although it may already have taken effect in part or in whole. Any
+ * other exception fails the task. So does a {@link java.nio.file.NoSuchFileException}, and so does
+ * a destination that keeps refusing the call.
+ *
+ * <p>If {@code spoolTo} is not called, for example because another sink wraps this one, {@code
+ * prepare} itself must make the transaction durable.
  *
  * @param <T> the record type
  */
 public interface SpoolingSink<T> extends Sink<T> {
 
   /**
-   * Says where to write until {@link #persist}.
+   * Sets the local directory in which the sink keeps data until {@link #persist} is called.
    *
-   * @param directory of this instance alone; what is left there is deleted when the task ends
-   * @param whole takes what {@code persist} can bring to its place before the transaction ends,
-   *     described as by {@code prepare}; called by the task's thread
+   * @param directory a directory that only this task uses; it is deleted when the task ends
+   * @param whole a callback for data that is complete before its transaction ends, so that {@code
+   *     persist} can deliver it early. The sink calls it on the task's thread, with a description
+   *     like that from {@code prepare}.
    */
   void spoolTo(Path directory, Consumer<byte[]> whole);
 
   /**
-   * Makes a prepared transaction durable in its place, where nobody may see it yet.
+   * Makes a prepared transaction durable at the destination, where it must not be visible yet.
    *
-   * @param transaction as {@code prepare} described it
+   * @param transaction the description that {@code prepare} returned
    */
   void persist(byte[] transaction) throws Exception;
 
   /**
-   * The checkpoint of a transaction is complete, and {@code commit} will be called in its turn. Is
-   * told at once, by the task's thread, and must not wait: so a sink that has fallen behind knows
-   * by how much, and can commit several transactions as one.
+   * Announces that the checkpoint of a transaction is complete, and that {@code commit} will be
+   * called for it. The task's thread calls this method at once, and it must not block. A sink that
+   * has fallen behind thus knows its backlog, and can commit several transactions together.
    *
-   * @param transaction as {@code prepare} described it
+   * @param transaction the description that {@code prepare} returned
    */
   default void willCommit(byte[] transaction) {}
 
   /**
-   * Whether a checkpoint waits until the calls before it have returned. Not so for a sink that
-   * keeps all that they need in the checkpoint itself: then its place may be away for as long as it
-   * likes.
+   * Returns whether a checkpoint waits until the background calls before it have returned. A sink
+   * returns false if the checkpoint itself holds all data that those calls need. Its destination
+   * may then be unavailable for any length of time.
    */
   default boolean delaysCheckpoints() {
     return true;
   }
 
   /**
-   * What waits for the store and what has arrived there, for the people who watch the job. Any
-   * thread may ask, at any time after the sink was made, so this must not wait.
+   * Returns how much output is waiting and how much has been delivered, for monitoring. Any thread
+   * may call this method at any time after the sink was made, so it must not block.
    *
-   * @return empty if the sink does not know; the agent then judges by how long its calls take
+   * @return the progress, or nothing if the sink does not know it. The agent then judges by the
+   *     duration of its calls.
    */
   default Optional<DeliveryProgress> deliveryProgress() {
     return Optional.empty();

@@ -16,6 +16,14 @@ import org.jspecify.annotations.Nullable;
  * A stream of records in the definition of a job. A stream is immutable and holds no records: each
  * method adds something to the job, or returns a new stream.
  *
+ * <pre>{@code
+ * job.source("orders", kafka.source("orders", Messages.json(Order.class)))
+ *     .validate(order -> order.amount() != null, "the order has no amount")
+ *     .filter(Order::paid)
+ *     .map(Invoice::of, Invoice.class)
+ *     .sink("invoices", database.upsert(Invoice.class, "invoices", "id"));
+ * }</pre>
+ *
  * <p><b>Stateless steps.</b> {@link #map}, {@link #flatMap}, {@link #filter} and {@link #validate}
  * run in the tasks that emit the records. They need no id and no slot, and a new version of the job
  * may add or remove them. All tasks of an agent share their functions, which must therefore keep no
@@ -59,7 +67,7 @@ public final class Stream<T> extends FormerStreamMethods<T> {
     return map(function, Serializers.of(type));
   }
 
-  /** Does the same with a serializer for the results. */
+  /** Does the same as {@link #map(Function, Class)} with a serializer for the results. */
   public <R> Stream<R> map(Function<? super T, ? extends R> function, Serializer<R> serializer) {
     return from(origin -> origin.then(Step.Kind.TRANSFORMS, Step.mapping(function), serializer));
   }
@@ -69,7 +77,9 @@ public final class Stream<T> extends FormerStreamMethods<T> {
     return flatMap(function, Serializers.of(type));
   }
 
-  /** Does the same with a serializer for the results. */
+  /**
+   * Does the same as {@link #flatMap(FlatMapFunction, Class)} with a serializer for the results.
+   */
   public <R> Stream<R> flatMap(FlatMapFunction<? super T, R> function, Serializer<R> serializer) {
     Step.Code<T, R> code = (record, timestamp, out) -> function.apply(record, out);
     return from(origin -> origin.then(Step.Kind.TRANSFORMS, code, serializer));
@@ -107,7 +117,10 @@ public final class Stream<T> extends FormerStreamMethods<T> {
     return withWatermarks(at, Watermarks.boundedOutOfOrderness(outOfOrderness));
   }
 
-  /** Does the same with settings for idle splits and for timestamps that lie in the future. */
+  /**
+   * Does the same as {@link #withWatermarks(Function, Duration)} with settings for idle splits and
+   * for timestamps that lie in the future.
+   */
   public Stream<T> withWatermarks(Function<? super T, Instant> at, Watermarks watermarks) {
     return withWatermarksMillis(record -> millisOf(at.apply(record)), watermarks);
   }
@@ -124,7 +137,10 @@ public final class Stream<T> extends FormerStreamMethods<T> {
     return withWatermarksMillis(at, Watermarks.boundedOutOfOrderness(outOfOrderness));
   }
 
-  /** Does the same with settings for idle splits and for timestamps that lie in the future. */
+  /**
+   * Does the same as {@link #withWatermarksMillis(ToLongFunction, Duration)} with settings for idle
+   * splits and for timestamps that lie in the future.
+   */
   public Stream<T> withWatermarksMillis(ToLongFunction<? super T> at, Watermarks watermarks) {
     origins.forEach(origin -> job.assignWatermarks(origin, new EventTime<>(at, watermarks)));
     return from(origin ->
@@ -152,7 +168,7 @@ public final class Stream<T> extends FormerStreamMethods<T> {
     return withTimestampsMillis(record -> millisOf(at.apply(record)));
   }
 
-  /** Does the same for timestamps in milliseconds since 1970. */
+  /** Does the same as {@link #withTimestamps} for timestamps in milliseconds since 1970. */
   public Stream<T> withTimestampsMillis(ToLongFunction<? super T> at) {
     return from(origin -> origin.withTimestamps(at));
   }
@@ -162,7 +178,10 @@ public final class Stream<T> extends FormerStreamMethods<T> {
     return keyBy(selector, Serializers.of(type));
   }
 
-  /** Does the same with a serializer for the keys. Equal keys must give equal bytes. */
+  /**
+   * Does the same as {@link #keyBy(Function, Class)} with a serializer for the keys. Equal keys
+   * must give equal bytes.
+   */
   public <K> KeyedStream<K, T> keyBy(
       Function<? super T, ? extends K> selector, Serializer<K> serializer) {
     return new KeyedStream<>(this, new KeyBy<>(selector, serializer));
@@ -186,19 +205,28 @@ public final class Stream<T> extends FormerStreamMethods<T> {
     return add(transform(id, parallelism), operator, TimestampUse.PASSES_ON, serializer);
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #process(String, int, Supplier, Serializer)} with a class instead of
+   * its serializer.
+   */
   public <R> Stream<R> process(
       String id, int parallelism, Supplier<? extends Operator<T, R>> code, Class<R> type) {
     return process(id, parallelism, code, Serializers.of(type));
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #process(String, int, Supplier, Serializer)} with the job's default
+   * parallelism.
+   */
   public <R> Stream<R> process(
       String id, Supplier<? extends Operator<T, R>> code, Serializer<R> serializer) {
     return process(id, job.defaultParallelism(), code, serializer);
   }
 
-  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  /**
+   * Does the same as {@link #process(String, int, Supplier, Serializer)} with the default
+   * parallelism, and a class instead of its serializer.
+   */
   public <R> Stream<R> process(String id, Supplier<? extends Operator<T, R>> code, Class<R> type) {
     return process(id, code, Serializers.of(type));
   }
@@ -221,19 +249,28 @@ public final class Stream<T> extends FormerStreamMethods<T> {
     return separateThread().add(transform(id, parallelism), code, TimestampUse.DROPS, serializer);
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #processAsync(String, int, Supplier, Serializer)} with a class instead
+   * of its serializer.
+   */
   public <R> Stream<R> processAsync(
       String id, int parallelism, Supplier<AsyncCalls<T, R>> calls, Class<R> type) {
     return processAsync(id, parallelism, calls, Serializers.of(type));
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #processAsync(String, int, Supplier, Serializer)} with the job's
+   * default parallelism.
+   */
   public <R> Stream<R> processAsync(
       String id, Supplier<AsyncCalls<T, R>> calls, Serializer<R> serializer) {
     return processAsync(id, job.defaultParallelism(), calls, serializer);
   }
 
-  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  /**
+   * Does the same as {@link #processAsync(String, int, Supplier, Serializer)} with the default
+   * parallelism, and a class instead of its serializer.
+   */
   public <R> Stream<R> processAsync(String id, Supplier<AsyncCalls<T, R>> calls, Class<R> type) {
     return processAsync(id, calls, Serializers.of(type));
   }
@@ -259,7 +296,10 @@ public final class Stream<T> extends FormerStreamMethods<T> {
     return job.emittedBy(id, serializer);
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #processBroadcast(String, int, Stream, Supplier, Serializer)} with a
+   * class instead of its serializer.
+   */
   public <B, R> Stream<R> processBroadcast(
       String id,
       int parallelism,
@@ -269,7 +309,10 @@ public final class Stream<T> extends FormerStreamMethods<T> {
     return processBroadcast(id, parallelism, toAll, code, Serializers.of(type));
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #processBroadcast(String, int, Stream, Supplier, Serializer)} with the
+   * job's default parallelism.
+   */
   public <B, R> Stream<R> processBroadcast(
       String id,
       Stream<B> toAll,
@@ -278,7 +321,10 @@ public final class Stream<T> extends FormerStreamMethods<T> {
     return processBroadcast(id, job.defaultParallelism(), toAll, code, serializer);
   }
 
-  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  /**
+   * Does the same as {@link #processBroadcast(String, int, Stream, Supplier, Serializer)} with the
+   * default parallelism, and a class instead of its serializer.
+   */
   public <B, R> Stream<R> processBroadcast(
       String id,
       Stream<B> toAll,
@@ -308,7 +354,7 @@ public final class Stream<T> extends FormerStreamMethods<T> {
         TimestampUse.DROPS);
   }
 
-  /** Does the same with the job's default parallelism. */
+  /** Does the same as {@link #sink(String, int, Supplier)} with the job's default parallelism. */
   public void sink(String id, Supplier<? extends Sink<T>> code) {
     sink(id, job.defaultParallelism(), code);
   }

@@ -4,25 +4,27 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes that a task puts aside, as many as its disk holds: they are part of each checkpoint, and
- * not in memory. For output that waits until its checkpoint is complete; what an operator knows of
- * its records belongs into keyed state.
+ * Blocks of bytes that a task stores on its disk. They are part of each checkpoint, but are not
+ * held in memory, so only the disk limits their size. Sinks use them for output that waits until
+ * its checkpoint is complete. Data that an operator keeps about its records belongs in keyed state
+ * instead.
  *
- * <p>Blocks stand in series, under numbers that grow by one. When the parallelism changes, each
- * series goes to one instance, whole. Of the task's thread, but for {@link #get}.
+ * <p>Blocks form named series, in which they have consecutive numbers. When the parallelism
+ * changes, each series goes to one task as a whole. Only the task's thread may use this interface,
+ * except for {@link #get}.
  */
 @Internal
 public interface TaskBlocks {
 
-  /** The series that hold something, with the number of their first block. */
+  /** Returns the name of each series that has blocks, with the number of its first block. */
   SortedMap<String, Long> series();
 
-  /** Puts a block behind those of its series. */
+  /** Appends a block to a series. */
   void put(String series, long number, byte[] block);
 
-  /** A block, or null if there is none. Any thread. */
+  /** Returns a block, or null if there is none. Any thread may call this method. */
   byte @Nullable [] get(String series, long number);
 
-  /** Forgets the blocks of a series up to this one, and with it. */
+  /** Removes the blocks of a series up to and including the given number. */
   void removeUpTo(String series, long number);
 }

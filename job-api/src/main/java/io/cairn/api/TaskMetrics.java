@@ -3,28 +3,34 @@ package io.cairn.api;
 import java.time.Duration;
 
 /**
- * Figures that a job's own code keeps. The agent shows them at {@code /metrics}, as {@code
- * cairn_user_NAME} with the labels {@code job_id} and {@code task}, for as long as the task runs;
- * each attempt begins anew. What must not be lost is state or output.
+ * The metrics that a job's own code defines. The agent serves them at {@code /metrics} as {@code
+ * cairn_user_NAME}, with the labels {@code job_id} and {@code task}, for as long as the task runs.
+ * They start from zero after each restart, so values that must not be lost belong in state or in
+ * the output.
  *
- * <p>Ask for one in {@code open} and keep it: updating it takes some nanoseconds. Any thread may.
- * The same name gives the same figure. A name is {@code [a-z][a-z0-9_]{0,63}}, and a task has at
- * most {@value #MOST} of them.
+ * <pre>{@code
+ * refunds = context.metrics().counter("refunds");   // in open
+ * refunds.increment();                              // in process
+ * }</pre>
+ *
+ * <p>Get a metric in {@code open} and keep it. An update takes a few nanoseconds, and any thread
+ * may make it. The same name always gives the same metric. A name matches {@code
+ * [a-z][a-z0-9_]{0,63}}, and a task may have at most {@value #MOST} metrics.
  */
 public interface TaskMetrics {
-  /** So many a task may have. */
+  /** The greatest number of metrics that a task may have. */
   int MOST = 100;
 
-  /** What has happened so far; its name gets {@code _total} behind it. */
+  /** Returns a counter. It is served with the suffix {@code _total}. */
   Counter counter(String name);
 
-  /** What is so now. */
+  /** Returns a gauge. */
   Gauge gauge(String name);
 
-  /** How often something was done, and how long it took; in {@code _seconds}. */
+  /** Returns a timer. It is served with the suffix {@code _seconds}. */
   Timer timer(String name);
 
-  /** Only grows. */
+  /** A count that only grows. */
   interface Counter {
     void add(long more);
 
@@ -33,12 +39,12 @@ public interface TaskMetrics {
     }
   }
 
-  /** Goes up and down. */
+  /** A current value, which may go up and down. */
   interface Gauge {
     void set(double value);
   }
 
-  /** Takes durations. */
+  /** Records how often something was done and how long it took. */
   interface Timer {
     void recordNanos(long nanos);
 
@@ -47,7 +53,7 @@ public interface TaskMetrics {
     }
   }
 
-  /** Where nobody looks: nothing is kept. */
+  /** Returns metrics that discard all updates, for code that runs without an agent. */
   static TaskMetrics unseen() {
     return new TaskMetrics() {
       @Override

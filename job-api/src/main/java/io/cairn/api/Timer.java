@@ -3,40 +3,44 @@ package io.cairn.api;
 import java.util.OptionalLong;
 
 /**
- * A timer that each key has once, by its name: to set it again replaces what was set before. To put
- * it off costs one small write, as in "when nothing has come for ten minutes". It belongs to the
- * keyed state, like {@link Timers}. Of the task's thread only.
+ * A named timer, of which each key has one. Setting it again replaces its earlier time. Postponing
+ * it costs only one small write, so it suits timeouts such as "no record for 30 minutes". Timers
+ * are part of the keyed state. Only the task's thread may use them.
  *
  * <pre>{@code
  * public void open(KeyedContext context) {
- *   silence = context.timer("silence");
+ *   timeout = context.timer("timeout");
  * }
  *
  * public void process(String station, Report report, Output<String> out) {
- *   silence.set(silence.nowMillis() + Duration.ofMinutes(30).toMillis());
+ *   timeout.set(timeout.nowMillis() + Duration.ofMinutes(30).toMillis());
  * }
  *
- * public void onTimer(String station, String timer, long atMillis, Output<String> out) {
- *   out.emit(station + " is silent");
+ * public void onTimer(String station, String timer, long atMillis, Output<String> out)
+ *     throws Exception {
+ *   out.emit(station + " has stopped reporting");
  * }
  * }</pre>
  */
 public interface Timer {
 
   /**
-   * Has {@link KeyedOperator#onTimer(Object, String, long, Output)} called once for the current key
-   * at this time or soon after.
+   * Sets the timer of the current key. {@link KeyedOperator#onTimer(Object, String, long, Output)}
+   * is called once, at this time or soon after it.
    *
-   * @param atMillis milliseconds since 1970; a past time is due at once
+   * @param atMillis the time in milliseconds since 1970; a time in the past is due at once
    */
   void set(long atMillis);
 
-  /** Takes it back, if it is set. */
+  /** Cancels the timer of the current key, if it is set. */
   void clear();
 
-  /** When it is due; empty if it is not set, or has fired. */
+  /** Returns when the timer of the current key is due, or nothing if it is not set or has fired. */
   OptionalLong atMillis();
 
-  /** What time it is by the clock of this timer, in milliseconds since 1970. */
+  /**
+   * Returns the processing time, or the watermark for a timer in event time, in milliseconds since
+   * 1970.
+   */
   long nowMillis();
 }

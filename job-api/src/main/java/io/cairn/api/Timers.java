@@ -1,37 +1,41 @@
 package io.cairn.api;
 
 /**
- * Timers by the clock of the machine, of the key whose record or timer is being processed: as many
- * times for each key as it likes. They belong to the keyed state: each checkpoint holds those that
- * have not fired, and one that is due at a restart fires soon after it. They fire in the order of
- * time. Of the task's thread only.
+ * The timers of the current key, which may have any number of them. {@link KeyedContext#timers}
+ * returns those in processing time, and {@link KeyedContext#eventTimers} those in event time. Only
+ * the task's thread may use them.
  *
- * <p>Where a key has one time that moves, {@link KeyedContext#timer} is shorter.
+ * <p>Timers fire in the order of their times. They are part of the keyed state, so each checkpoint
+ * holds those that have not fired. A timer that became due during a restart fires soon after it.
+ *
+ * <p>If each key has one deadline that keeps moving, a named {@link Timer} is simpler.
  */
 public interface Timers {
 
   /**
-   * What was the most timers of a task.
+   * The former limit on the number of timers of a task.
    *
-   * @deprecated there are as many as the disk holds
+   * @deprecated only the disk limits the number of timers
    */
   @Deprecated(since = "0.3.0")
   int MAX_PER_TASK = 1_000_000;
 
   /**
-   * Has {@link KeyedOperator#onTimer} called once for the current key at this time or soon after;
-   * setting the same time again changes nothing.
+   * Sets a timer for the current key. {@link KeyedOperator#onTimer(Object, long, Output)} is called
+   * once, at this time or soon after it. Setting the same time again changes nothing.
    *
-   * @param atMillis milliseconds since 1970; a past time is due at once
+   * @param atMillis the time in milliseconds since 1970; a time in the past is due at once
    */
   void set(long atMillis);
 
-  /** Takes back a timer of the current key; nothing if it has fired or was not set. */
+  /**
+   * Cancels a timer of the current key. It does nothing if that timer has fired or was never set.
+   */
   void cancel(long atMillis);
 
   /**
-   * What time it is for the task, in milliseconds since 1970. In a test it is the time that the
-   * test moves.
+   * Returns the processing time, or the watermark for timers in event time, in milliseconds since
+   * 1970. In a test, the test controls this time.
    */
   default long nowMillis() {
     return System.currentTimeMillis();

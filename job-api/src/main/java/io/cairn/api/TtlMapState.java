@@ -10,21 +10,25 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Entries with the time at which they were written, in spans that are as long as they live: so each
- * that is alive is in the present span or in the one before, and older spans are forgotten.
+ * A map state with a {@link Ttl}. Each entry is stored with the time at which it was written, in a
+ * {@link SpanState} whose spans are as long as the TTL. So every live entry is in the current span
+ * or in the previous one, and older spans are dropped.
  */
 final class TtlMapState<M, V> implements MapState<M, V> {
-  /** What is written before anything is known of the time lives from the moment that it is. */
-  private static final long TIMELESS = Long.MIN_VALUE;
+  /**
+   * The span and the time of entries that are written before the first watermark. Their TTL starts
+   * with that watermark.
+   */
+  private static final long UNKNOWN_TIME = Long.MIN_VALUE;
 
   private final SpanState<M, Map.Entry<Long, V>> spans;
   private final LongSupplier clock;
   private final long millis;
 
-  /** Since when the time is known to this instance. */
-  private long since = TIMELESS;
+  /** The first known time that this instance has seen. */
+  private long since = UNKNOWN_TIME;
 
-  private long newest = TIMELESS;
+  private long newest = UNKNOWN_TIME;
 
   TtlMapState(SpanState<M, Map.Entry<Long, V>> spans, LongSupplier clock, long millis) {
     this.spans = spans;
@@ -32,31 +36,33 @@ final class TtlMapState<M, V> implements MapState<M, V> {
     this.millis = millis;
   }
 
-  /** The time now; once it has ended, the last one that was. */
+  /**
+   * Returns the current time. After the end of the input, it returns the last time before that end.
+   */
   private long now() {
     long now = clock.getAsLong();
     if (!EventClock.isKnown(now)) {
-      return now == Long.MAX_VALUE ? newest : TIMELESS;
+      return now == Long.MAX_VALUE ? newest : UNKNOWN_TIME;
     }
-    since = since == TIMELESS ? now : since;
+    since = since == UNKNOWN_TIME ? now : since;
     newest = Math.max(newest, now);
     return now;
   }
 
-  /** The spans that may have something that is alive, the newest first. */
+  /** Returns the spans that may hold live entries, newest first. */
   private List<Long> alive(long now) {
-    if (now == TIMELESS) {
-      return List.of(TIMELESS);
+    if (now == UNKNOWN_TIME) {
+      return List.of(UNKNOWN_TIME);
     }
     long span = Math.floorDiv(now, millis);
     if (now - since < millis) {
-      return List.of(span, span - 1, TIMELESS);
+      return List.of(span, span - 1, UNKNOWN_TIME);
     }
     return List.of(span, span - 1);
   }
 
   private boolean isAlive(Map.@Nullable Entry<Long, V> entry, long now) {
-    return entry != null && (entry.getKey() == TIMELESS || now - entry.getKey() < millis);
+    return entry != null && (entry.getKey() == UNKNOWN_TIME || now - entry.getKey() < millis);
   }
 
   @Override
@@ -65,9 +71,9 @@ final class TtlMapState<M, V> implements MapState<M, V> {
     for (long span : alive(now)) {
       Map.@Nullable Entry<Long, V> entry = spans.get(span, mapKey);
       if (entry != null) {
-        if (span == TIMELESS && now != TIMELESS) {
+        if (span == UNKNOWN_TIME && now != UNKNOWN_TIME) {
           put(mapKey, entry.getValue());
-          spans.remove(TIMELESS, mapKey);
+          spans.remove(UNKNOWN_TIME, mapKey);
         }
         return isAlive(entry, now) ? entry.getValue() : null;
       }
@@ -78,8 +84,8 @@ final class TtlMapState<M, V> implements MapState<M, V> {
   @Override
   public void put(M mapKey, V value) {
     long now = now();
-    if (now == TIMELESS) {
-      spans.put(TIMELESS, mapKey, Map.entry(TIMELESS, value));
+    if (now == UNKNOWN_TIME) {
+      spans.put(UNKNOWN_TIME, mapKey, Map.entry(UNKNOWN_TIME, value));
       return;
     }
     long span = Math.floorDiv(now, millis);
@@ -94,7 +100,7 @@ final class TtlMapState<M, V> implements MapState<M, V> {
     alive(now()).forEach(span -> spans.remove(span, mapKey));
   }
 
-  /** Those first that were written last. */
+  /** Visits the live entries, beginning with those of the newest span. */
   @Override
   public void forEach(BiConsumer<M, V> action) {
     long now = now();

@@ -2,7 +2,9 @@ package io.cairn.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** The only entry of a map that expires. */
+/**
+ * A value state with a {@link Ttl}. It is stored as the only entry of a map state with that TTL.
+ */
 record TtlValueState<V>(MapState<Integer, V> entries) implements ValueState<V> {
   private static final int ONLY = 0;
 

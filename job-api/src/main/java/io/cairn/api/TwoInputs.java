@@ -5,12 +5,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The code of operators that read two streams, as the runtime calls it: with one kind of record.
+ * Adapts operators that read two streams to the runtime, which calls an operator with one type of
+ * record. That type is {@link Sided}.
  */
 final class TwoInputs {
   private TwoInputs() {}
 
-  /** Takes a record of the second stream. */
+  /** Processes a record of the second stream. */
   private interface Second<K, R, O> {
     void process(K key, R record, Output<O> out) throws Exception;
   }
@@ -19,7 +20,9 @@ final class TwoInputs {
     return new Keyed<>(code, code::processOther);
   }
 
-  /** The runtime gives records without a key what is no key. */
+  /**
+   * Adapts a keyed broadcast operator. The runtime passes null as the key of a broadcast record.
+   */
   static <K, T, B, O> KeyedOperator<K, Sided<T, B>, O> of(KeyedBroadcastOperator<K, T, B, O> code) {
     return new Keyed<>(code, (none, record, out) -> code.processBroadcast(record, out));
   }

@@ -2,13 +2,17 @@ package io.cairn.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** One value for the current key. Of the task's thread only. */
+/**
+ * Keyed state that holds one value for the current key. Declare it with {@link KeyedContext#value}.
+ * A value that was read is a copy, so call {@link #put} after changing it. Only the task's thread
+ * may use this state.
+ */
 public interface ValueState<V> {
 
-  /** The value, or null if the key has none. */
+  /** Returns the value, or null if the key has none. */
   @Nullable V get();
 
-  /** The value, or {@code otherwise} if the key has none. */
+  /** Returns the value, or {@code otherwise} if the key has none. */
   default V getOr(V otherwise) {
     V value = get();
     return value == null ? otherwise : value;

@@ -1,39 +1,40 @@
 package io.cairn.api;
 
 /**
- * An {@link Operator} that emits when something has come from outside, though no record does: as
- * {@link Stream#processAsync} needs it. Its stream has a {@link Stream#separateThread}.
+ * An {@link Operator} that can emit after an external event, without receiving a record. {@link
+ * Stream#processAsync} uses it to emit the answers of calls. Such an operator must begin an
+ * operator chain; see {@link Stream#separateThread}.
  *
- * <p>All methods are called by the operator's thread.
+ * <p>The task's thread calls all methods.
  *
- * @param <T> what comes in
- * @param <R> what goes out
+ * @param <T> the input type
+ * @param <R> the output type
  */
 @Internal
 public interface WakingOperator<T, R> extends Operator<T, R> {
 
   /**
-   * Called before {@code open}.
+   * Gives the operator the means to wake its task. It is called before {@code open}.
    *
-   * @param wake makes the task ask {@link #isReady} soon; any thread may run it
+   * @param wake makes the task call {@link #isReady} soon; any thread may run it
    */
   void wakeBy(Runnable wake);
 
-  /** Whether {@link #work} has something to do. */
+  /** Returns whether {@link #work} has something to do. */
   boolean isReady();
 
-  /** Emits what is ready; called between two records. */
+  /** Emits the results that are ready. It is called between two records. */
   void work(Output<R> out) throws Exception;
 
   /**
-   * How many records it takes now. At 0 no more are read, and no barrier, until it is woken; what
-   * comes all the same is to be kept.
+   * Returns how many more records the operator accepts now. At 0, the task reads neither records
+   * nor barriers until it is woken. If a record arrives nevertheless, the operator must keep it.
    */
   int room();
 
   /**
-   * How far the time of the stream goes on, which has come so far. What is emitted for a record
-   * that came before must not be later than the time behind it.
+   * Takes the watermark of the input, and returns the watermark of the output. The operator must
+   * hold the watermark back far enough that the results of earlier records are not late.
    */
   default long time(long millis) {
     return millis;

@@ -3,28 +3,39 @@ package io.cairn.api;
 import java.time.Duration;
 
 /**
- * How a source's watermark advances; given to {@link
- * Stream#withWatermarks(java.util.function.Function, Watermarks)}. Immutable: each method returns a
- * copy with one setting changed.
+ * The settings for a source's watermark. Pass them to {@link
+ * Stream#withWatermarks(java.util.function.Function, Watermarks)}. This class is immutable: each
+ * method returns a copy with one setting changed.
  *
  * <pre>{@code
  * clicks.withWatermarks(Click::at, Watermarks.boundedOutOfOrderness(ofSeconds(2)).waitWhenIdle())
  * }</pre>
  */
 public final class Watermarks {
-  /** The job argument that, set to {@code allow}, says {@link #allowFutureTimestamps} of all. */
+  /**
+   * The name of a job argument. The value {@code allow} applies {@link #allowFutureTimestamps} to
+   * all sources.
+   */
   public static final String FUTURE_ARGUMENT = "cairn.watermarks.future";
 
-  /** The job argument that, set to {@code true}, sets back a watermark that is far ahead. */
+  /**
+   * The name of a job argument. The value {@code true} sets back a restored watermark that is far
+   * ahead of the clock.
+   */
   public static final String REWIND_ARGUMENT = "cairn.watermarks.rewind";
 
-  /** Long enough for a producer's retries and a change of leader in Kafka. */
+  /** This is long enough for a producer's retries and a change of leader in Kafka. */
   private static final long DEFAULT_IDLE_TIMEOUT_MILLIS = 10_000;
 
-  /** More than clocks drift, and less than the smallest mistake of a time zone. */
+  /**
+   * This is more than clocks drift, and less than the smallest error that a wrong time zone causes.
+   */
   private static final long DEFAULT_MAX_AHEAD_MILLIS = 300_000;
 
-  /** Anything longer means "for ever", and can still be added to a timestamp. */
+  /**
+   * Longer durations are cut to this one, which means "for ever" and can be added to a timestamp
+   * without overflow.
+   */
   private static final Duration LONGEST = Duration.ofMillis(1L << 60);
 
   private final long outOfOrdernessMillis;
@@ -47,13 +58,14 @@ public final class Watermarks {
   }
 
   /**
-   * The watermark of each split stays this far behind its newest record.
+   * Returns settings with which the watermark of each split stays a fixed time behind the split's
+   * newest record.
    *
    * @param allowedDelay how much older than the newest record of its split a record may be
    */
   public static Watermarks boundedOutOfOrderness(Duration allowedDelay) {
     return new Watermarks(
-        millis("a lateness", allowedDelay, 0),
+        millis("an out-of-orderness", allowedDelay, 0),
         DEFAULT_IDLE_TIMEOUT_MILLIS,
         false,
         DEFAULT_MAX_AHEAD_MILLIS,
@@ -61,8 +73,9 @@ public final class Watermarks {
   }
 
   /**
-   * A split becomes idle when it has been read to its end and has had no record for this long. The
-   * default is 10 seconds. An idle split does not hold the watermark back.
+   * Sets the idle timeout, which is 10 seconds by default. A split becomes idle when it has been
+   * read to its end and has had no record for this long. An idle split does not hold the watermark
+   * back.
    */
   public Watermarks idleTimeout(Duration timeout) {
     return new Watermarks(
@@ -74,9 +87,10 @@ public final class Watermarks {
   }
 
   /**
-   * When all input is idle, the watermark waits for the next record instead of following the clock.
-   * A producer that was away can then catch up without its records being late, but the last windows
-   * stay open until it does. All sources whose streams meet must make the same choice.
+   * Makes the watermark wait for the next record when all input is idle. By default, it then
+   * follows the clock. With this setting, a producer that was down can catch up without its records
+   * being late, but the last windows stay open until it does. All sources that feed the same
+   * operator must make the same choice.
    */
   public Watermarks waitWhenIdle() {
     return new Watermarks(
@@ -84,19 +98,22 @@ public final class Watermarks {
   }
 
   /**
-   * A timestamp that is further ahead of the agent's clock never moves the watermark. Without this
-   * setting the limit is 5 minutes, and is lifted for a source whose records all lie beyond it.
+   * Sets how far a timestamp may be ahead of the agent's clock and still move the watermark.
+   * Without this setting the limit is 5 minutes, and it is lifted for a source whose records all
+   * lie beyond it.
    */
   public Watermarks maxAheadOfClock(Duration limit) {
     return withLimit(millis("a limit ahead of the clock", limit, 0));
   }
 
-  /** Every timestamp moves the watermark: for jobs that replay or generate future dates. */
+  /**
+   * Lets every timestamp move the watermark. Use it for jobs that replay or generate future dates.
+   */
   public Watermarks allowFutureTimestamps() {
     return withLimit(Long.MAX_VALUE);
   }
 
-  /** A copy with a limit that is never lifted. */
+  /** Returns a copy with a limit for future timestamps that is never lifted. */
   Watermarks withLimit(long millis) {
     return new Watermarks(outOfOrdernessMillis, idleTimeoutMillis, waitsWhenIdle, millis, false);
   }
@@ -113,12 +130,17 @@ public final class Watermarks {
     return waitsWhenIdle;
   }
 
-  /** How far ahead of the clock a timestamp may be; {@link Long#MAX_VALUE}: any distance. */
+  /**
+   * Returns how far ahead of the clock a timestamp may be, or {@link Long#MAX_VALUE} if there is no
+   * limit.
+   */
   public long maxAheadMillis() {
     return maxAheadMillis;
   }
 
-  /** Whether {@link #maxAheadMillis} is lifted for a source whose records all lie beyond it. */
+  /**
+   * Returns whether {@link #maxAheadMillis} is lifted for a source whose records all lie beyond it.
+   */
   public boolean detectsFutureStreams() {
     return detectsFutureStreams;
   }
@@ -126,7 +148,7 @@ public final class Watermarks {
   private static long millis(String what, Duration duration, long leastMillis) {
     if (duration.compareTo(Duration.ofMillis(leastMillis)) < 0) {
       throw new JobDefinitionException(
-          "timed: %s of %s is too short; give at least %d ms"
+          "withWatermarks: %s of %s is too short; give at least %d ms"
               .formatted(what, duration, leastMillis));
     }
     return (duration.compareTo(LONGEST) > 0 ? LONGEST : duration).toMillis();

@@ -7,9 +7,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins the records of each window when it has ended. They are kept by panes, the greatest spans of
- * which every window is made, and a key has a timer for the end of its next window with records of
- * the first stream: the others have no result.
+ * The operator behind the window join of {@link KeyedStream}. It stores the records of both streams
+ * by pane (see {@link Windows}), and joins the records of a window when that window ends. Only
+ * records of the first stream set timers, because a window without them has no result.
  */
 final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   private final JoinedStreams.Plan<L, R, O> plan;
@@ -44,81 +44,85 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
 
   @Override
   public void process(K key, L record, Output<O> out) throws Exception {
-    Opened<L, R> of = opened();
-    PaneBounds pane = windows.paneOf(of.clock().ofFirst(record));
-    if (!of.clock().isFirstOver(lastEnd(pane) - 1, record, out)) {
-      if (of.firsts().add(spanOf(pane), record)) {
-        of.ends().set(nextEnd(pane, of.clock().time().lateBefore()));
+    Opened<L, R> state = opened();
+    PaneBounds pane = windows.paneOf(state.clock().ofFirst(record));
+    if (!state.clock().isFirstLate(lastEnd(pane) - 1, record, out)) {
+      if (state.firsts().add(spanOf(pane), record)) {
+        state.ends().set(nextEnd(pane, state.clock().time().lateBefore()));
       }
-      forgetOld(of);
+      forgetOld(state);
     }
   }
 
   @Override
   public void processOther(K key, R record, Output<O> out) throws Exception {
-    Opened<L, R> of = opened();
-    PaneBounds pane = windows.paneOf(of.clock().ofSecond(record));
-    if (!of.clock().isSecondOver(lastEnd(pane) - 1, record, out)) {
-      if (!plan.once()
-          || of.seconds().isEmpty(spanOf(pane))) { // else it is known that there is one
-        boolean unused = of.seconds().add(spanOf(pane), record);
+    Opened<L, R> state = opened();
+    PaneBounds pane = windows.paneOf(state.clock().ofSecond(record));
+    if (!state.clock().isSecondLate(lastEnd(pane) - 1, record, out)) {
+      if (!plan.isSemi()
+          // A semi-join needs only one record of the second stream in each pane.
+          || state.seconds().isEmpty(spanOf(pane))) {
+        boolean unused = state.seconds().add(spanOf(pane), record);
       }
-      forgetOld(of);
+      forgetOld(state);
     }
   }
 
-  private void forgetOld(Opened<L, R> of) {
-    long passed = of.clock().time().passed();
+  private void forgetOld(Opened<L, R> state) {
+    long passed = state.clock().time().passed();
     if (EventClock.isKnown(passed)) {
       CalendarPeriods calendar = windows.calendar();
       long over =
           calendar != null
               ? calendar.numberEndingNear(passed)
               : spanOf(windows.paneOf(passed - windows.sizeMillis()));
-      of.firsts().forgetBefore(over);
-      of.seconds().forgetBefore(over);
+      state.firsts().forgetBefore(over);
+      state.seconds().forgetBefore(over);
     }
   }
 
   @Override
   public void onTimer(K key, long atMillis, Output<O> out) throws Exception {
-    Opened<L, R> of = opened();
+    Opened<L, R> state = opened();
     CalendarPeriods calendar = windows.calendar();
     if (calendar != null) {
-      joinPeriod(of, calendar.numberEndingNear(atMillis), atMillis, out);
+      joinPeriod(state, calendar.numberEndingNear(atMillis), atMillis, out);
       return;
     }
-    boolean ended = of.ends().nowMillis() == Long.MAX_VALUE;
-    long next = join(of, atMillis, ended, out);
+    boolean ended = state.ends().nowMillis() == Long.MAX_VALUE;
+    long next = join(state, atMillis, ended, out);
     while (ended && next != Long.MAX_VALUE) {
-      next = join(of, next, true, out); // no timer that is set now would fire
+      next =
+          join(state, next, true, out); // After the end of the input, a new timer would not fire.
     }
     if (next != Long.MAX_VALUE) {
-      of.ends().set(next);
+      state.ends().set(next);
     }
   }
 
   /**
-   * Emits what a window has; returns when the next one ends that has some of it.
+   * Emits the results of a tumbling or sliding window. Returns the end of the next window that
+   * shares a record of the first stream with it, or {@link Long#MAX_VALUE} if there is none.
    *
-   * @param clears whether records go with their last window: not by being forgotten, as later
-   *     timers of theirs still come
+   * @param clears whether to delete the panes for which this is the last window. That is needed at
+   *     the end of the input: this method then runs ahead of the key's remaining timers, which must
+   *     not emit the same windows again.
    */
-  private long join(Opened<L, R> of, long end, boolean clears, Output<O> out) throws Exception {
+  private long join(Opened<L, R> state, long end, boolean clears, Output<O> out) throws Exception {
     List<L> firsts = new ArrayList<>();
     List<R> seconds = new ArrayList<>();
     long next = Long.MAX_VALUE;
     for (long start = end - windows.sizeMillis(); start < end; start += windows.paneMillis()) {
       PaneBounds pane = new PaneBounds(start, start + windows.paneMillis());
       int before = firsts.size();
-      of.firsts().forEach(spanOf(pane), firsts::add);
-      of.seconds().forEach(spanOf(pane), seconds::add);
+      state.firsts().forEach(spanOf(pane), firsts::add);
+      state.seconds().forEach(spanOf(pane), seconds::add);
       if (firsts.size() > before) {
         next = Math.min(next, nextEnd(pane, end));
       }
       if (clears && lastEnd(pane) == end) {
-        of.firsts().clear(spanOf(pane));
-        of.seconds().clear(spanOf(pane));
+        state.firsts().clear(spanOf(pane));
+        state.seconds().clear(spanOf(pane));
       }
     }
     emit(firsts, seconds, end, out);
@@ -130,14 +134,15 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
    * agent with other rules for the time zone has set the timer, more such records may follow. They
    * then get a timer of their own.
    */
-  private void joinPeriod(Opened<L, R> of, long period, long end, Output<O> out) throws Exception {
+  private void joinPeriod(Opened<L, R> state, long period, long end, Output<O> out)
+      throws Exception {
     List<L> firsts = new ArrayList<>();
     List<R> seconds = new ArrayList<>();
-    of.firsts().forEach(period, firsts::add);
-    of.seconds().forEach(period, seconds::add);
-    of.firsts().clear(period);
-    if (of.ends().nowMillis() == Long.MAX_VALUE) {
-      of.seconds().clear(period);
+    state.firsts().forEach(period, firsts::add);
+    state.seconds().forEach(period, seconds::add);
+    state.firsts().clear(period);
+    if (state.ends().nowMillis() == Long.MAX_VALUE) {
+      state.seconds().clear(period);
     }
     emit(firsts, seconds, end, out);
   }
@@ -146,7 +151,7 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     opened().clock().timestamp().set(end - 1);
     for (L one : firsts) {
       plan.emit(one, seconds, out);
-      if (plan.all() && seconds.isEmpty()) {
+      if (plan.isOuter() && seconds.isEmpty()) {
         out.emit(plan.result().apply(one, Optional.empty()));
       }
     }

@@ -3,11 +3,12 @@ package io.cairn.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a record of what a window has for a key: often the constructor of one, {@code Views::new}.
+ * Makes the output record from the key, the window and the result of the aggregate. Often this is a
+ * constructor, such as {@code Views::new}.
  *
- * @param <K> the key
- * @param <V> what was aggregated
- * @param <R> the record
+ * @param <K> the key type
+ * @param <V> the result type of the aggregate
+ * @param <R> the output type
  */
 @FunctionalInterface
 public interface WindowResult<K, V extends @Nullable Object, R> {

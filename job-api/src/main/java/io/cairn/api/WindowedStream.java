@@ -6,10 +6,18 @@ import java.util.function.BinaryOperator;
 import java.util.function.ToLongFunction;
 
 /**
- * Records grouped by a key and by {@link Windows}. Immutable: each method returns one with one
- * thing changed.
+ * A stream whose records are grouped by key and by {@link Windows}. {@link #aggregate} or {@link
+ * #reduce} adds the operator that computes one result for each key and window. This class is
+ * immutable: each method with a setting returns a changed copy.
  *
- * @param <K> the key
+ * <pre>{@code
+ * clicks.keyBy(Click::page, String.class)
+ *     .window(Windows.tumbling(ofHours(1)))
+ *     .allowedLateness(ofMinutes(10))
+ *     .aggregate("hourly", count(), Views::of, Views.class)
+ * }</pre>
+ *
+ * @param <K> the key type
  * @param <T> the record type
  */
 public final class WindowedStream<K, T> {
@@ -17,12 +25,12 @@ public final class WindowedStream<K, T> {
   private final Rules<T> rules;
 
   /**
-   * What is done with which record.
+   * The settings of a window operator.
    *
-   * @param at when it happened
-   * @param lateMillis for so long after its end a window takes late records
-   * @param earlyMillis so often results are told before the end; 0: never
-   * @param lateTo where records go that no window takes
+   * @param at gets the timestamp from a record; empty if the records inherit their timestamps
+   * @param lateMillis the allowed lateness
+   * @param earlyMillis the interval of early results, or 0 if there are none
+   * @param lateTo the side output for records that are too late for all their windows
    */
   record Rules<T>(
       Windows windows,
@@ -37,8 +45,9 @@ public final class WindowedStream<K, T> {
   }
 
   /**
-   * Emits records that come too late for all their windows to a side output. Else they are only
-   * counted, as {@code cairn_user_late_records_total}.
+   * Emits the records that are too late for all their windows to a side output. Without this call
+   * they are counted in {@code cairn_user_late_records_total}, and go to the job's {@link
+   * JobBuilder#deadLetters dead-letter sink} if it has one.
    */
   public WindowedStream<K, T> lateTo(SideOutput<T> output) {
     return new WindowedStream<>(
@@ -52,8 +61,9 @@ public final class WindowedStream<K, T> {
   }
 
   /**
-   * Has a window take late records for so long after its end, in the time of the stream: each emits
-   * the window's new result.
+   * Sets the allowed lateness, which is zero by default. A window accepts late records until the
+   * watermark has passed its end by this much. Each such record makes the window emit an updated
+   * result.
    */
   public WindowedStream<K, T> allowedLateness(Duration after) {
     return new WindowedStream<>(
@@ -62,7 +72,11 @@ public final class WindowedStream<K, T> {
             rules.windows(), rules.at(), after.toMillis(), rules.earlyMillis(), rules.lateTo()));
   }
 
-  /** Emits what is known so far of a key's windows, that often at most, when records have come. */
+  /**
+   * Emits early results for the windows that have not ended. After a key has received a record, the
+   * current results of its open windows are emitted when this much processing time has passed. So a
+   * key has early results at most this often, and none while it receives no records.
+   */
   public WindowedStream<K, T> early(Duration every) {
     return new WindowedStream<>(
         records,
@@ -71,12 +85,14 @@ public final class WindowedStream<K, T> {
   }
 
   /**
-   * Aggregates the records of each key and window as they come, and emits the result when the
-   * window has ended.
+   * Adds an operator that aggregates the records of each key and window as they come. It emits the
+   * result of a window when that window ends.
    *
-   * @param id unique in the job, stable over its versions: {@code [a-z0-9][a-z0-9_-]{0,63}}
-   * @param parallelism at most the number of key groups
-   * @param serializer of the results
+   * @param id the operator's id; see {@link JobBuilder}
+   * @param parallelism the number of tasks, at most the number of key groups
+   * @param aggregate computes the value; see {@link Aggregates}
+   * @param result makes the output record from that value
+   * @param serializer the serializer of the output records
    */
   public <A, V, R> Stream<R> aggregate(
       String id,
@@ -89,7 +105,10 @@ public final class WindowedStream<K, T> {
         id, parallelism, () -> new WindowOperator<>(rules, aggregate, result), use, serializer);
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #aggregate(String, int, Aggregate, WindowResult, Serializer)} with a
+   * class instead of its serializer.
+   */
   public <A, V, R> Stream<R> aggregate(
       String id,
       int parallelism,
@@ -99,7 +118,10 @@ public final class WindowedStream<K, T> {
     return aggregate(id, parallelism, aggregate, result, Serializers.of(type));
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #aggregate(String, int, Aggregate, WindowResult, Serializer)} with the
+   * job's default parallelism.
+   */
   public <A, V, R> Stream<R> aggregate(
       String id,
       Aggregate<? super T, A, V> aggregate,
@@ -109,7 +131,10 @@ public final class WindowedStream<K, T> {
         id, records.records().job().defaultParallelism(), aggregate, result, serializer);
   }
 
-  /** Does the same with the default parallelism, and a class instead of its serializer. */
+  /**
+   * Does the same as {@link #aggregate(String, int, Aggregate, WindowResult, Serializer)} with the
+   * default parallelism, and a class instead of its serializer.
+   */
   public <A, V, R> Stream<R> aggregate(
       String id,
       Aggregate<? super T, A, V> aggregate,
@@ -134,7 +159,10 @@ public final class WindowedStream<K, T> {
         serializer);
   }
 
-  /** Does the same with the job's default parallelism. */
+  /**
+   * Does the same as {@link #reduce(String, int, BinaryOperator)} with the job's default
+   * parallelism.
+   */
   public Stream<T> reduce(String id, BinaryOperator<T> function) {
     return reduce(id, records.records().job().defaultParallelism(), function);
   }

@@ -13,12 +13,16 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 
-/** The forms of days and times: each is made of a day's number, nanoseconds and an offset. */
+/**
+ * The binary formats of the date and time classes of {@code java.time}. A value is written as those
+ * of these fields that its class has: the day since 1970, the nanosecond of the day, the offset in
+ * seconds, and the id of the zone.
+ */
 final class CalendarForms {
 
   private CalendarForms() {}
 
-  /** All of them, each with its class. */
+  /** Returns the classes that have a format here. */
   static List<Class<?>> types() {
     return List.of(
         LocalDate.class,
@@ -28,7 +32,7 @@ final class CalendarForms {
         ZonedDateTime.class);
   }
 
-  /** That of one of the {@link #types}. */
+  /** Returns the format of one of the {@link #types}. */
   static ValueForm of(Class<?> type) {
     if (type == LocalDate.class) {
       return form("date", LocalDate.class, CalendarForms::write, CalendarForms::date);
@@ -71,7 +75,7 @@ final class CalendarForms {
           try {
             return reader.read(in);
           } catch (DateTimeException e) {
-            throw new IOException("no " + word + " is so: this is not what was written", e);
+            throw new IOException("invalid " + word + ": this is not what was written", e);
           }
         });
   }

@@ -14,28 +14,35 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The forms of containers: a count or a presence byte, and the parts. */
+/**
+ * The binary formats of {@code Optional}, {@code List}, {@code Set} and {@code Map}. An optional
+ * begins with a byte that tells whether it has a value, and a collection begins with its size. The
+ * elements follow.
+ */
 final class ContainerForms {
 
-  /** A damaged count must not take memory before the bytes are seen to be missing. */
+  /**
+   * Limits the first allocation, so that a damaged size cannot exhaust the memory before the input
+   * runs out.
+   */
   private static final int MAX_INITIAL_CAPACITY = 1024;
 
   private ContainerForms() {}
 
-  static ValueForm optional(ValueForm part) {
-    return new ValueForm(ValueForm.word("optional", part.schema())) {
+  static ValueForm optional(ValueForm content) {
+    return new ValueForm(ValueForm.word("optional", content.schema())) {
       @Override
       void write(Object value, DataOutput out) throws IOException {
         Optional<?> optional = (Optional<?>) value;
         out.writeBoolean(optional.isPresent());
         if (optional.isPresent()) {
-          part.write(optional.get(), out);
+          content.write(optional.get(), out);
         }
       }
 
       @Override
       Object read(DataInput in) throws IOException {
-        return in.readBoolean() ? Optional.of(part.read(in)) : Optional.empty();
+        return in.readBoolean() ? Optional.of(content.read(in)) : Optional.empty();
       }
 
       @Override
@@ -45,11 +52,11 @@ final class ContainerForms {
     };
   }
 
-  static ValueForm list(ValueForm part) {
-    return new ValueForm(ValueForm.word("list", part.schema())) {
+  static ValueForm list(ValueForm content) {
+    return new ValueForm(ValueForm.word("list", content.schema())) {
       @Override
       void write(Object value, DataOutput out) throws IOException {
-        writeAll((List<?>) value, part, out);
+        writeAll((List<?>) value, content, out);
       }
 
       @Override
@@ -57,18 +64,18 @@ final class ContainerForms {
         int size = Lengths.read(in);
         List<Object> values = new ArrayList<>(Math.min(size, MAX_INITIAL_CAPACITY));
         for (int i = 0; i < size; i++) {
-          values.add(part.read(in));
+          values.add(content.read(in));
         }
         return Collections.unmodifiableList(values);
       }
     };
   }
 
-  static ValueForm set(ValueForm part) {
-    return new ValueForm(ValueForm.word("set", part.schema())) {
+  static ValueForm set(ValueForm content) {
+    return new ValueForm(ValueForm.word("set", content.schema())) {
       @Override
       void write(Object value, DataOutput out) throws IOException {
-        writeAll((Set<?>) value, part, out);
+        writeAll((Set<?>) value, content, out);
       }
 
       @Override
@@ -76,7 +83,7 @@ final class ContainerForms {
         int size = Lengths.read(in);
         Set<Object> values = new LinkedHashSet<>();
         for (int i = 0; i < size; i++) {
-          values.add(part.read(in));
+          values.add(content.read(in));
         }
         return Collections.unmodifiableSet(values);
       }
@@ -107,11 +114,11 @@ final class ContainerForms {
     };
   }
 
-  private static void writeAll(Collection<?> values, ValueForm part, DataOutput out)
+  private static void writeAll(Collection<?> values, ValueForm content, DataOutput out)
       throws IOException {
     Lengths.write(values.size(), out);
     for (Object value : values) {
-      part.write(notNull(value), out);
+      content.write(notNull(value), out);
     }
   }
 

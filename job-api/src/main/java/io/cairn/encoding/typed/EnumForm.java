@@ -8,11 +8,14 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
-/** An enum: the place of the constant. Its schema lists the constants, so places keep meaning. */
+/**
+ * The binary format of an enum, which is the index of the constant. The schema lists all constants,
+ * so a change in their order is detected.
+ */
 final class EnumForm extends ValueForm {
 
   private final Object[] constants;
-  private final Map<Object, Integer> places = new HashMap<>();
+  private final Map<Object, Integer> indexes = new HashMap<>();
 
   EnumForm(Class<?> type) {
     super(
@@ -21,26 +24,30 @@ final class EnumForm extends ValueForm {
             Arrays.stream(type.getEnumConstants()).map(c -> ((Enum<?>) c).name()).toList()));
     this.constants = type.getEnumConstants();
     for (int i = 0; i < constants.length; i++) {
-      places.put(constants[i], i);
+      indexes.put(constants[i], i);
     }
   }
 
   @Override
   void write(Object value, DataOutput out) throws IOException {
-    Integer place = places.get(value);
-    if (place == null) {
+    Integer index = indexes.get(value);
+    if (index == null) {
       throw new IOException(value + " is no constant of this enum");
     }
-    Lengths.write(place, out);
+    Lengths.write(index, out);
   }
 
   @Override
   Object read(DataInput in) throws IOException {
-    int place = Lengths.read(in);
-    if (place >= constants.length) {
+    int index = Lengths.read(in);
+    if (index >= constants.length) {
       throw new IOException(
-          "constant " + place + " of an enum of " + constants.length + ": it was written later");
+          "constant "
+              + index
+              + " of an enum of "
+              + constants.length
+              + ": a newer version wrote it");
     }
-    return constants[place];
+    return constants[index];
   }
 }

@@ -20,23 +20,30 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the forms of a record class and all that it holds, by reflection. Of one thread. */
+/**
+ * Builds the binary format ({@link ValueForm}) of a class and of all types within it, by
+ * reflection. This class is not thread-safe.
+ */
 final class Forms {
 
   private final Deque<Class<?>> within = new ArrayDeque<>();
   private final Map<Class<?>, OwnSerializer> own;
 
   /**
-   * @param own for classes that have no form here, or are to have another one
+   * Makes a builder of formats.
+   *
+   * @param own the job's serializers for classes that have no built-in format, or that should use
+   *     another one
    */
   Forms(Map<Class<?>, OwnSerializer> own) {
     this.own = own;
   }
 
   /**
-   * The form of a record class.
+   * Returns the format of a record class.
    *
-   * @throws IllegalArgumentException naming the component that has no form
+   * @throws IllegalArgumentException if a component has an unsupported type; the message names the
+   *     component
    */
   RecordForm record(Class<?> type) {
     if (within.contains(type)) {
@@ -90,16 +97,16 @@ final class Forms {
       return plainForm(plain);
     }
     if (type instanceof ParameterizedType container) {
-      Type[] parts = container.getActualTypeArguments();
+      Type[] arguments = container.getActualTypeArguments();
       Type raw = container.getRawType();
       if (raw == Optional.class) {
-        return ContainerForms.optional(form(parts[0]));
+        return ContainerForms.optional(form(arguments[0]));
       } else if (raw == List.class) {
-        return ContainerForms.list(form(parts[0]));
+        return ContainerForms.list(form(arguments[0]));
       } else if (raw == Set.class) {
-        return ContainerForms.set(form(parts[0]));
+        return ContainerForms.set(form(arguments[0]));
       } else if (raw == Map.class) {
-        return ContainerForms.map(form(parts[0]), form(parts[1]));
+        return ContainerForms.map(form(arguments[0]), form(arguments[1]));
       }
     }
     throw unsupported(type, type.getTypeName() + " cannot be written");

@@ -5,7 +5,10 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/** Lengths and places: 7 bits a byte, low ones first, the high bit set on all but the last. */
+/**
+ * Writes and reads lengths and indexes as variable-length integers. Each byte holds 7 bits, lowest
+ * bits first. The high bit is set in every byte but the last.
+ */
 final class Lengths {
 
   private Lengths() {}

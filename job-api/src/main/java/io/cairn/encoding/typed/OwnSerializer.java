@@ -1,13 +1,18 @@
 package io.cairn.encoding.typed;
 
+import io.cairn.api.Internal;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/** How values of a class are written for which there is no form here. Any thread. */
+/**
+ * A serializer that a job supplies for a class that has no built-in format. Implementations must be
+ * thread-safe.
+ */
+@Internal
 public interface OwnSerializer {
 
-  /** Names the format, by the rules of {@link io.cairn.encoding.schema.Schema}. */
+  /** Returns the name of the format, in the syntax of {@link io.cairn.encoding.schema.Schema}. */
   String schema();
 
   void write(Object value, DataOutput out) throws IOException;

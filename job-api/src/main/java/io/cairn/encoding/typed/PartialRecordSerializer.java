@@ -1,5 +1,6 @@
 package io.cairn.encoding.typed;
 
+import io.cairn.api.Internal;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -8,10 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes some of the components of a record class: their number (1 byte), and for each its position
- * in the class (1 byte) and its value as {@link RecordSerializer} writes it. Components that are
- * added at the end of the class later leave the positions as they are. Immutable, any thread.
+ * Serializes a subset of the components of a record class, for CDC changes that do not carry the
+ * whole row. This class is immutable.
+ *
+ * <p>It writes the number of components (1 byte). For each component it then writes the position in
+ * the class (1 byte), and the value in the format of {@link RecordSerializer}. The positions stay
+ * valid when components are added at the end of the class.
  */
+@Internal
 public final class PartialRecordSerializer {
   private final String name;
   private final List<RecordComponentForm> components;
@@ -19,14 +24,18 @@ public final class PartialRecordSerializer {
   /**
    * Makes the serializer of a class. This is slow, so do it once.
    *
-   * @throws IllegalArgumentException if a component has a type that cannot be written; names it
+   * @throws IllegalArgumentException if a component has an unsupported type; the message names the
+   *     component
    */
   public PartialRecordSerializer(Class<? extends Record> type) {
     this.name = type.getSimpleName();
     this.components = new Forms(Map.of()).record(type).components();
   }
 
-  /** Writes values by the names of their components. Each name must be one of the class. */
+  /**
+   * Writes values, which are given by the names of their components. Each name must be a component
+   * of the class.
+   */
   public void write(Map<String, ?> values, DataOutput out) throws IOException {
     out.writeByte(values.size());
     for (int i = 0; i < components.size(); i++) {
@@ -38,7 +47,7 @@ public final class PartialRecordSerializer {
     }
   }
 
-  /** Reads values by the names of their components. */
+  /** Reads values, and returns them by the names of their components. */
   public Map<String, Object> read(DataInput in) throws IOException {
     Map<String, Object> values = new HashMap<>();
     for (int left = in.readUnsignedByte(); left > 0; left--) {

@@ -13,17 +13,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A generated protobuf class, reached by reflection: a job brings its own protobuf library, in its
- * own class loader and version, so its messages are of no type that is known here.
+ * Gives access to a generated protobuf class by reflection. A job brings its own version of the
+ * protobuf library in its own class loader, so its messages do not implement the interfaces that
+ * Cairn has loaded.
  *
- * @param parse as (byte[])Object
- * @param bytes as (Object)byte[]
+ * @param parse a handle of type (byte[])Object that parses a message
+ * @param bytes a handle of type (Object)byte[] that serializes a message
  */
 record ProtobufClass(Class<?> type, Schema schema, MethodHandle parse, MethodHandle bytes) {
 
   private static final String MESSAGE = "com.google.protobuf.Message";
 
-  /** Whether a class is a protobuf message, of whatever library. */
+  /**
+   * Returns whether a class is a protobuf message, whichever class loader has loaded its library.
+   */
   static boolean is(Class<?> type) {
     for (Class<?> c = type; c != null; c = c.getSuperclass()) {
       for (Class<?> one : c.getInterfaces()) {
@@ -73,7 +76,10 @@ record ProtobufClass(Class<?> type, Schema schema, MethodHandle parse, MethodHan
     return ProtobufSchemas.of(name, List.copyOf(files.values()));
   }
 
-  /** Takes the descriptors over as bytes, from the job's protobuf library to ours. */
+  /**
+   * Collects the descriptors of a file and its dependencies. They are copied as bytes from the
+   * job's protobuf library to Cairn's.
+   */
   private static void collect(Object file, Map<String, FileDescriptorProto> files)
       throws ReflectiveOperationException, InvalidProtocolBufferException {
     byte[] bytes = (byte[]) call(call(file, "toProto"), "toByteArray");

@@ -4,7 +4,10 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/** A protobuf message: its length, and its bytes on the wire. */
+/**
+ * The binary format of a protobuf message: its length, and then the message in protobuf's wire
+ * format.
+ */
 final class ProtobufForm extends ValueForm {
 
   private final ProtobufClass message;

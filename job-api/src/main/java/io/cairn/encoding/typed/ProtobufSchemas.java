@@ -11,16 +11,18 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the schema of a message out of file descriptors. Pure. */
+/**
+ * Builds the schema of a protobuf message from file descriptors. This class has no side effects.
+ */
 final class ProtobufSchemas {
 
   private ProtobufSchemas() {}
 
   /**
-   * The schema of a message and of all that it holds.
+   * Returns the schema of a message, including all messages within it.
    *
-   * @param message its full name
-   * @param files that define them
+   * @param message the full name of the message
+   * @param files the files that define these messages
    */
   static Schema of(String message, List<FileDescriptorProto> files) {
     Map<String, DescriptorProto> known = new HashMap<>();
@@ -65,7 +67,8 @@ final class ProtobufSchemas {
       FieldDescriptorProto field, DescriptorProto within, Map<String, DescriptorProto> known) {
     String kind = lower(field.getType().name(), "TYPE_");
     boolean holdsMessage = kind.equals("message") || kind.equals("group");
-    // The full name begins with a dot; enums are numbers, whatever their constants are called.
+    // A type name begins with a dot. An enum is stored as a number, so its type is not part of the
+    // schema.
     String message = holdsMessage ? field.getTypeName().substring(1) : "";
     DescriptorProto held = known.get(message);
     boolean isMap = held != null && held.getOptions().getMapEntry();

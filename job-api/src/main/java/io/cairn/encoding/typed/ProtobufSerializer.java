@@ -1,18 +1,21 @@
 package io.cairn.encoding.typed;
 
+import io.cairn.api.Internal;
 import io.cairn.encoding.schema.Schema;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
 /**
- * Writes protobuf messages, with a schema made from their descriptor. Immutable, any thread.
+ * Serializes protobuf messages, and derives their schema from their descriptor. This class is
+ * immutable.
  *
- * <p>Values that were written under an older version of the message are read as protobuf does it:
- * what is missing has its default, and fields that the newer version lacks are kept as unknown
- * ones. Which versions go together is decided field by field; see {@link
- * io.cairn.encoding.schema.SchemaEvolution}.
+ * <p>Values of an older version of the message are read by protobuf's rules. A missing field has
+ * its default, and a field that the new version lacks is kept as an unknown field. {@link
+ * io.cairn.encoding.schema.SchemaEvolution} decides, field by field, whether two versions are
+ * compatible.
  */
+@Internal
 public final class ProtobufSerializer<M> {
 
   private final Class<M> type;
@@ -26,7 +29,7 @@ public final class ProtobufSerializer<M> {
   }
 
   /**
-   * Makes the serializer of a class; slow, for once.
+   * Makes the serializer of a class. This is slow, so do it once.
    *
    * @param type a class that protoc has generated, for any protobuf library from 3.0 on
    * @throws IllegalArgumentException if it is not such a class
@@ -53,7 +56,7 @@ public final class ProtobufSerializer<M> {
     return type.cast(form.read(in));
   }
 
-  /** Describes the type, as the text of a {@link Schema}. */
+  /** Returns the description of the type, as the text of a {@link Schema}. */
   public String schema() {
     return schema;
   }

@@ -1,5 +1,6 @@
 package io.cairn.encoding.typed;
 
+import io.cairn.api.Internal;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -7,7 +8,11 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes the records of one class apart, and builds them from their components. Immutable. */
+/**
+ * Reads the components of the records of one class, and builds such records from their components.
+ * This class is immutable.
+ */
+@Internal
 public final class RecordComponents {
   private static final ClassValue<RecordComponents> BY_CLASS =
       new ClassValue<>() {
@@ -50,18 +55,18 @@ public final class RecordComponents {
             .asType(MethodType.methodType(Object.class, Object[].class));
   }
 
-  /** The components of a record class. The answer is cached. */
+  /** Returns the components of a record class. The result is cached. */
   public static RecordComponents of(Class<? extends Record> type) {
     return BY_CLASS.get(type);
   }
 
-  /** The names of the components, in the order of their declaration. */
+  /** Returns the names of the components, in the order of their declaration. */
   public List<String> names() {
     return names;
   }
 
   /**
-   * The position of a component.
+   * Returns the position of a component.
    *
    * @throws IllegalArgumentException if the class has no component of this name
    */
@@ -74,12 +79,12 @@ public final class RecordComponents {
     return index;
   }
 
-  /** The class of a component's values; for a primitive type, its wrapper. */
+  /** Returns the class of a component. For a primitive type, it returns the wrapper class. */
   public Class<?> boxedType(int index) {
     return boxedTypes.get(index);
   }
 
-  /** The value of one component of a record of this class. */
+  /** Returns the value of one component of a record of this class. */
   public Object get(Record record, int index) {
     try {
       return (Object) accessors.get(index).invokeExact((Object) record);

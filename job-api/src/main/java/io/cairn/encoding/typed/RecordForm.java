@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * components, one bit for each that is set if it is null, and the components that are not null.
  */
 final class RecordForm extends ValueForm {
-  /** No record has so many components, as a constructor has at most 254 parameters. */
+  /** No record has this many components, because a constructor has at most 254 parameters. */
   private static final int WITH_NULLS = 255;
 
   private final List<RecordComponentForm> components;
@@ -31,9 +31,9 @@ final class RecordForm extends ValueForm {
   private final String name;
 
   /**
-   * Of a class by its canonical constructor.
+   * Makes the format of a record class from its components and its canonical constructor.
    *
-   * @throws IllegalAccessException if the class cannot be reached
+   * @throws IllegalAccessException if the class is not accessible
    */
   RecordForm(Class<?> type, List<RecordComponentForm> components, MethodHandle constructor)
       throws IllegalAccessException, NoSuchMethodException {

@@ -13,13 +13,16 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Reads and writes the components of a record as if it had been written by hand: one method handle
- * does all of them, so that the compiler sees them together, and numbers are never boxed.
+ * Builds the method handles that read and write a record as fast as handwritten code. One handle
+ * covers all components, so the JIT compiler can inline them together, and the common primitives
+ * are not boxed.
  */
 final class RecordHandles {
   private static final MethodHandles.Lookup LOOKUP = MethodHandles.lookup();
 
-  /** How the methods of data streams for a type end. */
+  /**
+   * For each primitive type, the suffix of its methods in {@code DataInput} and {@code DataOutput}.
+   */
   private static final Map<Class<?>, String> NUMBERS =
       Map.of(
           long.class, "Long",
@@ -31,22 +34,21 @@ final class RecordHandles {
   private RecordHandles() {}
 
   /**
-   * Reads all components and makes the record.
+   * Returns a handle of type (DataInput)Object that reads all components and builds the record.
    *
-   * @param constructor the canonical one
-   * @return (DataInput)Object
+   * @param constructor the canonical constructor
    */
   static MethodHandle reader(MethodHandle constructor, List<RecordComponentForm> components)
       throws IllegalAccessException, NoSuchMethodException {
-    MethodHandle[] parts = new MethodHandle[components.size()];
-    for (int i = 0; i < parts.length; i++) {
-      parts[i] = reader(constructor.type().parameterType(i), components.get(i).form());
+    MethodHandle[] readers = new MethodHandle[components.size()];
+    for (int i = 0; i < readers.length; i++) {
+      readers[i] = reader(constructor.type().parameterType(i), components.get(i).form());
     }
-    MethodHandle all = MethodHandles.filterArguments(constructor, 0, parts);
+    MethodHandle all = MethodHandles.filterArguments(constructor, 0, readers);
     return MethodHandles.permuteArguments(
         all.asType(all.type().changeReturnType(Object.class)),
         methodType(Object.class, DataInput.class),
-        new int[parts.length]);
+        new int[readers.length]);
   }
 
   private static MethodHandle reader(Class<?> type, ValueForm form)
@@ -62,9 +64,7 @@ final class RecordHandles {
   }
 
   /**
-   * Writes all components in their order.
-   *
-   * @return (Object, DataOutput)void
+   * Returns a handle of type (Object, DataOutput)void that writes all components in their order.
    */
   static MethodHandle writer(List<RecordComponentForm> components)
       throws IllegalAccessException, NoSuchMethodException {
@@ -97,7 +97,7 @@ final class RecordHandles {
         MethodHandles.constant(boolean.class, value), 0, Object.class);
   }
 
-  /** As (Object, DataOutput)void. */
+  /** Returns a handle of type (Object, DataOutput)void that writes one component of a record. */
   private static MethodHandle writer(RecordComponentForm component)
       throws IllegalAccessException, NoSuchMethodException {
     MethodHandle accessor = component.accessor();
@@ -118,7 +118,10 @@ final class RecordHandles {
     return MethodHandles.foldArguments(write, accessor.asType(methodType(type, Object.class)));
   }
 
-  /** Something was thrown by a handle: what is declared, or by the code of a record. */
+  /**
+   * Rethrows what a handle has thrown if it is an {@code IOException} or unchecked. Otherwise
+   * returns it wrapped in an {@code IOException}, for the caller to throw.
+   */
   static IOException thrown(String what, Throwable thrown) throws IOException {
     if (thrown instanceof IOException e) {
       throw e;

@@ -1,5 +1,6 @@
 package io.cairn.encoding.typed;
 
+import io.cairn.api.Internal;
 import io.cairn.encoding.schema.Schema;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -7,14 +8,14 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * Writes Java records by their components, with a schema made from the class. Immutable, any
- * thread.
+ * Serializes Java records component by component, and derives their schema from their class. This
+ * class is immutable.
  *
  * <p>Components may be null, but elements of collections may not. Lists, sets and maps are read
- * back unmodifiable, in the order in which they were written. A later version of the class may have
- * further {@code Optional} components at its end; see {@link
- * io.cairn.encoding.schema.SchemaEvolution}.
+ * back unmodifiable, in the order in which they were written. A later version of the class may add
+ * {@code Optional} components at its end; see {@link io.cairn.encoding.schema.SchemaEvolution}.
  */
+@Internal
 public final class RecordSerializer<R extends Record> {
 
   private final Class<R> type;
@@ -28,18 +29,20 @@ public final class RecordSerializer<R extends Record> {
   }
 
   /**
-   * Makes the serializer of a class; slow, for once.
+   * Makes the serializer of a class. This is slow, so do it once.
    *
-   * @throws IllegalArgumentException if a component has a type that cannot be written; names it
+   * @throws IllegalArgumentException if a component has an unsupported type; the message names the
+   *     component
    */
   public static <R extends Record> RecordSerializer<R> of(Class<R> type) {
     return of(type, Map.of());
   }
 
   /**
-   * The same, with serializers for classes that have no form here.
+   * Does the same as {@link #of(Class)}, with serializers for classes that have no built-in format.
    *
-   * @throws IllegalArgumentException if a component has a type that cannot be written; names it
+   * @throws IllegalArgumentException if a component has an unsupported type; the message names the
+   *     component
    */
   public static <R extends Record> RecordSerializer<R> of(
       Class<R> type, Map<Class<?>, OwnSerializer> own) {
@@ -65,7 +68,7 @@ public final class RecordSerializer<R extends Record> {
     return type.cast(form.read(in));
   }
 
-  /** Describes the type, as the text of a {@link Schema}. */
+  /** Returns the description of the type, as the text of a {@link Schema}. */
   public String schema() {
     return schema;
   }

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The forms of types without parts; numbers are big-endian. */
+/**
+ * The binary formats of types that contain no other values, such as numbers, strings and times.
+ * Numbers are big-endian.
+ */
 final class ScalarForms {
 
   private static final Map<Class<?>, ValueForm> FORMS = new HashMap<>();
@@ -111,7 +114,7 @@ final class ScalarForms {
     return new BigInteger(bytes);
   }
 
-  /** The form of a type, or null if it is none of these. */
+  /** Returns the format of a type, or null if it is not a scalar type. */
   static @Nullable ValueForm of(Class<?> type) {
     return FORMS.get(type);
   }

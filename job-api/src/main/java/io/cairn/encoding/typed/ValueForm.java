@@ -6,7 +6,10 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.util.List;
 
-/** How values of one type are written within a record. Immutable. */
+/**
+ * The binary format of one type, with the code that writes and reads its values. Every subclass is
+ * immutable.
+ */
 abstract class ValueForm {
 
   private final Schema schema;
@@ -23,7 +26,9 @@ abstract class ValueForm {
 
   abstract Object read(DataInput in) throws IOException;
 
-  /** What the component is in a row that was written before the component was added. */
+  /**
+   * Returns the value of a component in a record that was written before the component was added.
+   */
   Object whenAbsent(String component) throws IOException {
     throw new IOException("there is no component " + component + " in the stored record");
   }
@@ -35,12 +40,12 @@ abstract class ValueForm {
         List.of(arguments));
   }
 
-  /** The writing half of a form. */
+  /** Writes a value of the format. */
   interface Writer<T> {
     void write(T value, DataOutput out) throws IOException;
   }
 
-  /** The reading half of a form. */
+  /** Reads a value of the format. */
   interface Reader<T> {
     T read(DataInput in) throws IOException;
   }

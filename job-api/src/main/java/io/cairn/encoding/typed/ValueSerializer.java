@@ -1,5 +1,6 @@
 package io.cairn.encoding.typed;
 
+import io.cairn.api.Internal;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.util.Map;
  * Serializes a value of any class that a record's component may have, such as an enum, a {@code
  * LocalDate} or a {@code BigDecimal}, in the same format as that component. Any thread may use it.
  */
+@Internal
 public final class ValueSerializer<T> {
   private final Class<T> type;
   private final ValueForm form;
