@@ -7,51 +7,70 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What an instance of user code is told about itself when it opens. */
+/**
+ * Describes the task in which a source, an operator or a sink runs, and gives access to its
+ * restored state, its metrics and the job's arguments. User code receives it in {@code open}.
+ *
+ * <pre>{@code
+ * public void open(TaskContext context) {
+ *   limit = context.arguments().integer("limit", 1, 1_000, 10);
+ *   pending = context.operatorState("pending", Order.class, Redistribution.SPLIT);
+ *   refunds = context.metrics().counter("refunds");
+ * }
+ * }</pre>
+ */
 public interface TaskContext {
 
   /**
-   * The id of the cluster that runs the job; of a run without a cluster, an id of that run. Jobs of
-   * two clusters have the same numbers: where both may write, names carry this as well. Empty where
-   * nobody says it, as in some tests.
+   * Returns the id of the cluster that runs the job, or an id of the run if there is no cluster. It
+   * is empty in some tests. Jobs in two clusters may have the same job id, so include this id in
+   * any name that both clusters could write.
    */
   default String clusterId() {
     return "";
   }
 
-  /** The job's number in the cluster. */
+  /** Returns the id of the job, which is unique in its cluster. */
   long jobId();
 
-  /** Which deployment of the job this is: grows with each restart, names of files may carry it. */
+  /**
+   * Returns the number of this attempt to run the job. It grows with each restart, so it can make
+   * file names unique.
+   */
   long attempt();
 
   String operatorId();
 
-  /** Which of the parallel instances this is: {@code 0 <= instance < parallelism}. */
+  /**
+   * Returns the index of this task among the tasks of its operator, from 0 to {@code parallelism()
+   * - 1}.
+   */
   int instance();
 
   int parallelism();
 
   /**
-   * Whether this instance takes over what an instance of an older attempt has left outside. At the
-   * same parallelism it is that of the same number; at any other each older one has one successor.
+   * Returns whether this task is responsible for what a task of an older attempt has left in an
+   * external system. Each older task has exactly one such successor. If the parallelism is
+   * unchanged, that is the task with the same index.
    */
   default boolean standsFor(int olderInstance) {
     return olderInstance % parallelism() == instance();
   }
 
   /**
-   * The cluster's format level when this attempt began. During an upgrade an older release may go
-   * on from this task's snapshots, so the sources and sinks that come with Cairn write nothing
-   * newer.
+   * Returns the cluster's format level at the start of this attempt. During an upgrade, an older
+   * release may restore this task's snapshots. Cairn's own sources, operators and sinks therefore
+   * write no format above this level.
    */
   default int formatLevel() {
     return Integer.MAX_VALUE;
   }
 
   /**
-   * The policy for bad records that a person has set for this operator with {@code cairn job
-   * bad-records}. It replaces the one that the job's code chose; {@link BadRecords} applies it.
+   * Returns the policy for bad records that a person has set for this operator with {@code cairn
+   * job bad-records}. It replaces the policy that the job's code chose. {@link BadRecords} applies
+   * it.
    */
   default Optional<BadRecordPolicy> badRecordPolicy() {
     return Optional.empty();
@@ -84,56 +103,63 @@ public interface TaskContext {
     return Optional.empty();
   }
 
-  /** What was given when the job was submitted. */
+  /** Returns the arguments with which the job was submitted. */
   JobArguments arguments();
 
-  /** The key groups that this task owns; all of them are spread over the operator's instances. */
+  /**
+   * Returns the key groups that this task owns. Each key group belongs to exactly one task of the
+   * operator.
+   */
   KeyGroupRange keyGroups();
 
-  /** Whether this instance gets the records of a key from {@link Stream#keyBy}. */
+  /** Returns whether {@link Stream#keyBy} sends the records of a key to this task. */
   default <K> boolean ownsKey(K key, Serializer<K> serializer) {
     if (parallelism() > 1) {
-      throw new UnsupportedOperationException("nobody says here who owns a key");
+      throw new UnsupportedOperationException("this context does not know which task owns a key");
     }
     return true;
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #ownsKey(Object, Serializer)} with a class instead of its serializer.
+   */
   default <K> boolean ownsKey(K key, Class<K> type) {
     return ownsKey(key, Serializers.of(type));
   }
 
   /**
-   * What the last {@code snapshot()} of this instance returned in the checkpoint from which the job
-   * was restored; empty when it starts from nothing.
+   * Returns the bytes that this task's {@code snapshot()} returned for the restored checkpoint, or
+   * nothing if the job starts without state.
    */
   Optional<byte[]> restored();
 
   /**
-   * The parts of the position of a {@link SplitSource} that this instance goes on with; empty when
-   * the job starts from nothing.
+   * Returns the splits that this task of a {@link SplitSource} must continue, or nothing if the job
+   * starts without state.
    */
   default Optional<List<byte[]>> restoredSplits() {
     return Optional.empty();
   }
 
   /**
-   * For a source: a part of the input that this instance reads. Ask for all of them in {@code
-   * open}, so that time waits for each; one that is asked for later joins at the time that it is.
+   * Registers a split that this task of a source reads. Register all known splits in {@code open},
+   * so that the watermark waits for each of them. A split that is registered later starts at the
+   * current watermark.
    *
-   * @param id stable over restarts, such as the name of a partition
+   * @param id an id that stays the same over restarts, such as the name of a partition
    */
   default InputSplit inputSplit(String id) {
-    return inputPart(id); // a context written for an earlier release overrides the former name
+    return inputPart(id); // A context written for an earlier release overrides the former name.
   }
 
   /**
-   * Declares a list of the task's own, and gives what the restored checkpoint has of it. Call it in
-   * {@code open}, once for each name. It works in sources, operators and sinks, beside what {@code
-   * snapshot()} returns; that one cannot be shared out, so an operator that is to be rescaled keeps
-   * its own state in lists.
+   * Declares a list as operator state, and returns it with the elements from the restored
+   * checkpoint. Call it in {@code open}, once for each name. Sources, operators and sinks may all
+   * use it, in addition to {@code snapshot()}. The bytes of {@code snapshot()} cannot be
+   * redistributed, so code that may be rescaled should keep its state here.
    *
-   * @param name stable over versions of the job: {@code [a-z0-9][a-z0-9_-]{0,63}}
+   * @param name a name that stays the same in later versions of the job, and matches {@code
+   *     [a-z0-9][a-z0-9_-]{0,63}}
    */
   @SuppressWarnings("deprecation")
   default <V> OperatorState<V> operatorState(
@@ -142,25 +168,29 @@ public interface TaskContext {
     return taskList(name, serializer, TaskList.Sharing.of(redistribution));
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /**
+   * Does the same as {@link #operatorState(String, Serializer, OperatorState.Redistribution)} with
+   * a class instead of its serializer.
+   */
   default <V> OperatorState<V> operatorState(
       String name, Class<V> type, OperatorState.Redistribution redistribution) {
     return operatorState(name, Serializers.of(type), redistribution);
   }
 
   /**
-   * Declares blocks of bytes of the task's own, and gives what the restored checkpoint has of them.
+   * Declares a state of byte blocks, and returns it with the blocks from the restored checkpoint.
    * Call it in {@code open}, once for each name.
    *
-   * @param name stable over versions of the job: {@code [a-z0-9][a-z0-9_-]{0,63}}
-   * @param schema names what is in a block, as {@link Serializer#schema} does
+   * @param name a name that stays the same in later versions of the job, and matches {@code
+   *     [a-z0-9][a-z0-9_-]{0,63}}
+   * @param schema the name of the blocks' format, as in {@link Serializer#schema}
    */
   @Internal
   default TaskBlocks blocks(String name, String schema) {
-    throw new UnsupportedOperationException("no blocks are kept here, so not " + name + " either");
+    throw new UnsupportedOperationException("this context keeps no blocks: " + name);
   }
 
-  /** Where this code keeps figures for the people who watch the job. */
+  /** Returns the registry for this task's own metrics. */
   default TaskMetrics metrics() {
     return TaskMetrics.unseen();
   }
