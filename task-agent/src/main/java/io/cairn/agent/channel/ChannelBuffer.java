@@ -1,13 +1,14 @@
 package io.cairn.agent.channel;
 
 /**
- * Some bytes on their way. Ownership passes with the buffer: who has handed it over must not touch
- * the array any more.
+ * A block of bytes that is sent through a channel. The array is not copied, so the sender must not
+ * touch it after handing the buffer over.
  *
- * @param bytes may be longer than {@code length}
- * @param length how many bytes count, at most {@link ChannelLimits#MAX_BUFFER_BYTES}
+ * @param bytes the array that holds the data, which may be longer than {@code length}
+ * @param length the number of valid bytes, at most {@link ChannelLimits#MAX_BUFFER_BYTES}
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared; copying would cost what it carries
+// Buffers are never compared, and a copy of the array would be expensive.
+@SuppressWarnings("ArrayRecordComponent")
 public record ChannelBuffer(byte[] bytes, int length) {
 
   public ChannelBuffer {

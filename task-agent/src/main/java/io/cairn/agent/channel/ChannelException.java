@@ -3,8 +3,8 @@ package io.cairn.agent.channel;
 import java.io.IOException;
 
 /**
- * A channel cannot be used any more; what was sent may have arrived or not. The attempt has failed.
- * The message names the channel and the peer.
+ * Signals that a channel can no longer be used, which fails the attempt. Data that was sent before
+ * may or may not have arrived. The message names the channel and the peer.
  */
 public final class ChannelException extends IOException {
   private static final long serialVersionUID = 1L;

@@ -10,34 +10,37 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What stands before the preamble of each data connection. Any thread. */
+/**
+ * Creates the Netty handlers that secure a data connection: TLS, and the proof of a shared secret.
+ * Both are optional, and run before the {@link Preamble}. This class is thread-safe.
+ */
 public final class ChannelGuard {
   private final Optional<TlsEngines> tls;
   private final Optional<SecretProof> proof;
   private final Complaints complaints = new Complaints(System::nanoTime);
 
   /**
-   * Takes what is wanted of peers.
+   * Creates a guard with the given requirements for peers.
    *
-   * @param tls if given, all connections speak it, and each agent must show its own certificate
-   * @param secrets if given, both ends must prove to know one of them
+   * @param tls if present, all connections use TLS, and each agent must present its own certificate
+   * @param secrets if present, both ends must prove that they know one of these secrets
    */
   public ChannelGuard(Optional<TlsEngines> tls, Optional<ProofKeys> secrets) {
     this.tls = tls;
     this.proof = secrets.map(keys -> new SecretProof(keys, Preamble.PROTOCOL));
   }
 
-  /** Nothing is wanted. */
+  /** Returns a guard that requires neither TLS nor a secret. */
   public static ChannelGuard none() {
     return new ChannelGuard(Optional.empty(), Optional.empty());
   }
 
-  /** The first handlers of a connection that was accepted. */
+  /** Returns the first handlers for an incoming connection. */
   List<ChannelHandler> accepting() {
     return withProof(tls.map(engines -> TlsGate.accepting(engines, complaints)).orElse(List.of()));
   }
 
-  /** The first handlers of a connection that will be opened. */
+  /** Returns the first handlers for an outgoing connection. */
   List<ChannelHandler> connecting() {
     return withProof(
         tls.map(engines -> List.of(TlsGate.connecting(engines, complaints))).orElse(List.of()));

@@ -3,17 +3,18 @@ package io.cairn.agent.channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names a channel in the whole cluster.
+ * Identifies a channel within the cluster.
  *
- * @param attempt fences the channel: one of an older attempt is refused
- * @param edge the place of the edge in the job's graph
+ * @param attempt the job's attempt; a receiver refuses channels of older attempts
+ * @param edge the index of the edge in the job's graph
  * @param fromTask the number of the sending task in the job
  * @param toTask the number of the receiving task in the job
  */
 public record ChannelKey(long jobId, long attempt, int edge, int fromTask, int toTask) {
 
   /**
-   * Two agents may share 160,000 channels of a job: what Java makes of a record is nearly equal.
+   * Mixes the components well. Two agents may share 160,000 channels of one job, and a record's
+   * default hash code would collide for many of them.
    */
   @Override
   public int hashCode() {

@@ -2,62 +2,67 @@ package io.cairn.agent.channel;
 
 import java.time.Duration;
 
-/** The bounds of the data plane. */
+/** The size limits and timeouts of the data plane. */
 public final class ChannelLimits {
-  /** A buffer is sent when it has this many bytes, or after {@link #FLUSH_AFTER}. */
+  /** The usual size of a full buffer. A partly filled buffer is sent after {@link #FLUSH_AFTER}. */
   public static final int BUFFER_BYTES = 32 * 1024;
 
-  /** A larger record has a buffer of its own. The largest there may be. */
+  /**
+   * The maximum size of a buffer. A record that exceeds the usual size gets a buffer of its own.
+   */
   public static final int MAX_BUFFER_BYTES = 1024 * 1024;
 
   /**
-   * Credits of a channel: buffers under way or not yet processed. 4 x 32 KiB per channel keep 1
-   * Gbit/s busy over a round trip of 1 ms; 1,000 channels into one agent hold at most 125 MiB.
+   * The credits of a channel: the number of buffers that may be sent and not yet processed. Four
+   * buffers of 32 KiB keep a link of 1 Gbit/s busy at a round-trip time of 1 ms. With 1,000 input
+   * channels, an agent holds at most 125 MiB.
    */
   public static final int BUFFERS_PER_CHANNEL = 4;
 
   /**
-   * What is under way over a channel is at most what its receiver takes in about this time: the
-   * buffers to a slow one are smaller. A barrier comes as late as what is before it.
+   * The target for how long a receiver needs to process the data in flight on one channel. A slow
+   * receiver gets smaller buffers to meet it. This limits how long a barrier waits behind records.
    */
   public static final Duration UNDER_WAY = Duration.ofMillis(200);
 
-  /** The smallest buffers, for receivers that take a few records a second. */
+  /** The minimum size of a full buffer, for receivers that process only a few records a second. */
   public static final int SMALLEST_BUFFER_BYTES = 128;
 
-  /** How long a record waits at most for others to share its buffer. */
+  /** How long a record waits for more records to fill its buffer before the buffer is sent. */
   public static final Duration FLUSH_AFTER = Duration.ofMillis(5);
 
-  /** Type, channel number and the longest fixed part of a frame, without its length. */
+  /** An upper bound for the size of a frame's type, channel number and other fixed fields. */
   static final int FRAME_HEADER_BYTES = 64;
 
   static final int MAX_FRAME_BYTES = MAX_BUFFER_BYTES + FRAME_HEADER_BYTES;
 
-  /** Longest text in a frame, as UTF-8. */
+  /** The maximum size of a text in a frame, in bytes of UTF-8. */
   static final int MAX_TEXT_BYTES = 512;
 
-  /** Channels of one connection: the most that two agents can share within one job. */
+  /**
+   * The maximum number of channels on one connection. One job cannot need more between two agents.
+   */
   static final int MAX_CHANNELS_PER_CONNECTION = 1 << 20;
 
-  /** A silent connection sends a ping this often. */
+  /** An agent sends a ping when it has sent nothing on a connection for this long. */
   static final Duration PING_AFTER = Duration.ofSeconds(2);
 
-  /** A connection that nothing comes from is broken: five pings missed. */
+  /** A connection counts as broken when nothing has arrived for this long, which is five pings. */
   static final Duration DEAD_AFTER = Duration.ofSeconds(10);
 
-  /** Between two tries to open a channel whose receiver is not deployed yet. */
+  /** The pause between two tries to open a channel whose receiver is not deployed yet. */
   static final Duration RETRY_AFTER = Duration.ofMillis(50);
 
   /**
-   * How long an attempt waits in all for agents that live and still fetch its code and state: 1 TiB
-   * over a line of 100 Mbit/s.
+   * The total time for which an attempt waits for agents that respond but are still downloading its
+   * code and state. It is enough for 1 TiB at 100 Mbit/s.
    */
   public static final Duration LONGEST_PREPARATION = Duration.ofHours(24);
 
-  /** For the TCP connection. */
+  /** The timeout for establishing a TCP connection. */
   static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
-  /** Between two looks whether an agent that was not reached can be reached again. */
+  /** The pause between two checks of whether an unreachable agent can be reached again. */
   static final Duration TRY_LINK_AFTER = Duration.ofSeconds(2);
 
   private ChannelLimits() {}

@@ -3,27 +3,30 @@ package io.cairn.agent.channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many buffers a sender may still send. Any thread; nobody waits here.
+ * Counts the credits of a channel's sender. One credit allows it to send one buffer. This class is
+ * thread-safe, and no method waits for credit.
  *
- * <p>Whoever was told that there are too few is woken once there are more, whatever it asks in
- * between: a question never takes back an earlier wish.
+ * <p>A sender that has found too few credits is notified once there are enough. Later calls of
+ * {@link #isReady} or {@link #runLow} never cancel that pending notification.
  */
 public final class Credits {
   private int available;
 
-  /** The most that there were at once: what a receiver gives to an empty channel. */
+  /**
+   * The highest number of credits seen so far, which is what a receiver grants an empty channel.
+   */
   private int most;
 
   private @Nullable String failure;
   private boolean wanted;
   private Runnable told = () -> {};
 
-  /** Who is told, on the thread that grants them. */
+  /** Sets the listener for notifications. It runs on the thread that grants credit or fails. */
   public synchronized void onCredit(Runnable toTell) {
     told = toTell;
   }
 
-  /** Whether there is one; if not, it is wanted from now on. */
+  /** Returns whether a credit is available. If not, the listener will be notified later. */
   public synchronized boolean isReady() throws ChannelException {
     check();
     boolean none = available == 0;
@@ -31,7 +34,10 @@ public final class Credits {
     return !none;
   }
 
-  /** Whether there are so few that nobody would be woken for them; if so, more are wanted. */
+  /**
+   * Returns whether fewer than half of the credits are available. If so, the listener will be
+   * notified later.
+   */
   public synchronized boolean runLow() throws ChannelException {
     check();
     boolean few = 2 * available < most;
@@ -39,7 +45,7 @@ public final class Credits {
     return few;
   }
 
-  /** Takes one that is there. */
+  /** Uses up one credit, which must be available. */
   public synchronized void take() throws ChannelException {
     check();
     if (available == 0) {
@@ -55,8 +61,8 @@ public final class Credits {
   }
 
   /**
-   * Who wants one is woken for half of them: for each by itself, two threads would change places at
-   * every buffer.
+   * Adds credits. A waiting sender is notified only once half of all credits are available. If it
+   * were notified of each credit, sender and receiver would switch threads at every buffer.
    */
   public void grant(int count) {
     Runnable toTell = null;
@@ -73,7 +79,10 @@ public final class Credits {
     }
   }
 
-  /** Who wants one learns why there will be none. The first reason stays. */
+  /**
+   * Marks the channel as failed and notifies the listener. The sender's next call then throws with
+   * this reason. Returns false, and keeps the first reason, if the channel had already failed.
+   */
   public boolean fail(String reason) {
     Runnable toTell;
     synchronized (this) {

@@ -2,7 +2,7 @@ package io.cairn.agent.channel;
 
 import io.cairn.process.HostPort;
 
-/** Where an agent's data plane is reached. */
+/** The host and port on which an agent accepts data connections from other agents. */
 public record DataAddress(String host, int port) {
 
   public DataAddress {

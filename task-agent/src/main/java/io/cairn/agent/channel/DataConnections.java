@@ -16,8 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The connections from this agent to others, made when the first channel to an agent is opened and
- * shared by all. Its maps belong to one event loop; {@link #open} may be called by any thread.
+ * Manages the outgoing data connections of this agent. The connection to another agent is created
+ * when the first channel to that agent is opened, and all later channels share it.
+ *
+ * <p>Only one Netty event loop accesses the connections. Any thread may call {@link #open}.
  */
 public final class DataConnections implements OutgoingConnection.Owner {
   private final EventLoop loop;
@@ -36,11 +38,13 @@ public final class DataConnections implements OutgoingConnection.Owner {
   }
 
   /**
-   * Opens a channel. While the receiver is not there yet, it is tried again.
+   * Opens a channel to a task on another agent, and retries until that task is deployed.
    *
-   * @param within the longest silence: an agent that answers that it still prepares is waited for
-   * @param onFailure told once, on the event loop, if the channel breaks after it was opened
-   * @return the channel, or a {@link ChannelException} that says why not; {@code cancel} gives up
+   * @param within how long to retry without an answer from the other agent; the time starts again
+   *     whenever that agent answers that it is still deploying the task
+   * @param onFailure is called once, on the event loop, if the channel breaks after it was opened
+   * @return a future of the channel, which fails with a {@link ChannelException} if the channel
+   *     cannot be opened; cancelling the future stops the retries
    */
   public CompletableFuture<OutputChannel> open(
       DataAddress address, ChannelKey key, Duration within, Consumer<String> onFailure) {
@@ -49,7 +53,7 @@ public final class DataConnections implements OutgoingConnection.Owner {
     return channel.opened();
   }
 
-  /** Agents that this one cannot connect to. */
+  /** Returns the agents to which this agent cannot connect. */
   public FailedLinks failed() {
     return failed;
   }
@@ -81,7 +85,7 @@ public final class DataConnections implements OutgoingConnection.Owner {
     }
   }
 
-  /** No channel is opened from now on. On the event loop. */
+  /** Refuses to open further channels. This method must run on the event loop. */
   void close() {
     closed = true;
   }
@@ -98,7 +102,7 @@ public final class DataConnections implements OutgoingConnection.Owner {
     connection(channel.address()).open(channel);
   }
 
-  /** Until it works, or nobody wants it. */
+  /** Keeps trying to connect to an agent, until that succeeds or {@link FailedLinks} forgets it. */
   private void tryLater(DataAddress address) {
     ScheduledFuture<?> unused =
         loop.schedule(
@@ -112,7 +116,7 @@ public final class DataConnections implements OutgoingConnection.Owner {
             TimeUnit.MILLISECONDS);
   }
 
-  /** The one that there is, or a new one. */
+  /** Returns the connection to an address, and creates it if there is none. */
   private OutgoingConnection connection(DataAddress address) {
     OutgoingConnection known = connections.get(address);
     if (known != null) {

@@ -8,20 +8,24 @@ import io.netty.channel.ChannelOutboundInvoker;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The frames of a data connection, version 1, all numbers big-endian: length (4 bytes, of what
- * follows), type (1), channel (4, chosen by the sender of the records), then by type:
+ * Encodes and decodes the frames of a data connection, version 1. All numbers are big-endian.
+ *
+ * <p>A frame begins with the length of the rest of the frame (4 bytes), its type (1 byte), and a
+ * channel number (4 bytes), which the sender of the records chooses. The remaining fields depend on
+ * the type. Their sizes in bytes are in parentheses:
  *
  * <pre>
  * 1 OPEN     job (8) attempt (8) edge (4) from task (4) to task (4)    sender to receiver
  * 2 OPENED   credits (4)                                               receiver to sender
  * 3 REFUSED  code (1) text (UTF-8, to the end)                         receiver to sender
- * 4 DATA     bytes of a buffer, to the end                            sender to receiver
+ * 4 DATA     the bytes of a buffer, to the end                         sender to receiver
  * 5 CREDIT   credits (4)                                               receiver to sender
- * 6 CLOSE                                                              sender to receiver
- * 7 PING     channel 0; after a silence                                both
+ * 6 CLOSE    no fields                                                 sender to receiver
+ * 7 PING     no fields, channel 0; sent on an idle connection          both directions
  * </pre>
  *
- * <p>Before them each side sends a {@link Preamble}. What is not of this form ends the connection.
+ * <p>Each side sends a {@link Preamble} before its first frame. A malformed frame closes the
+ * connection.
  */
 final class DataFrame {
   static final byte OPEN = 1;
@@ -32,10 +36,10 @@ final class DataFrame {
   static final byte CLOSE = 6;
   static final byte PING = 7;
 
-  /** The receiver is not deployed yet: try again. */
+  /** The refusal code for a receiver that is not deployed yet. The sender should try again. */
   static final byte CODE_NOT_YET = 1;
 
-  /** The attempt is over at the receiver, or has been replaced. */
+  /** The refusal code for an attempt that has ended or has been replaced on the receiving agent. */
   static final byte CODE_FENCED = 2;
 
   private static final int HEADER = Byte.BYTES + Integer.BYTES;
@@ -94,7 +98,7 @@ final class DataFrame {
     return in.readCharSequence(in.readableBytes(), StandardCharsets.UTF_8).toString();
   }
 
-  /** Sends a frame. That it failed shows as the end of the connection, so nobody looks here. */
+  /** Sends a frame. The result is ignored, because a failed write closes the connection. */
   static void write(ChannelOutboundInvoker to, ByteBuf frame) {
     ChannelFuture unused = to.writeAndFlush(frame);
   }

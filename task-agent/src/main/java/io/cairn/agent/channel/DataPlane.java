@@ -12,8 +12,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * This agent's end of the data plane: one server, the connections to other agents, and two threads
- * (one receives, one sends). Any thread.
+ * This agent's end of the data plane, the network over which tasks exchange records. It consists of
+ * a server for incoming connections, the outgoing connections to other agents, and one thread for
+ * each of the two. This class is thread-safe.
  */
 public final class DataPlane implements AutoCloseable {
   private final ReceiverRegistry registry = new ReceiverRegistry();
@@ -41,19 +42,19 @@ public final class DataPlane implements AutoCloseable {
     }
   }
 
-  /** For everybody. */
+  /** Starts a data plane that requires neither TLS nor a secret from other agents. */
   public static DataPlane start(InetSocketAddress bind, String agentId, Supplier<String> clusterId)
       throws IOException {
     return start(bind, agentId, clusterId, ChannelGuard.none());
   }
 
   /**
-   * Binds and starts the threads.
+   * Binds the server and starts the threads.
    *
-   * @param bind port 0: any that is free
-   * @param clusterId asked for each connection; empty while this agent has not joined a cluster,
-   *     then nobody is accepted
-   * @param guard what is wanted of other agents
+   * @param bind the address to listen on; port 0 selects any free port
+   * @param clusterId supplies the cluster id for each new connection. It is empty until this agent
+   *     has joined a cluster, and all connections are refused until then.
+   * @param guard the security requirements for other agents
    * @throws IOException if the address cannot be bound
    */
   public static DataPlane start(
@@ -62,27 +63,30 @@ public final class DataPlane implements AutoCloseable {
     return new DataPlane(bind, agentId, clusterId, guard);
   }
 
-  /** The port that was bound. */
+  /** Returns the port on which the server listens. */
   public int port() {
     return server.port();
   }
 
-  /** Where the receiving ends on this agent are made known. */
+  /** Returns the registry in which this agent's tasks register their input channels. */
   public ReceiverRegistry registry() {
     return registry;
   }
 
-  /** Opens channels to other agents. */
+  /** Returns the outgoing connections, through which tasks open channels to other agents. */
   public DataConnections connections() {
     return connections;
   }
 
-  /** What waits in front of all channels out of this agent's tasks. */
+  /** Returns the counter of the bytes that wait for credit in all of this agent's tasks. */
   public WaitingBytes waiting() {
     return waiting;
   }
 
-  /** Closes every connection and stops the threads. The attempts that use them fail. Idempotent. */
+  /**
+   * Closes all connections and stops the threads. The attempts that use the connections fail.
+   * Calling this method again has no effect.
+   */
   @Override
   public void close() {
     if (!closed.compareAndSet(false, true)) {

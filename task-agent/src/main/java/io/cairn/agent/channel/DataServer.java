@@ -13,11 +13,11 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Accepts the connections of other agents and passes what they send to the receivers here. */
+/** Accepts data connections from other agents. An {@link IncomingConnection} handles each one. */
 final class DataServer {
   private final Channel listening;
 
-  /** What a new connection begins with: the handlers of TLS, or none, and its preamble. */
+  /** The first handlers of a new connection: its security handlers, if any, and its preamble. */
   record Start(List<ChannelHandler> before, Preamble preamble) {}
 
   private DataServer(Channel listening) {
@@ -25,11 +25,12 @@ final class DataServer {
   }
 
   /**
-   * Binds and accepts from now on.
+   * Binds the address and starts to accept connections.
    *
-   * @param starts asked for each connection
-   * @param connections every connection is put there, so that it can be closed
-   * @throws IOException if the address cannot be bound; the message names it
+   * @param starts supplies new handlers for each connection
+   * @param connections the group to which every connection is added, so that the caller can close
+   *     them
+   * @throws IOException if the address cannot be bound; the message names the address
    */
   static DataServer bind(
       InetSocketAddress address,

@@ -9,20 +9,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Other agents that this one could not connect to when a task asked for it, and has not reached
- * since. One thread writes, any may read.
+ * Tracks the agents that a task of this agent needed and that have been unreachable since. Only one
+ * thread may update this class, and any thread may read it.
  */
 public final class FailedLinks {
-  /** An agent that no task has wanted for so long may have gone for good. */
+  /**
+   * A failure is forgotten when no task has needed the agent for this long. The agent may be gone.
+   */
   static final Duration KEPT = Duration.ofMinutes(10);
 
   private static final int MOST = 1_000;
 
   /**
-   * One of them.
+   * Describes one unreachable agent.
    *
-   * @param forMillis since it failed first
-   * @param lastMillis since it failed last
+   * @param forMillis the time since the first failed try to connect
+   * @param lastMillis the time since the latest failed try
    */
   public record Link(DataAddress to, long forMillis, long lastMillis, String why) {}
 
@@ -35,7 +37,7 @@ public final class FailedLinks {
     this.nanoClock = nanoClock;
   }
 
-  /** All that there are now. */
+  /** Returns the agents that are currently unreachable. */
   public List<Link> now() {
     List<Link> links = new ArrayList<>();
     failures.forEach(
@@ -50,7 +52,7 @@ public final class FailedLinks {
     return TimeUnit.NANOSECONDS.toMillis(nanoClock.getAsLong() - nanos);
   }
 
-  /** Whether that is the first time since it worked. */
+  /** Records a failed connection, and returns whether that added the agent to the list. */
   boolean failed(DataAddress to, String why) {
     long now = nanoClock.getAsLong();
     Failure old = failures.get(to);
@@ -63,7 +65,7 @@ public final class FailedLinks {
     return false;
   }
 
-  /** A task wants to be connected. */
+  /** Notes that a task needs a connection to this agent, so that its failure is not forgotten. */
   void wanted(DataAddress to) {
     long now = nanoClock.getAsLong();
     failures.computeIfPresent(
@@ -74,7 +76,10 @@ public final class FailedLinks {
     failures.remove(to);
   }
 
-  /** Whether it is worth another try; if not, it is forgotten. */
+  /**
+   * Returns whether the agent is still listed as unreachable. An agent that no task has needed for
+   * {@link #KEPT} is removed first.
+   */
   boolean has(DataAddress to) {
     failures.computeIfPresent(
         to, (same, old) -> millisSince(old.wanted()) > KEPT.toMillis() ? null : old);

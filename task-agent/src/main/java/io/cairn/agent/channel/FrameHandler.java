@@ -19,13 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What both ends of a data connection have in common: framing, pings, and one log line when
- * something is wrong. Of the connection's event loop.
+ * The base class for both ends of a data connection. It splits the input into frames, sends pings,
+ * and logs one line when it closes the connection because of an error. Only the connection's event
+ * loop may use this class.
  */
 abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   private static final Logger log = LoggerFactory.getLogger(FrameHandler.class);
 
-  /** The most frames that share a system call: a barrier is one on each channel. */
+  /**
+   * The maximum number of frames that are written with one system call. Batching matters because a
+   * barrier causes one frame for each channel.
+   */
   private static final int FRAMES_AT_ONCE = 256;
 
   private String peer = "an agent not known yet";
@@ -34,9 +38,9 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   private boolean silent;
 
   /**
-   * Puts the handlers of one end into a new connection.
+   * Adds all handlers to the pipeline of a new connection.
    *
-   * @param before those of TLS and of a proof, or none
+   * @param before the handlers for TLS and for the proof of a secret, if any
    */
   static void fill(
       ChannelPipeline pipeline,
@@ -58,20 +62,20 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
     pipeline.addLast(frames);
   }
 
-  /** The preamble was good; frames may be sent. */
+  /** Is called when the peer's preamble has been accepted. Frames may be sent from then on. */
   abstract void ready(ChannelHandlerContext ctx);
 
   abstract void frame(ChannelHandlerContext ctx, byte type, int channel, ByteBuf rest)
       throws ProtocolViolation;
 
-  /** The connection is gone, for this reason. */
+  /** Is called when the connection has been closed, with the reason. */
   abstract void gone(String reason);
 
   final String peer() {
     return peer;
   }
 
-  /** Whether it ended as nothing came. */
+  /** Returns whether the connection was closed because nothing arrived for too long. */
   final boolean isSilent() {
     return silent;
   }
@@ -80,7 +84,7 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   protected final void channelRead0(ChannelHandlerContext ctx, ByteBuf frame)
       throws ProtocolViolation {
     if (explained) {
-      return; // came together with what ended the connection
+      return; // This frame was read together with the one that closed the connection.
     }
     try {
       byte type = frame.readByte();
@@ -102,10 +106,10 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
       peer = "agent " + known.agentId();
       ready(ctx);
     } else if (event instanceof ProofGate.Failed failed) {
-      explained = true; // there
+      explained = true; // ProofGate has reported the failure.
       ended = failed.reason();
     } else if (event instanceof TlsGate.Failed failed) {
-      explained = true; // there
+      explained = true; // TlsGate has reported the failure.
       ended = failed.reason();
     } else if (event instanceof IdleStateEvent idle) {
       if (idle.state() == IdleState.READER_IDLE) {

@@ -6,7 +6,10 @@ import io.netty.channel.ChannelHandlerContext;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The receiving end of a connection: finds the receivers of its channels, passes buffers on. */
+/**
+ * The receiving end of a data connection. It looks up the {@link InputChannel} for each channel
+ * that the peer opens, passes the buffers to it, and sends its credits back to the peer.
+ */
 final class IncomingConnection extends FrameHandler {
   private final ReceiverRegistry registry;
   private final Map<Integer, InputChannel> open = new HashMap<>();
@@ -29,7 +32,7 @@ final class IncomingConnection extends FrameHandler {
     }
   }
 
-  /** A sender that does not read our answers is not read from: they would pile up here. */
+  /** Stops reading while the peer does not read the answers, which would otherwise pile up here. */
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext ctx) {
     ctx.channel().config().setAutoRead(ctx.channel().isWritable());
@@ -56,7 +59,7 @@ final class IncomingConnection extends FrameHandler {
       DataFrame.write(ctx, DataFrame.refused(ctx.alloc(), channel, code, text));
       return;
     }
-    // The answer goes first: a credit must not overtake it.
+    // OPENED is written first, because it must reach the sender before any CREDIT frame.
     Channel connection = ctx.channel();
     int credits = ChannelLimits.BUFFERS_PER_CHANNEL;
     DataFrame.write(ctx, DataFrame.opened(ctx.alloc(), channel, credits));

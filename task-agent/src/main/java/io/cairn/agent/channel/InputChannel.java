@@ -3,38 +3,39 @@ package io.cairn.agent.channel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiving end of a channel. The network, or a sender in this process, brings buffers, never
- * more than there were credits for; the task gives the credit back when it has read one.
+ * The receiving end of a channel, with credit-based flow control. A data connection or a sender in
+ * this process delivers buffers, and needs one credit for each. The receiving task returns the
+ * credit when it has read the buffer.
  */
 public final class InputChannel {
 
-  /** Told about a channel, on the thread that puts buffers in. Must not wait. */
+  /** Receives the events of a channel, on the thread that delivers buffers. It must not block. */
   public interface Listener {
 
-    /** A sender has opened the channel. */
+    /** Is called when a sender has opened the channel. */
     void connected(InputChannel channel);
 
-    /** A buffer has come; they come in order, and each is to be {@link #release released}. */
+    /** Is called for each buffer, in order. Each buffer must later be {@link #release released}. */
     void available(InputChannel channel, ChannelBuffer buffer);
 
-    /** No more buffers will come, and some may be lost: the attempt has failed. */
+    /** Is called when the channel has broken. Buffers may have been lost, so the attempt fails. */
     void failed(InputChannel channel, String reason);
   }
 
-  /** Gives credits back to the sender; any thread. */
+  /** Returns credits to the sender. Any thread may call it. */
   @FunctionalInterface
   public interface CreditReturn {
-    /** So many buffers more may be sent. */
+    /** Allows the sender to send {@code count} more buffers. */
     void grant(int count);
   }
 
-  /** What became of a buffer. */
+  /** The result of delivering a buffer. */
   public enum Offer {
-    /** The listener has it. */
+    /** The buffer was passed to the listener. */
     ACCEPTED,
-    /** The sender had no credit for it: a broken peer. */
+    /** The sender had no credit for the buffer, which violates the protocol. */
     NO_CREDIT,
-    /** The receiver's attempt is over. */
+    /** The buffer was dropped, because the receiver's attempt has ended. */
     CLOSED
   }
 
@@ -46,20 +47,20 @@ public final class InputChannel {
   private @Nullable CreditReturn credits;
   private int outstanding;
 
-  /** Credits above the usual ones, which do not go back. */
+  /** The number of extra credits from {@link #hurry}. They are not returned to the sender. */
   private int extra;
 
   private boolean closed;
 
-  /** The only channel of its listener. */
+  /** Creates a channel for a listener that has no other channel. */
   public InputChannel(ChannelKey key, Listener listener) {
     this(key, 0, listener);
   }
 
   /**
-   * One of several channels of a listener.
+   * Creates one of several channels of a listener.
    *
-   * @param port by which the listener knows it
+   * @param port the number by which the listener identifies the channel
    */
   public InputChannel(ChannelKey key, int port, Listener listener) {
     this.key = key;
@@ -71,17 +72,17 @@ public final class InputChannel {
     return key;
   }
 
-  /** The listener's number for it. */
+  /** Returns the number by which the listener identifies this channel. */
   public int port() {
     return port;
   }
 
-  /** How many buffers have come that the task has not yet processed. */
+  /** Returns the number of buffers that have arrived and that the task has not processed yet. */
   public synchronized int waiting() {
     return outstanding;
   }
 
-  /** One more buffer is processed: its credit goes back, unless it was an extra one. */
+  /** Marks one buffer as processed, and returns its credit unless that was an extra credit. */
   public void release() {
     CreditReturn to;
     synchronized (this) {
@@ -95,8 +96,9 @@ public final class InputChannel {
   }
 
   /**
-   * Gives extra credit to a sender that has none left: what it holds back is wanted before the task
-   * can process what is here. As little as wakes it, since it may send more than was wanted.
+   * Grants extra credit if the sender has none left. An unaligned checkpoint needs this to receive
+   * a barrier that waits at the sender behind other buffers. The grant is the smallest that wakes
+   * the sender, because the sender may also use it for records after the barrier.
    */
   public void hurry() {
     CreditReturn to;
@@ -111,8 +113,9 @@ public final class InputChannel {
   }
 
   /**
-   * The task is over: what comes is dropped and refused. A sender that waits for credit gets it,
-   * and learns this by its next buffer. Idempotent.
+   * Closes the channel when its task has ended. Later buffers are dropped and refused. The sender
+   * gets its credits back, so that it does not wait forever and learns of the closing when it sends
+   * its next buffer. Calling this method again has no effect.
    */
   public void close() {
     CreditReturn to;
@@ -127,7 +130,7 @@ public final class InputChannel {
     }
   }
 
-  /** A sender opens the channel; false if one has before, or the channel is closed. */
+  /** Connects a sender. Returns false if the channel already has a sender or is closed. */
   public boolean connect(CreditReturn to) {
     synchronized (this) {
       if (credits != null || closed) {
@@ -139,7 +142,7 @@ public final class InputChannel {
     return true;
   }
 
-  /** Brings a buffer, in the order in which they were sent. */
+  /** Delivers a buffer. The caller must deliver buffers in the order in which they were sent. */
   public Offer offer(ChannelBuffer buffer) {
     synchronized (this) {
       if (closed) {

@@ -1,6 +1,9 @@
 package io.cairn.agent.channel;
 
-/** A channel between two tasks of this process: as bounded as one over the network. */
+/**
+ * The sending end of a channel between two tasks in the same process. It hands buffers directly to
+ * the {@link InputChannel}, and uses the same credits as a channel over the network.
+ */
 final class LocalOutputChannel implements OutputChannel {
   private final InputChannel receiver;
   private final Credits credits = new Credits();
@@ -9,7 +12,7 @@ final class LocalOutputChannel implements OutputChannel {
     this.receiver = receiver;
   }
 
-  /** Connects both ends; false if the receiver has a sender or is closed. */
+  /** Connects to the receiver. Returns false if the receiver already has a sender or is closed. */
   boolean connect() {
     credits.grant(ChannelLimits.BUFFERS_PER_CHANNEL);
     return receiver.connect(credits::grant);

@@ -8,19 +8,30 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The sending end of a connection. Of its event loop. */
+/**
+ * The sending end of a data connection. It opens channels on the other agent, and passes that
+ * agent's credits and refusals to them. Only the connection's event loop may use this class.
+ */
 final class OutgoingConnection extends FrameHandler {
 
-  /** Told how an opening went that did not succeed. On the event loop. */
+  /** Receives the events of a connection, on its event loop. */
   interface Owner {
 
-    /** The receiver is not there yet, or the connection could not be used: try again later. */
+    /**
+     * Reports that a channel could not be opened yet, because the receiver is not deployed or the
+     * connection has failed. The owner should try again later.
+     */
     void notYet(RemoteOutputChannel channel, String reason);
 
-    /** The other agent has answered. */
+    /** Reports that the other agent has answered, so that the connection is usable. */
     void ready(DataAddress address);
 
-    /** The connection is gone for good; {@code unheard}: nothing has come, or no more. */
+    /**
+     * Reports that the connection has been closed and cannot be used again.
+     *
+     * @param unheard whether the other agent never completed the handshake, or has stopped
+     *     answering
+     */
     void gone(DataAddress address, boolean unheard, String reason);
   }
 

@@ -1,12 +1,15 @@
 package io.cairn.agent.channel;
 
-/** The sending end of a channel; nothing in it waits. One sender; {@link #close} by any thread. */
+/**
+ * The sending end of a channel. No method blocks. Only one thread may send, but any thread may call
+ * {@link #close}.
+ */
 public interface OutputChannel {
 
   /**
    * Opens a channel between two tasks of this process.
    *
-   * @throws ChannelException if the receiver has a sender already, or is over
+   * @throws ChannelException if the receiver already has a sender or is closed
    */
   static OutputChannel within(InputChannel receiver) throws ChannelException {
     LocalOutputChannel channel = new LocalOutputChannel(receiver);
@@ -16,38 +19,39 @@ public interface OutputChannel {
     return channel;
   }
 
-  /** Its name in the cluster. */
+  /** Returns the key that identifies this channel in the cluster. */
   ChannelKey key();
 
   /**
-   * Whether the receiver has given credit for a buffer. If not, the sender is told when it has: see
-   * {@link #onCredit}.
+   * Returns whether there is credit to send a buffer. If not, the {@link #onCredit} listener is
+   * called when credit arrives.
    *
    * @throws ChannelException if the channel is broken, refused or closed
    */
   boolean isReady() throws ChannelException;
 
   /**
-   * Whether less than half of the usual credit is there. If so, the sender is told when there is
-   * more: see {@link #onCredit}.
+   * Returns whether less than half of the usual credit is available. If so, the {@link #onCredit}
+   * listener is called when more arrives.
    *
    * @throws ChannelException if the channel is broken, refused or closed
    */
   boolean runsLow() throws ChannelException;
 
   /**
-   * Hands a buffer over, for which there is credit.
+   * Sends a buffer. The caller must have checked with {@link #isReady} that there is credit.
    *
    * @throws ChannelException if the channel is broken, refused or closed
    */
   void send(ChannelBuffer buffer) throws ChannelException;
 
   /**
-   * Who is told, on any thread, that there is credit again after {@link #isReady} said no, or that
-   * the channel has failed meanwhile. Must not wait. To be named before the first question.
+   * Sets the listener that is called when awaited credit has arrived, or when the channel has
+   * failed. The listener may run on any thread and must not block. It must be set before the first
+   * call of {@link #isReady} or {@link #runsLow}.
    */
   void onCredit(Runnable told);
 
-  /** Tells the receiver that nothing will follow. Not a failure. Idempotent, never waits. */
+  /** Closes the channel without failing the receiver. Calling this method again has no effect. */
   void close();
 }

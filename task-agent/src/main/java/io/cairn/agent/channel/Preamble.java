@@ -17,9 +17,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first bytes of each direction: magic {@code CAIRNDAT}, version (2 bytes), then cluster id and
- * agent id, each as length (1) and UTF-8. The accepting side answers only what it accepts. Takes
- * itself out of the pipeline and fires a {@link Peer}. Of the connection's event loop.
+ * Performs the handshake at the start of a data connection. Each side sends the magic bytes {@code
+ * CAIRNDAT}, the protocol version (2 bytes), its cluster id and its agent id. Each id is a length
+ * (1 byte) and UTF-8. The accepting side answers only if the peer's preamble is valid.
+ *
+ * <p>After the handshake, this handler fires a {@link Peer} event and removes itself from the
+ * pipeline. Only the connection's event loop may use this class.
  */
 final class Preamble extends ByteToMessageDecoder {
   static final int VERSION = 1;
@@ -33,11 +36,13 @@ final class Preamble extends ByteToMessageDecoder {
   private final boolean accepting;
   private @Nullable ScheduledFuture<?> deadline;
 
-  /** Fired in the pipeline when the other side is known. */
+  /** The pipeline event that says that the handshake has succeeded, and with which agent. */
   record Peer(String agentId) {}
 
   /**
-   * As of {@link io.cairn.protocol.channel.FramedPreamble}: for proofs, which must not fit others.
+   * The letter that identifies this protocol, like those of {@link
+   * io.cairn.protocol.channel.FramedPreamble}. The proof of a secret includes it, so that the proof
+   * is not valid for another protocol.
    */
   static final char PROTOCOL = 'D';
 
@@ -68,7 +73,7 @@ final class Preamble extends ByteToMessageDecoder {
   @Override
   protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out)
       throws ProtocolViolation {
-    // Garbage is told at once, not when enough of it has come.
+    // Wrong magic bytes are rejected at once, without waiting for a whole preamble.
     for (int i = 0; i < Math.min(MAGIC.length, in.readableBytes()); i++) {
       if (in.getByte(in.readerIndex() + i) != MAGIC[i]) {
         throw new ProtocolViolation(
@@ -109,7 +114,7 @@ final class Preamble extends ByteToMessageDecoder {
     ctx.pipeline().remove(this);
   }
 
-  /** With TLS: an agent may not speak for another. */
+  /** Checks that the peer's TLS certificate, if there is one, was issued for its agent id. */
   private static void requireOwnCertificate(ChannelHandlerContext ctx, String peer)
       throws ProtocolViolation {
     Optional<X509Certificate> shown = TlsGate.peerCertificate(ctx.channel());
@@ -141,7 +146,7 @@ final class Preamble extends ByteToMessageDecoder {
     DataFrame.write(ctx, out);
   }
 
-  /** An id, or the empty string while it has not come in full. */
+  /** Reads an id, or returns the empty string if the id has not arrived completely. */
   private static String readId(ByteBuf in) throws ProtocolViolation {
     if (!in.isReadable()) {
       return "";

@@ -2,7 +2,7 @@ package io.cairn.agent.channel;
 
 import java.io.IOException;
 
-/** A peer sent what this version does not understand; its connection is closed. */
+/** Signals that a peer has sent data that the protocol does not allow. Its connection is closed. */
 final class ProtocolViolation extends IOException {
   private static final long serialVersionUID = 1L;
 

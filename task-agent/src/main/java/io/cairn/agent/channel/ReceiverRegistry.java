@@ -8,11 +8,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiving ends on this agent, by name, and which attempt of each job is the newest that was
- * deployed here. Any thread.
+ * Holds the input channels of this agent's tasks, so that incoming connections can find them by
+ * key. It also remembers the newest attempt of each job that was deployed here, so that senders of
+ * older attempts are refused. This class is thread-safe.
  */
 public final class ReceiverRegistry {
-  /** Jobs whose newest attempt is remembered after they are gone; 4,096 x about 100 bytes. */
+  /** The number of jobs whose newest attempt is remembered. Each takes about 100 bytes. */
   private static final int REMEMBERED_JOBS = 4_096;
 
   private final Map<ChannelKey, InputChannel> receivers = new HashMap<>();
@@ -27,29 +28,30 @@ public final class ReceiverRegistry {
       };
 
   /**
-   * The newest attempt that was deployed here.
+   * The newest attempt of a job that was deployed on this agent.
    *
-   * @param over the receiving tasks of it that are over
+   * @param over the numbers of the attempt's receiving tasks that have ended
    */
   private record Newest(long attempt, BitSet over) {
     static final Newest NONE = new Newest(0, new BitSet());
   }
 
-  /** What is known of a channel that a sender asks for. */
+  /** The status of a channel that a sender wants to open. */
   enum Standing {
-    /** It can be opened. */
+    /** The receiver is registered, and the channel can be opened. */
     HERE,
-    /** Not deployed here yet, as far as this agent knows. */
+    /** The receiver has not been deployed on this agent yet. */
     NOT_YET,
-    /** The attempt is over here, or a newer one has come. */
+    /** The receiver has ended, or a newer attempt has replaced it. */
     FENCED
   }
 
   record Found(Standing standing, @Nullable InputChannel receiver) {}
 
   /**
-   * Tasks of an attempt are deployed here, perhaps not all at once. Older attempts of the job are
-   * fenced from now on, but for those of their receivers that are still here.
+   * Registers the input channels of newly deployed tasks. An attempt may call this method several
+   * times. From now on, channels of the job's older attempts are refused, unless their receivers
+   * are still registered.
    */
   public synchronized void register(long jobId, long attempt, Collection<InputChannel> channels) {
     if (newestAttempt.getOrDefault(jobId, Newest.NONE).attempt() < attempt) {
@@ -60,7 +62,7 @@ public final class ReceiverRegistry {
     }
   }
 
-  /** The tasks that receive these are over here. */
+  /** Removes the input channels of tasks that have ended. */
   public synchronized void unregister(Collection<InputChannel> channels) {
     for (InputChannel channel : channels) {
       ChannelKey key = channel.key();

@@ -7,8 +7,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sending end of a channel to another agent. {@link #send} by the sender's thread, {@link
- * #close} by any, the rest by the connection's event loop.
+ * The sending end of a channel to a task on another agent. The sending task's thread calls the
+ * methods of {@link OutputChannel}, and any thread may call {@link #close}. The connection's event
+ * loop calls the other methods.
  */
 final class RemoteOutputChannel implements OutputChannel {
   private final ChannelKey key;
@@ -21,12 +22,14 @@ final class RemoteOutputChannel implements OutputChannel {
   private final CompletableFuture<OutputChannel> opened = new CompletableFuture<>();
   private volatile @Nullable Route route;
 
-  /** Where the frames go. */
+  /** The connection that carries this channel, and the channel's number on it. */
   private record Route(Channel connection, int channel, Runnable onClose) {}
 
   /**
-   * @param silence how long opening is tried again while nothing is heard of the receiver's agent
-   * @param onFailure told the reason, once, if the channel breaks after it was opened
+   * Creates a channel that is not open yet.
+   *
+   * @param silence how long opening is retried while the receiver's agent does not answer
+   * @param onFailure receives the reason, once, if the channel breaks after it was opened
    */
   RemoteOutputChannel(
       ChannelKey key, DataAddress address, Duration silence, Consumer<String> onFailure) {
@@ -42,12 +45,12 @@ final class RemoteOutputChannel implements OutputChannel {
     return address;
   }
 
-  /** The agent lives, and still prepares its tasks. Of the event loop, as is the next one. */
+  /** Notes that the other agent has answered but is still deploying the receiver. */
   void heard() {
     heardNanos = System.nanoTime();
   }
 
-  /** Whether there is no point in trying again. */
+  /** Returns whether the time for opening the channel has run out. */
   boolean isLate() {
     long now = System.nanoTime();
     return now - heardNanos >= silence.toNanos() || now - longestNanos >= 0;
@@ -58,15 +61,15 @@ final class RemoteOutputChannel implements OutputChannel {
   }
 
   /**
-   * The receiver is there.
+   * Completes the opening, after the receiver has accepted the channel.
    *
-   * @param onClose to be called, on any thread, when the sender closes the channel
+   * @param onClose is called, on any thread, when the sender closes the channel
    */
   void opened(Channel connection, int channel, int granted, Runnable onClose) {
     route = new Route(connection, channel, onClose);
     credits.grant(granted);
     if (!opened.complete(this)) {
-      onClose.run(); // The sender has closed it meanwhile.
+      onClose.run(); // The sender has closed the channel in the meantime.
     }
   }
 
@@ -74,7 +77,7 @@ final class RemoteOutputChannel implements OutputChannel {
     credits.grant(count);
   }
 
-  /** The channel is of no more use. */
+  /** Fails the channel, and reports the reason to the code that opens or uses it. */
   void fail(String reason) {
     String told = key + ": " + reason;
     boolean first = credits.fail(told);
@@ -106,7 +109,7 @@ final class RemoteOutputChannel implements OutputChannel {
       throw new ChannelException(key + ": not open");
     }
     Channel connection = to.connection();
-    // Only credits bound what waits in the connection: at most credits x channels buffers.
+    // Netty's write queue needs no limit of its own, because the credits limit each channel.
     DataFrame.write(connection, DataFrame.data(connection.alloc(), to.channel(), buffer));
   }
 

@@ -3,13 +3,16 @@ package io.cairn.agent.channel;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What the tasks of this agent have emitted and may not send yet. Credits alone are no bound: a
- * thousand tasks, all to all, have a million channels. Any thread.
+ * Counts the bytes that this agent's tasks have emitted and cannot send yet for lack of credit, and
+ * sets a limit for them. A limit per channel is not enough, because an all-to-all exchange between
+ * a thousand tasks has a million channels. This class is thread-safe.
  */
 public final class WaitingBytes {
   private static final long AT_LEAST = 16 << 20;
 
-  /** Of the heap; the rest is user code's, and what is under way. */
+  /**
+   * The limit is the heap size divided by this. The rest is for user code and for data in flight.
+   */
   private static final int PART = 8;
 
   private final AtomicLong bytes = new AtomicLong();
@@ -17,12 +20,12 @@ public final class WaitingBytes {
 
   WaitingBytes() {}
 
-  /** So many more; negative: fewer. */
+  /** Adds bytes to the count, or subtracts them if the argument is negative. */
   public void add(int more) {
     bytes.addAndGet(more);
   }
 
-  /** Whether no more should come. */
+  /** Returns whether the limit is exceeded, so that tasks should wait before they emit more. */
   public boolean isFull() {
     return bytes.get() > limit;
   }

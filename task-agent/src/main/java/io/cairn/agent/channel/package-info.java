@@ -1,14 +1,15 @@
 /**
- * The data plane: buffers of records from task to task, over one connection per ordered pair of
- * agents, or within this process.
+ * The data plane, which carries buffers of records from task to task. Channels between two agents
+ * share one connection in each direction. Channels within an agent use no connection.
  *
- * <p>It knows attempts, edges and tasks as numbers and buffers as bytes. It must not know records,
- * barriers, user code or coordinators. A channel is first in, first out, loses nothing while both
- * ends live, and never reconnects: when its connection breaks, both ends are told.
+ * <p>This package knows attempts, edges and tasks only as numbers, and buffers only as bytes. It
+ * must not depend on records, barriers, user code or coordinators. A channel delivers its buffers
+ * in order, and loses none while both ends are alive. It never reconnects: when its connection
+ * breaks, both ends are notified.
  *
- * <p>Begin with {@link io.cairn.agent.channel.DataPlane}, then {@link
- * io.cairn.agent.channel.OutputChannel} and {@link io.cairn.agent.channel.InputChannel}. The bytes
- * on the wire are described at {@link io.cairn.agent.channel.DataFrame}.
+ * <p>Begin with {@link io.cairn.agent.channel.DataPlane}, then read {@link
+ * io.cairn.agent.channel.OutputChannel} and {@link io.cairn.agent.channel.InputChannel}. {@link
+ * io.cairn.agent.channel.DataFrame} describes the wire format.
  */
 @NullMarked
 package io.cairn.agent.channel;

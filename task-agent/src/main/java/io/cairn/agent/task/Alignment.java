@@ -1,13 +1,15 @@
 package io.cairn.agent.task;
 
 /**
- * What it took until all barriers of a checkpoint had come.
+ * Metrics of one task's barrier alignment, which is the wait until a checkpoint's barrier has
+ * arrived on all input channels.
  *
- * @param nanos from the first one to the last one
- * @param bytes bytes of the records that were read from other channels meanwhile
- * @param overtaken bytes of the records that barriers have overtaken: part of the snapshot
+ * @param nanos the time from the first barrier to the last one
+ * @param bytes the size of the records that the task read from other channels during that time
+ * @param overtaken the size in bytes of the in-flight records that an unaligned checkpoint stores
+ *     in the snapshot
  */
 public record Alignment(long nanos, long bytes, long overtaken) {
-  /** There was just one barrier to wait for. */
+  /** The metrics of a task that did not wait for any barrier, such as a source. */
   public static final Alignment NONE = new Alignment(0, 0, 0);
 }

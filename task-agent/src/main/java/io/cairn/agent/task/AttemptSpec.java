@@ -7,18 +7,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What an attempt is.
+ * Describes one attempt of a job: everything that an agent needs to know to run its tasks.
  *
- * @param clusterId of the cluster whose job it is; of a run without one, the run's own
- * @param restoredCheckpoint this job's checkpoint whose state the directories hold; 0: none, or
- *     another job's
- * @param leavesTransactions whether sinks leave alone what the state names as prepared: another
- *     job, which runs, commits it
- * @param places of every task of the job, in task order
- * @param part of the job that this is about: tasks of others begin and end apart from it
- * @param inherited what becomes of states that the code does not know
- * @param formatLevel of the cluster: tasks write nothing of a higher one
- * @param badRecords by operator, the policy that a person has set instead of the job's own
+ * @param clusterId the id of the cluster that runs the job; a run without a cluster has an id of
+ *     its own
+ * @param restoredCheckpoint the checkpoint from which the state was restored, or 0 if there is none
+ *     or if it belongs to another job
+ * @param leavesTransactions whether sinks must not commit the prepared transactions in the restored
+ *     state, because another job is still running and commits them
+ * @param places the location of every task of the job, in task order
+ * @param part the failover region that this attempt runs; the tasks of other regions start and stop
+ *     independently
+ * @param inherited the rules for restored states that the job's code does not declare
+ * @param formatLevel the cluster's format level; tasks write nothing that needs a higher level
+ * @param badRecords the bad-record policies that a user has set to override the job's own, by
+ *     operator id
  */
 public record AttemptSpec(
     String clusterId,

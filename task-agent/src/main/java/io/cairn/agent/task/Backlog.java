@@ -9,20 +9,23 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * What a restored chain has to read before all else: the records that barriers had overtaken. While
- * some are left they belong to the state, as they did.
+ * Holds the in-flight records that an operator chain has restored from an unaligned checkpoint. The
+ * chain processes them before any new input. If it takes a snapshot before it has processed all of
+ * them, the remaining records are stored in that snapshot again.
  */
 public final class Backlog {
   private final ArrayDeque<Part<?>> parts = new ArrayDeque<>();
   private final ElementReader reader = new ElementReader();
 
-  /** Whether the reader stands in the first part. */
+  /** Whether {@link #reader} has started on the first batch. */
   private boolean reading;
 
   /**
-   * Records for one stage.
+   * A batch of in-flight records for one task of the chain.
    *
-   * @param mine which of them this task reads: after a change of parallelism it is given all
+   * @param stage the task's position in the chain
+   * @param mine selects the records that this task processes; after a rescale, every task receives
+   *     the records of all earlier tasks
    */
   private record Part<T>(
       int stage,
@@ -32,8 +35,9 @@ public final class Backlog {
       Predicate<T> mine) {}
 
   /**
-   * Adds records to be read after those that are here. So the last stage is to come first: what
-   * waited there is older.
+   * Appends records, which are processed after those that were added before. Callers must add the
+   * records of the chain's last task first, because the records that waited further downstream are
+   * older.
    */
   public <T> void add(
       int stage,
@@ -49,9 +53,9 @@ public final class Backlog {
   }
 
   /**
-   * Reads up to so many records.
+   * Processes at most {@code budget} records.
    *
-   * @param blocked whether it is to stop before the next one
+   * @param blocked is checked before each record; processing stops when it returns true
    */
   void work(int budget, List<Task> stages, Chain chain, BooleanSupplier blocked) throws Exception {
     for (int left = budget; left > 0 && !parts.isEmpty() && !blocked.getAsBoolean(); left--) {
@@ -81,14 +85,14 @@ public final class Backlog {
     times.begin(part.stage());
     try {
       part.receiver().record(record);
-    } catch (Throwable e) { // user code may throw anything at all
+    } catch (Throwable e) { // User code may throw any Throwable.
       throw chain.blame().of(task, e);
     }
     times.end();
     chain.blame().check(task);
   }
 
-  /** What is left for a stage, for its snapshot. */
+  /** Returns the records that the task at this position has not processed yet, for its snapshot. */
   List<InFlightRecords> rest(int stage) throws IOException {
     List<InFlightRecords> rest = new ArrayList<>();
     boolean first = reading;
@@ -101,7 +105,10 @@ public final class Backlog {
     return rest;
   }
 
-  /** Only what is this task's: the others have the same list. */
+  /**
+   * Adds the unprocessed records of a batch to {@code rest}. Records that belong to other tasks are
+   * left out, because those tasks have restored the same batch and store them themselves.
+   */
   private static <T> void keep(Part<T> part, int from, List<InFlightRecords> rest)
       throws IOException {
     InFlightRecords.Collector collector =

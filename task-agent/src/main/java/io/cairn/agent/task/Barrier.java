@@ -1,12 +1,15 @@
 package io.cairn.agent.task;
 
 /**
- * The marker between what is before a cut and what is after.
+ * A checkpoint barrier: the marker in a channel that separates the records before a checkpoint from
+ * the records after it.
  *
- * @param checkpointId positive
- * @param last the checkpoint ends the job: operators see the end of their input before it
- * @param halts sources emit nothing after it, and who is overtaken by it reads nothing more; each
- *     task is told, so it does not travel
+ * @param checkpointId the checkpoint's id, which is positive
+ * @param last whether this is the job's final checkpoint; operators then see the end of their input
+ *     before they take their snapshots
+ * @param halts whether processing stops at this barrier. Sources emit nothing after it, and a chain
+ *     whose snapshot holds in-flight records reads nothing more. This flag is not serialized: every
+ *     task learns it from the coordinator.
  */
 public record Barrier(long checkpointId, boolean last, boolean halts) {
 
@@ -16,7 +19,7 @@ public record Barrier(long checkpointId, boolean last, boolean halts) {
     }
   }
 
-  /** After which sources go on, or have nothing left. */
+  /** Creates a barrier that does not stop processing. */
   public Barrier(long checkpointId, boolean last) {
     this(checkpointId, last, false);
   }

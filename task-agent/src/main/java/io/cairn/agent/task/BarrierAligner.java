@@ -4,24 +4,29 @@ import java.util.BitSet;
 import java.util.SortedSet;
 
 /**
- * The rules of a consistent cut over several input channels: a channel whose barrier has come is
- * <em>held</em> (not read) until all have come; then the task takes its snapshot. (K. M. Chandy, L.
- * Lamport, 1985; in this aligned form P. Carbone et al., Lightweight Asynchronous Snapshots, 2015,
- * algorithm 1.)
+ * Decides when a task with several input channels takes its snapshot for a checkpoint.
  *
- * <p>A barrier may also <em>overtake</em>: then it counts as soon as it has come, and what stands
- * before it unread is part of the snapshot. (P. Carbone et al., State Management in Apache Flink,
- * 2017; Flink's FLIP-76.)
+ * <p>In an <em>aligned checkpoint</em>, the task stops reading a channel once it has read the
+ * barrier from it. Such a channel is called <em>held</em>. When all channels are held, the task
+ * takes its snapshot and reads all channels again. (K. M. Chandy, L. Lamport, 1985; in this form P.
+ * Carbone et al., Lightweight Asynchronous Snapshots, 2015, algorithm 1.)
  *
- * <p>Channels are first in, first out, and ids grow in each. A barrier of a higher id than the one
- * that is aligned shows that an upstream task has passed the lower one over, so that it can never
- * complete: it is given up. A pure value machine, of the task's thread.
+ * <p>In an <em>unaligned checkpoint</em>, a barrier counts as soon as it has arrived, even if
+ * unread records are queued before it. These in-flight records are stored in the snapshot. (P.
+ * Carbone et al., State Management in Apache Flink, 2017; Flink's FLIP-76.)
+ *
+ * <p>Each channel delivers barriers in the order of their ids. If a barrier with a higher id
+ * arrives during an alignment, an upstream task has skipped the lower checkpoint. That checkpoint
+ * can never complete, so its alignment is abandoned.
+ *
+ * <p>This class only keeps track of barriers, and {@link InputHead} acts on its decisions. Only the
+ * chain's thread may use it.
  */
 final class BarrierAligner {
   private final int channels;
   private final BitSet held;
 
-  /** Whose barriers have come and are not read yet. */
+  /** The channels whose barrier has arrived but is still queued behind unread records. */
   private final BitSet ahead;
 
   private final BitSet overtaken;
@@ -29,13 +34,15 @@ final class BarrierAligner {
   private long aligning;
   private long passed;
 
-  /** What to do after a barrier. */
+  /** What the task must do after a barrier. */
   enum Decision {
-    /** The checkpoint is over: go on reading. */
+    /**
+     * Ignore the barrier and continue reading, because its checkpoint needs no snapshot any more.
+     */
     PASS_OVER,
-    /** Do not read this channel until it is released. */
+    /** Wait for the other channels' barriers. Do not read past this barrier until then. */
     HOLD,
-    /** All barriers have come: snapshot, then read all channels again. */
+    /** All barriers have arrived. Take the snapshot, then read all channels again. */
     TAKE
   }
 
@@ -46,13 +53,14 @@ final class BarrierAligner {
     this.overtaken = new BitSet(channels);
   }
 
-  /** The barrier is read: all that came before it is. */
+  /** Registers a barrier that the task has read, after all records before it in the channel. */
   Decision barrier(int channel, long checkpointId) {
     return barrier(channel, checkpointId, held);
   }
 
   /**
-   * The barrier has come, and overtakes what stands before it. {@code HOLD}: others are missing.
+   * Registers a barrier of an unaligned checkpoint that is still queued behind unread records. If
+   * the result is {@code HOLD}, the task may continue to read the channel up to the barrier.
    */
   Decision overtakes(int channel, long checkpointId) {
     return barrier(channel, checkpointId, ahead);
@@ -77,7 +85,9 @@ final class BarrierAligner {
     return Decision.TAKE;
   }
 
-  /** Takes note of what goes on; an alignment for a checkpoint that is over is given up. */
+  /**
+   * Updates the set of running checkpoints, and abandons the alignment if its checkpoint is over.
+   */
   void view(CheckpointView now) {
     view = now;
     if (aligning != 0 && now.isOver(aligning)) {
@@ -89,33 +99,39 @@ final class BarrierAligner {
     return held.get(channel);
   }
 
-  /** Whether the barrier of this checkpoint has come there, read or not. */
+  /** Returns whether this checkpoint's barrier is registered for the channel, read or not. */
   boolean hasCome(int channel, long checkpointId) {
     return aligning == checkpointId && (held.get(channel) || ahead.get(channel));
   }
 
-  /** Whether the barrier of the cut that was taken last had overtaken what was before it there. */
+  /**
+   * Returns whether the channel's barrier was still unread at the last snapshot. If so, the unread
+   * records before that barrier are in-flight records.
+   */
   boolean hasOvertaken(int channel) {
     return overtaken.get(channel);
   }
 
-  /** The lowest checkpoint that goes on and of which no cut was taken or given up; 0: none. */
+  /**
+   * Returns the lowest running checkpoint for which the task may still take a snapshot, or 0 if
+   * there is none.
+   */
   long next() {
     SortedSet<Long> later = view.running().tailSet(Math.max(passed + 1, aligning));
     return later.isEmpty() ? 0 : later.first();
   }
 
-  /** The checkpoint that barriers are awaited of, or 0. */
+  /** Returns the checkpoint whose barriers are being aligned, or 0 if there is none. */
   long aligning() {
     return aligning;
   }
 
-  /** How many channels are held. */
+  /** Returns the number of held channels. */
   int heldChannels() {
     return held.cardinality();
   }
 
-  /** The lowest channel that is not held; the number of channels if all are. */
+  /** Returns the lowest channel that is not held, or the number of channels if all are held. */
   int firstAwaited() {
     return held.nextClearBit(0);
   }

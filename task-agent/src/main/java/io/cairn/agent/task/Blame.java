@@ -4,23 +4,29 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose code has failed in a chain: the innermost, also when the operator that called it catches
- * what was thrown, or throws something else because of it.
+ * Remembers which task of an operator chain failed first.
+ *
+ * <p>Chained operators call each other directly, so an exception passes through the code of the
+ * upstream operators. The failure still belongs to the task that threw it, even if an upstream
+ * operator catches the exception or throws another one.
  */
 final class Blame {
   private final BooleanSupplier interrupted;
   private @Nullable TaskException first;
 
   /**
-   * Begins without a failure.
+   * Creates an instance that has seen no failure.
    *
-   * @param interrupted whether the chain shall end, or its code says so itself
+   * @param interrupted returns whether the chain was asked to stop, or user code has interrupted
+   *     the chain's thread
    */
   Blame(BooleanSupplier interrupted) {
     this.interrupted = interrupted;
   }
 
-  /** The first failure, which is this one if there was none. */
+  /**
+   * Records a task's failure if it is the first one in the chain, and returns the first failure.
+   */
   TaskException of(int task, Throwable thrown) {
     TaskException known = first;
     if (known == null) {
@@ -30,7 +36,10 @@ final class Blame {
     return known;
   }
 
-  /** After code of a task: an interrupt is that task's, and a failure is one though caught. */
+  /**
+   * Checks the chain after a task's code has returned. Throws the first failure, even if user code
+   * has caught it. An interrupt counts as a failure of the given task.
+   */
   void check(int task) throws TaskException {
     if (first != null) {
       throw first;

@@ -2,15 +2,19 @@ package io.cairn.agent.task;
 
 import java.util.function.BooleanSupplier;
 
-/** What the operators of a chain share while records pass through them. Of the chain's thread. */
+/**
+ * Holds what the tasks of an operator chain share while they process records: the first failure and
+ * the time measurements. Only the chain's thread may use this class.
+ */
 public final class Chain {
   private final Blame blame;
   private final TaskTimes times;
 
   /**
-   * Begins without a failure.
+   * Creates the shared state of a chain that has not failed.
    *
-   * @param interrupted whether the chain shall end, or its user code says so itself
+   * @param interrupted returns whether the chain was asked to stop, or user code has interrupted
+   *     the chain's thread
    */
   public Chain(BooleanSupplier interrupted, TaskTimes times) {
     this.blame = new Blame(interrupted);
@@ -21,7 +25,7 @@ public final class Chain {
     return blame;
   }
 
-  /** How its operators share the time. */
+  /** Returns the measurements of how much time each operator of the chain takes. */
   public TaskTimes times() {
     return times;
   }

@@ -12,17 +12,25 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chain of operators as a machine: it reads buffers, or polls a source, passes records through
- * the user code, collects what comes out, and takes the cut at barriers. It has no thread and no
- * clock, and waits for nothing: whoever has both steps it, and brings what has come. Of one thread.
+ * Runs an operator chain one step at a time. In each step it reads input buffers or polls a source,
+ * passes the records through the user code, and collects the output. At a barrier it takes the
+ * snapshots of the chain's tasks.
  *
- * <p>What any method throws because of user code is a {@link TaskException}, which names the task.
+ * <p>The machine has no thread and no clock, and it never waits. Its caller delivers the input,
+ * passes in the current time and calls {@link #step}. In an agent the caller is the chain's thread.
+ * The simulator runs the same machine in virtual time. Only one thread may use a machine.
+ *
+ * <p>A <em>stage</em> is one task of the chain; stage 0 receives the input. A <em>port</em> is the
+ * number of one of the chain's input or output channels. If user code throws, the methods that run
+ * the chain throw a {@link TaskException}, which names the failed task.
  */
 public final class ChainMachine {
-  /** Only so that times never overflow. */
+  /** The longest pause between two steps. The limit only keeps computed times from overflowing. */
   static final long LONGEST_REST_NANOS = TimeUnit.HOURS.toNanos(1);
 
-  /** For a timer, as the clock of the machine may be set meanwhile. */
+  /**
+   * The longest pause while a timer is set. It is short, because the wall clock may be adjusted.
+   */
   private static final long LONGEST_TIMER_REST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final List<Task> stages;
@@ -33,7 +41,10 @@ public final class ChainMachine {
   private final ChainTime time;
   private final Backlog backlog;
 
-  /** Whether nothing is read any more: what is here is part of the last cut. */
+  /**
+   * Whether the chain has stopped reading. The unread records are in its last snapshot, and the
+   * attempt that restores this snapshot processes them.
+   */
   private boolean halted;
 
   private ChainMachine(
@@ -53,17 +64,17 @@ public final class ChainMachine {
   }
 
   /**
-   * What a chain begins and ends with.
+   * The restored input and the outputs of a chain.
    *
-   * @param backlog read before all else
+   * @param backlog the restored in-flight records, which are processed before any other input
    */
   public record Ends(Backlog backlog, ChainOutputs outputs) {}
 
   /**
-   * A chain that begins with a source.
+   * Creates a chain that begins with a source.
    *
-   * @param stages in the order of the records
-   * @param source the code of the first one
+   * @param stages the chain's tasks, from upstream to downstream
+   * @param source the code of the first task
    */
   public static ChainMachine ofSource(
       List<Task> stages, SourceCode<?> source, Chain chain, Ends ends) {
@@ -72,11 +83,11 @@ public final class ChainMachine {
   }
 
   /**
-   * A channel that a chain reads.
+   * An input channel of a chain.
    *
-   * @param receiver takes its records
-   * @param origin what they are called in a snapshot, if a barrier overtakes them
-   * @param role of its stream
+   * @param receiver the code that processes the channel's records
+   * @param origin the label under which a snapshot stores the channel's in-flight records
+   * @param role how the operator treats the channel's stream
    */
   public record Input<T>(
       InputChannel channel,
@@ -84,7 +95,7 @@ public final class ChainMachine {
       Receiver<T> receiver,
       InFlightRecords.Origin origin,
       Role role) {
-    /** One like all others. */
+    /** Creates an input of an operator that reads a single, ordinary stream. */
     public Input(
         InputChannel channel,
         Serializer<T> serializer,
@@ -95,24 +106,26 @@ public final class ChainMachine {
   }
 
   /**
-   * What the stream of a channel is to the operator.
+   * Describes how an operator treats the stream of an input channel.
    *
-   * @param isSecond whether it is the second of two
-   * @param isBroadcast whether every instance gets it: nobody waits for its time, and no barrier
-   *     overtakes on it, so that at each cut all have the same of it
-   * @param aheadMillis it is not read while its time is so much ahead of the slowest; {@link
-   *     Long#MAX_VALUE}: it always is
+   * @param isSecond whether the stream is the second input of an operator with two inputs
+   * @param isBroadcast whether every instance of the operator receives all records of the stream.
+   *     The watermark of such a stream is ignored. Its barriers are always aligned, so that all
+   *     instances have processed the same records at each checkpoint.
+   * @param aheadMillis the limit for watermark alignment: the channel is not read while its
+   *     watermark is further ahead of the slowest channel's. {@link Long#MAX_VALUE} means no limit.
    */
   public record Role(boolean isSecond, boolean isBroadcast, long aheadMillis) {
     static final Role ONLY = new Role(false, false, Long.MAX_VALUE);
   }
 
   /**
-   * A chain that reads channels.
+   * Creates a chain that reads input channels.
    *
-   * @param stages in the order of the records
-   * @param inputs of the first one, in the order of their ports
-   * @param aligning told which barriers it has and lacks; null: it does not wait for any
+   * @param stages the chain's tasks, from upstream to downstream
+   * @param inputs the input channels of the first task, in the order of their ports
+   * @param aligning receives the progress of a barrier alignment, or null when no alignment is in
+   *     progress
    */
   public static ChainMachine ofInputs(
       List<Task> stages,
@@ -128,7 +141,10 @@ public final class ChainMachine {
         place -> new InputHead(inputs, aligning, place));
   }
 
-  /** Opens the user code, the last operator first: who emits finds a neighbour that is open. */
+  /**
+   * Opens the user code of all tasks. The last task is opened first, so that an operator never
+   * emits to one that is not open yet.
+   */
   public void open() throws TaskException {
     for (int i = stages.size() - 1; i >= 0; i--) {
       Task stage = stages.get(i);
@@ -136,24 +152,27 @@ public final class ChainMachine {
     }
   }
 
-  /** All channels are connected. */
+  /** Notifies the tasks that all channels are connected. */
   public void running() throws TaskException {
     for (Task stage : stages) {
       guarded(stage, () -> stage.code().running());
     }
     head.running();
     if (input == null) {
-      // Rare: a neighbour of the source ran elsewhere before. A source takes its cuts at once.
+      // A source's chain has a backlog only if one of its operators used to run in another chain. A
+      // source takes a snapshot as soon as it is triggered, so the backlog is processed now.
       readBacklog(Integer.MAX_VALUE, () -> false);
     }
   }
 
-  /** Closes the user code of one operator; each is to be closed once, whatever went before. */
+  /**
+   * Closes the user code of one task. The caller must close each task once, even after a failure.
+   */
   public void close(int stage) throws Exception {
     stages.get(stage).code().close();
   }
 
-  /** A buffer has come over the channel of this port. */
+  /** Queues a buffer that has arrived on the input channel with this port. */
   public void arrived(int port, ChannelBuffer buffer) {
     if (input == null) {
       throw new IllegalStateException("a source has no input");
@@ -162,18 +181,20 @@ public final class ChainMachine {
   }
 
   /**
-   * The output channel with this number has credit again, or has failed.
+   * Sends waiting buffers after the output channel with this port has received credit. The caller
+   * also calls this method when the channel has failed, and it then throws.
    *
-   * @param now as for {@link #step}
+   * @param now the current time, as for {@link #step}
    */
   public void credited(int port, long now) throws ChannelException {
     outputs.credited(port, now);
   }
 
   /**
-   * Does what coordinators have said.
+   * Applies the coordinator's latest instructions: triggers barriers at a source, and notifies all
+   * tasks of the newest completed checkpoint.
    *
-   * @param now as for {@link #step}
+   * @param now the current time, as for {@link #step}
    */
   public void obey(Control control, long now) throws TaskException {
     guarded(stages.get(0), () -> head.obey(control, now));
@@ -185,24 +206,25 @@ public final class ChainMachine {
   }
 
   /**
-   * Works on up to so many records.
+   * Processes at most {@code budget} records, fires due timers, and sends output that is due.
    *
-   * @param now nanoseconds, by a clock that only goes forward
-   * @param wallMillis since 1970
-   * @return in how many nanoseconds it is to be stepped again though nothing has come; 0: at once
+   * @param now the time of a monotonic clock, in nanoseconds
+   * @param wallMillis the wall-clock time, in milliseconds since 1970
+   * @return the number of nanoseconds after which the next step is due even if no input arrives, or
+   *     0 if it is due at once
    */
   public long step(long now, long wallMillis, int budget) throws TaskException {
     try {
       outputs.now(now);
       head.overtake(now);
-      TaskCode first = stages.get(0).code(); // others have no keys, and so no timers
+      TaskCode first = stages.get(0).code(); // Only the first task can have keys and timers.
       first.now(wallMillis);
       head.step(now, wallMillis);
       time.step(wallMillis);
       int most = Math.min(budget, first.room());
       boolean more = !halted;
       if (halted) {
-        // Whoever goes on from the cut reads what is here.
+        // Read nothing. The attempt that restores the last snapshot processes the unread records.
       } else if (first.isDue()) {
         fireDue(first);
       } else if (backlog.isEmpty()) {
@@ -219,7 +241,7 @@ public final class ChainMachine {
       outputs.flushIfDue(now);
       more |= !halted && first.isDue();
       return more && !isBlocked() ? 0 : restNanos(now, wallMillis);
-    } catch (Throwable e) { // user code may throw anything at all
+    } catch (Throwable e) { // User code may throw any Throwable.
       throw chain.blame().of(stages.get(0).task(), e);
     }
   }
@@ -230,22 +252,32 @@ public final class ChainMachine {
     }
   }
 
-  /** How far the time of the stream has come. Any thread, a moment old. */
+  /**
+   * Returns the chain's watermark for monitoring. Any thread may call this method, and the result
+   * may be slightly stale.
+   */
   public ChainWatermark timeReached() {
     return time.report(head.slowestPart());
   }
 
-  /** Whether a barrier is all that is in the buffer, but for the time of the stream. */
+  /** Returns whether the buffer holds only a barrier, possibly after a watermark or idle marker. */
   public static boolean isBarrier(ChannelBuffer buffer) {
     return Elements.isBarrier(buffer);
   }
 
-  /** Whether nothing is read before there is credit for what was emitted, or an answer. */
+  /**
+   * Returns whether the chain cannot read input now. Either its output waits for credit, or its
+   * first operator waits for the results of asynchronous calls.
+   */
   public boolean isBlocked() {
     return outputs.isBlocked() || stages.get(0).code().room() == 0;
   }
 
-  /** So many barriers are worth waking up for; a record always is. 0: no buffer is, but credit. */
+  /**
+   * Returns how many barriers must arrive before the caller should wake the chain. A buffer with
+   * records should always wake it, unless the result is 0. A result of 0 means that the chain is
+   * blocked and that no buffer should wake it.
+   */
   public int barriersWanted() {
     if (head.isOvertaking()) {
       return 1;
@@ -256,7 +288,10 @@ public final class ChainMachine {
   private void readBacklog(int budget, BooleanSupplier blocked) throws TaskException {
     try {
       backlog.work(budget, stages, chain, blocked);
-    } catch (Throwable e) { // of what cannot be read; user code is to blame for its own
+      // A record could not be deserialized, or user code threw. Backlog has already blamed the
+      // right
+      // task in the second case.
+    } catch (Throwable e) {
       throw chain.blame().of(stages.get(0).task(), e);
     }
   }
@@ -284,7 +319,7 @@ public final class ChainMachine {
       throws TaskException {
     boolean holdsRecords = !overtaken.isEmpty() || !backlog.isEmpty();
     if (backlog.isEmpty()) {
-      time.pass(outputs.now()); // the end of time comes before the last barrier
+      time.pass(outputs.now()); // The final watermark must precede the final barrier.
     }
     halted |= holdsRecords && head.haltsAt(barrier.checkpointId());
     for (int i = 0; i < stages.size(); i++) {
@@ -296,7 +331,7 @@ public final class ChainMachine {
             List<InFlightRecords> unread = backlog.rest(place);
             unread.addAll(place == 0 ? overtaken : List.of());
             if (stage.reach(barrier) && place == 0 && backlog.isEmpty()) {
-              time.pass(outputs.now()); // an async operator has held it back until now
+              time.pass(outputs.now()); // An async operator has held the watermark back until now.
             }
             stage.cut(barrier, place == 0 ? alignment : Alignment.NONE, unread, outputs);
           });
@@ -310,7 +345,7 @@ public final class ChainMachine {
   private void guarded(Task stage, Work work) throws TaskException {
     try {
       work.run();
-    } catch (Throwable e) { // user code may throw anything at all
+    } catch (Throwable e) { // User code may throw any Throwable.
       throw chain.blame().of(stage.task(), e);
     }
     chain.blame().check(stage.task());

@@ -10,21 +10,26 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * All channels out of a chain. What is emitted is collected into buffers, and these wait while
- * there is no credit: {@code emit} does not. The machine reads no further until they are gone.
+ * Manages all output channels of an operator chain. Emitted records are collected into buffers, and
+ * a full buffer waits here while its channel has no credit. So {@code emit} does not wait for
+ * credit. Instead, {@link ChainMachine} reads no more input until the waiting buffers are sent.
+ * This is how backpressure reaches the upstream tasks.
  */
 public final class ChainOutputs {
   private static final long FLUSH_AFTER_NANOS = ChannelLimits.FLUSH_AFTER.toNanos();
 
-  /** For what is collected and not sent, of all channels of a chain together. */
+  /** The memory for partly filled buffers, which all channels of a chain share. */
   private static final int COLLECTED_BYTES = 4 << 20;
 
   private static final int SMALLEST_BUFFER = 1_024;
 
-  /** How often channels without records are told the time of the stream. */
+  /** How often a new watermark is sent on channels that carry no records. */
   private static final long TIME_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-  /** With more than 1,000 channels less often: 5,000 buffers a second are what a chain sends. */
+  /**
+   * The interval per channel. A chain with more than 1,000 channels sends watermarks less often, so
+   * that they cost at most 5,000 buffers a second.
+   */
   private static final long TIME_NANOS_OF_A_CHANNEL = TIME_EVERY_NANOS / 1_000;
 
   private final Room room;
@@ -39,42 +44,44 @@ public final class ChainOutputs {
   private int pausing;
   private long now;
 
-  /** Of the stream; see {@link WatermarkValues}. */
+  /** The chain's output watermark. See {@link WatermarkValues} for the special values. */
   private long time = WatermarkValues.UNKNOWN;
 
   private long idleAsOf = WatermarkValues.ACTIVE;
 
-  /** Whether some channels may not have been told it, and when they are. */
+  /** Whether some channels may not have been sent the current watermark or idle status yet. */
   private boolean timeIsNews;
 
   private long tellTimeAtNanos;
 
-  /** What the buffers that wait may take. */
+  /** Limits the memory of the buffers that wait for credit. */
   public interface Room {
 
     /**
-     * So many bytes more wait. Where there are too many, the call waits until some were sent, by
-     * {@link ChainOutputs#credited}: it is made in the middle of a record.
+     * Reserves memory for a buffer that waits. If too much is reserved, this call blocks until
+     * {@link ChainOutputs#credited} has sent some buffers. It has to block, because it is made in
+     * the middle of a record, where the chain cannot end its step.
      */
     void take(int bytes) throws ChannelException, InterruptedException;
 
-    /** So many bytes have gone. */
+    /** Releases the memory of a buffer that has been sent. */
     void give(int bytes);
   }
 
   /**
-   * Begins without channels.
+   * Creates the outputs of a chain, without any channel yet.
    *
-   * @param channels how many there will be: the more, the smaller their buffers
+   * @param channels the number of channels that will be added; more channels get smaller buffers
    */
   public ChainOutputs(Room room, int channels) {
     this(room, channels, FormatLevel.NEWEST);
   }
 
   /**
-   * The same in a cluster of a format level.
+   * Creates the outputs of a chain in a cluster that may still have agents of an older release.
    *
-   * @param formatLevel older receivers know no records in pieces
+   * @param formatLevel the cluster's format level, which determines whether a large record may be
+   *     sent in pieces
    */
   public ChainOutputs(Room room, int channels, int formatLevel) {
     this.room = room;
@@ -85,7 +92,7 @@ public final class ChainOutputs {
             Math.min(ChannelLimits.BUFFER_BYTES, COLLECTED_BYTES / Math.max(1, channels)));
   }
 
-  /** Adds a channel; its port is the next number, from 0. */
+  /** Adds a channel. Channels get port numbers in the order in which they are added, from 0. */
   public OutputPort open(OutputChannel channel) {
     OutputPort port = new OutputPort(channel, this);
     ports.add(port);
@@ -93,16 +100,17 @@ public final class ChainOutputs {
   }
 
   /**
-   * The channel with this number has credit again, or has failed.
+   * Sends waiting buffers after the channel with this port has received credit. The caller also
+   * calls this method when the channel has failed, and it then throws.
    *
-   * @param atNanos by the clock of the machine
+   * @param atNanos the current time of the chain's monotonic clock
    */
   public void credited(int port, long atNanos) throws ChannelException {
     now = atNanos;
     ports.get(port).credited();
   }
 
-  /** As the machine knows it. */
+  /** Returns the latest reading of the chain's monotonic clock, in nanoseconds. */
   long now() {
     return now;
   }
@@ -112,9 +120,11 @@ public final class ChainOutputs {
   }
 
   /**
-   * The watermark has come so far, behind all that was emitted until now.
+   * Sets the chain's output watermark and idle status. They are sent after all records that have
+   * been emitted so far.
    *
-   * @param idle as of when the chain is idle; see {@link WatermarkValues}
+   * @param idle the time as of which the chain is idle, or a special value of {@link
+   *     WatermarkValues}
    */
   void time(long reached, long idle, long atNanos) {
     boolean advances = WatermarkValues.isKnown(reached) && reached > time;
@@ -130,25 +140,27 @@ public final class ChainOutputs {
     }
   }
 
-  /** The watermark as channels carry it. */
+  /** Returns the watermark in the form in which channels carry it. */
   long time() {
     return idleAsOf == WatermarkValues.UNTIL_FURTHER_NOTICE ? WatermarkValues.SILENT : time;
   }
 
   /**
-   * The time as of which the chain is idle, as channels carry it, or {@link
-   * WatermarkValues#ACTIVE}.
+   * Returns the time as of which the chain is idle, in the form in which channels carry it. Returns
+   * {@link WatermarkValues#ACTIVE} if no idle marker is to be sent.
    */
   long idleAsOf() {
     return idleAsOf == WatermarkValues.UNTIL_FURTHER_NOTICE ? WatermarkValues.ACTIVE : idleAsOf;
   }
 
-  /** Whether buffers wait for credit, or would at once. */
+  /**
+   * Returns whether a buffer waits for credit, or a port has paused the chain for lack of credit.
+   */
   public boolean isBlocked() {
     return waiting > 0 || pausing > 0;
   }
 
-  /** A port has sent all, and is to send no more until it has credit again. */
+  /** Pauses the chain for a port that has sent all its buffers and has little credit left. */
   void pauses() {
     pausing++;
   }
@@ -157,7 +169,12 @@ public final class ChainOutputs {
     pausing--;
   }
 
-  /** Refuses a record that is too large for a buffer, where it cannot be sent in pieces. */
+  /**
+   * Checks that a record that is too large for one buffer can be sent in pieces.
+   *
+   * @throws IllegalArgumentException if the cluster's format level is too low for pieces, or the
+   *     record exceeds the maximum size
+   */
   void checkInPieces(int bytes) {
     if (formatLevel < FormatLevel.TIMED_ROWS) {
       throw new IllegalArgumentException(
@@ -183,24 +200,27 @@ public final class ChainOutputs {
     return bufferBytes;
   }
 
-  /** A buffer waits. */
+  /** Counts a buffer that has started to wait for credit. */
   void waits(int bytes) throws ChannelException, InterruptedException {
     waiting++;
     room.take(bytes);
   }
 
-  /** A buffer that waited was sent. */
+  /** Counts a waiting buffer as sent. */
   void sent(int bytes) {
     waiting--;
     room.give(bytes);
   }
 
-  /** Something is collected there. */
+  /** Registers a port that has unsent data, so that the next flush includes it. */
   void note(OutputPort port) {
     noted.add(port);
   }
 
-  /** In how long what is collected is to be sent; {@link Long#MAX_VALUE}: there is nothing. */
+  /**
+   * Returns the number of nanoseconds until the next flush is due, or {@link Long#MAX_VALUE} if
+   * there is nothing to send.
+   */
   long flushInNanos(long now) {
     long told = timeIsNews ? Math.max(0, tellTimeAtNanos - now) : Long.MAX_VALUE;
     return noted.isEmpty() ? told : Math.min(told, Math.max(0, flushAtNanos - now));
@@ -223,7 +243,7 @@ public final class ChainOutputs {
     }
   }
 
-  /** Sends all that is collected, as far as there is credit. */
+  /** Sends the partly filled buffers of all channels that have credit. */
   void flush() throws ChannelException {
     dated = false;
     List<OutputPort> now = noted;

@@ -5,12 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The watermark of a chain: what its senders have promised together, or its source has, and how
- * much of that is passed on. Of the chain's thread. In a job without event time nothing is ever
- * promised.
+ * Tracks the watermark of an operator chain. The input watermark comes from the chain's source, or
+ * is combined from the watermarks of its input channels. This class gives it to the first operator
+ * and then forwards it to the chain's outputs. In a job without event time, the watermark stays
+ * unknown. Only the chain's thread may use this class.
  *
- * <p>Nothing of it is kept in checkpoints but for {@link GroupTimes} and {@link SourceTime}: after
- * a restore each source sends its watermark again, behind the records that come first.
+ * <p>This class stores nothing in checkpoints. Only {@link GroupTimes} and {@link SourceTime} do.
+ * After a restore, each source sends its watermark again, and the chain reads it after the restored
+ * in-flight records.
  */
 final class ChainTime {
   private final TaskCode first;
@@ -19,7 +21,7 @@ final class ChainTime {
   private final List<ReportedWatermark> ports = new ArrayList<>();
   private final WatermarkCombiner all = new WatermarkCombiner(ports);
 
-  /** The ports of the second of two streams. */
+  /** The channels of the second input, if the operator has two inputs. */
   private final List<ReportedWatermark> secondPorts = new ArrayList<>();
 
   private final WatermarkCombiner seconds = new WatermarkCombiner(secondPorts);
@@ -27,10 +29,10 @@ final class ChainTime {
   private long idleAsOf = WatermarkValues.ACTIVE;
 
   /**
-   * Knows nothing yet.
+   * Creates a tracker whose watermark is unknown.
    *
-   * @param first the only operator of the chain for which time can mean anything
-   * @param roles of all who send to it; empty: it begins with a source
+   * @param first the code of the chain's first operator, which is the only one that uses watermarks
+   * @param roles the role of each input channel, or an empty list if the chain begins with a source
    */
   ChainTime(TaskCode first, ChainOutputs outputs, List<ChainMachine.Role> roles) {
     this.first = first;
@@ -40,7 +42,7 @@ final class ChainTime {
       ReportedWatermark port = new ReportedWatermark();
       ports.add(port);
       if (role.isBroadcast()) {
-        port.watermark(WatermarkValues.END); // nobody waits for it
+        port.watermark(WatermarkValues.END); // A broadcast stream never holds the watermark back.
       } else if (role.isSecond()) {
         secondPorts.add(port);
       }
@@ -48,9 +50,9 @@ final class ChainTime {
   }
 
   /**
-   * A step of the chain begins.
+   * Updates the watermark at the start of a step of the chain.
    *
-   * @param wallMillis since 1970
+   * @param wallMillis the wall-clock time, in milliseconds since 1970
    */
   void step(long wallMillis) {
     if (ports.isEmpty()) {
@@ -65,9 +67,9 @@ final class ChainTime {
   }
 
   /**
-   * A sender has sent a watermark.
+   * Handles a watermark that has arrived on an input channel.
    *
-   * @param idle as for {@link #idle}, or {@link WatermarkValues#ACTIVE}
+   * @param idle the time as of which the sender is idle, or {@link WatermarkValues#ACTIVE}
    */
   void arrived(int port, long time, long idle) {
     if (!roles.get(port).isBroadcast()) {
@@ -79,7 +81,10 @@ final class ChainTime {
     }
   }
 
-  /** A sender had nothing to read as of this time, in milliseconds since 1970. */
+  /**
+   * Handles an idle marker, which says that the channel's sender had nothing to read as of the
+   * given time, in milliseconds since 1970.
+   */
   void idle(int port, long asOfMillis) {
     if (!roles.get(port).isBroadcast()) {
       ports.get(port).idleAsOf(asOfMillis);
@@ -103,9 +108,10 @@ final class ChainTime {
   }
 
   /**
-   * All senders have promised this watermark, or the source has.
+   * Sets the chain's input watermark, and gives it to the first operator.
    *
-   * @param idle as of when all input was idle; see {@link WatermarkValues}
+   * @param idle the time as of which all input was idle, or a special value of {@link
+   *     WatermarkValues}
    */
   void reached(long time, long idle) {
     promised = time;
@@ -116,8 +122,9 @@ final class ChainTime {
   }
 
   /**
-   * By how much a sender is ahead of the slowest active one; 0 if either has sent no watermark. An
-   * idle sender is never ahead, because its proofs have to be read.
+   * Returns how many milliseconds a channel's watermark is ahead of that of the slowest active
+   * channel, or 0 if either watermark is unknown. An idle channel never counts as ahead, because
+   * the chain must keep reading its idle markers.
    */
   long ahead(int port) {
     ReportedWatermark sender = ports.get(port);
@@ -128,7 +135,8 @@ final class ChainTime {
   }
 
   /**
-   * How far it has come, for people. Any thread, a moment old.
+   * Returns the watermark for monitoring. Any thread may call this method, and the result may be
+   * slightly stale.
    *
    * @param part the split of the chain's source that holds the watermark back
    */
@@ -144,21 +152,22 @@ final class ChainTime {
         first.maxAheadMillis());
   }
 
-  /** Whether it has made something due, before which no record is read. */
+  /** Returns whether event-time timers are due. They must fire before the next record is read. */
   boolean isDue() {
     return first.isDue();
   }
 
   /**
-   * Sends the watermark on behind what was emitted, once all that it has made due is. The chain is
-   * idle for its receivers only if its operator has no results left that they must wait for.
+   * Forwards the watermark to the outputs, unless event-time timers have yet to fire for it. The
+   * chain reports itself as idle only if its first operator has no pending results, because the
+   * receivers must wait for such results.
    *
-   * @param now by the clock of the machine
+   * @param now the time of the chain's monotonic clock, in nanoseconds
    */
   void pass(long now) {
     boolean idle = idleAsOf != WatermarkValues.ACTIVE;
     if (promised == WatermarkValues.UNKNOWN && !idle) {
-      outputs.time(promised, WatermarkValues.ACTIVE, now); // takes back that it was idle
+      outputs.time(promised, WatermarkValues.ACTIVE, now); // This clears an earlier idle status.
     } else if (!first.isDue()) {
       long offered = promised == WatermarkValues.UNKNOWN ? WatermarkValues.SILENT : promised;
       long passed = first.time(offered);

@@ -1,25 +1,28 @@
 package io.cairn.agent.task;
 
 /**
- * How far the time of the stream has come in a chain, for people.
+ * The watermark of an operator chain and the input that holds it back, for monitoring.
  *
- * @param millis since 1970; {@link Long#MIN_VALUE}: it has not begun; the next number: nobody waits
- *     for the chain; {@link Long#MAX_VALUE}: it has ended
- * @param port of the channel whose sender has promised the least; -1: the chain begins with a
+ * @param millis the watermark, in milliseconds since 1970. {@link Long#MIN_VALUE} means that there
+ *     is no watermark yet. {@code Long.MIN_VALUE + 1} means that the chain is idle and has no
+ *     watermark yet. {@link Long#MAX_VALUE} means that the input has ended.
+ * @param port the input channel that holds the watermark back, or -1 if the chain begins with a
  *     source
- * @param part of that source's input that has; empty: it has none, or just one
+ * @param part the source's split that holds the watermark back; empty if the chain has no source,
+ *     or the source does not name its splits
  * @param idle whether all input of the chain is idle
- * @param maxAheadMillis how far ahead of the clock the job lets a timestamp be; {@link
- *     Long#MAX_VALUE}: any distance, or the chain begins with a sink and does not know
+ * @param maxAheadMillis how far the job allows a timestamp to be ahead of the wall clock. {@link
+ *     Long#MAX_VALUE} means that there is no limit, or that the chain begins with a sink, which
+ *     does not know the limit.
  */
 public record ChainWatermark(
     long millis, int port, String part, boolean idle, long maxAheadMillis) {
-  /** Of a chain that is not idle, and knows no limit for timestamps. */
+  /** Creates the watermark of a chain that is active and has no limit for timestamps. */
   public ChainWatermark(long millis, int port, String part) {
     this(millis, port, part, false, Long.MAX_VALUE);
   }
 
-  /** Whether it is a time that a clock can show. */
+  /** Returns whether {@link #millis} is a point in time rather than one of the special values. */
   public boolean isTime() {
     return WatermarkValues.isKnown(millis) && millis != WatermarkValues.END;
   }

@@ -6,29 +6,32 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Which checkpoints are going on, as a coordinator last told. Immutable.
+ * The checkpoints that are running, according to the coordinator's latest message. This class is
+ * immutable.
  *
- * @param told the highest id that any coordinator has spoken of; what is above is simply not known
- *     here yet, as a barrier may be faster than the word of it
- * @param running the ids that go on
+ * @param told the highest checkpoint id that any coordinator has mentioned. The state of a higher
+ *     checkpoint is unknown, because its barrier may arrive before the coordinator's message.
+ * @param running the ids of the running checkpoints
  */
 public record CheckpointView(long told, SortedSet<Long> running) {
-  /** No coordinator has spoken yet. */
+  /** The view before the first message from a coordinator. */
   public static final CheckpointView NOTHING = new CheckpointView(0, new TreeSet<>());
 
-  /** Takes a copy. */
+  /** Copies the set. */
   public CheckpointView {
     running = Collections.unmodifiableSortedSet(new TreeSet<>(running));
   }
 
-  /** What holds after a coordinator says this. Ids that were told once stay told. */
+  /**
+   * Returns the view after a new message from a coordinator. The highest known id never decreases.
+   */
   public CheckpointView next(long settledUpTo, Collection<Long> nowRunning) {
     SortedSet<Long> running = new TreeSet<>(nowRunning);
     long highest = running.isEmpty() ? settledUpTo : Math.max(settledUpTo, running.last());
     return new CheckpointView(Math.max(told, highest), running);
   }
 
-  /** Whether a checkpoint is over, so that no cut of it is needed any more. */
+  /** Returns whether a checkpoint is known to be over, so that it needs no more snapshots. */
   public boolean isOver(long checkpointId) {
     return checkpointId <= told && !running.contains(checkpointId);
   }

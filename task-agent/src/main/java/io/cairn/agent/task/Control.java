@@ -4,14 +4,16 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * What a task has been told from outside. Levels, not orders: each replaces the one before.
+ * The coordinator's current instructions for an operator chain. Each instance describes the whole
+ * desired state and replaces the previous one.
  *
- * @param view which checkpoints go on
- * @param triggers barriers that a source may have to take, ascending; none is over
- * @param completed the highest checkpoint that is COMPLETED, or 0
- * @param draining sources stop emitting
- * @param overtaking after how many nanoseconds a checkpoint that goes on no longer waits for what
- *     is queued before its barriers, by its id; what is not here waits
+ * @param view the checkpoints that are running
+ * @param triggers the barriers of running checkpoints, in ascending order; a source emits those
+ *     that it has not emitted yet
+ * @param completed the highest checkpoint that is COMPLETED, or 0 if there is none
+ * @param draining whether sources must stop emitting records
+ * @param overtaking the alignment timeouts in nanoseconds, by checkpoint id. A checkpoint becomes
+ *     unaligned after its timeout. A checkpoint without an entry stays aligned.
  */
 public record Control(
     CheckpointView view,

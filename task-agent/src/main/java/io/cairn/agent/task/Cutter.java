@@ -3,8 +3,8 @@ package io.cairn.agent.task;
 import java.util.List;
 
 /**
- * Takes the cut through a chain: all its operators, in the order of the records. What the barrier
- * has overtaken on its way in is the first one's.
+ * Takes the snapshots of all tasks of an operator chain at a barrier, from upstream to downstream.
+ * The in-flight records of the chain's input channels go into the first task's snapshot.
  */
 interface Cutter {
   void cut(Barrier barrier, Alignment alignment, List<InFlightRecords> overtaken) throws Exception;

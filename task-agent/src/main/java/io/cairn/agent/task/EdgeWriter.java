@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The way from an operator over one edge: chooses the channels of a record. */
+/**
+ * Sends an operator's records over one edge of the job graph. It chooses the output channel for
+ * each record according to the edge's partitioning.
+ */
 public final class EdgeWriter<T> {
   private final List<OutputPort> ports;
   private final @Nullable KeyAddress<T, ?> keys;
@@ -23,29 +26,33 @@ public final class EdgeWriter<T> {
   }
 
   /**
-   * Each record goes to whoever owns its key.
+   * Returns a writer that sends each record to the task that owns the record's key.
    *
-   * @param ports to the instances of the receiving operator in order, as for the other ways
+   * @param ports one port for each instance of the receiving operator, in instance order; the other
+   *     factory methods expect the same
    */
   public static <T> EdgeWriter<T> byKey(List<OutputPort> ports, KeyAddress<T, ?> keys) {
     return new EdgeWriter<>(ports, keys, false, 0, 0);
   }
 
   /**
-   * Each record goes to the next one; if there is just one, to that.
+   * Returns a writer that distributes the records round-robin.
    *
-   * @param first where the round begins, so that not all senders begin with the same receiver
+   * @param first the starting position, so that different senders start with different receivers
    */
   public static <T> EdgeWriter<T> inTurn(List<OutputPort> ports, int first) {
     return new EdgeWriter<>(ports, null, false, first % ports.size(), 1);
   }
 
-  /** Each record goes to the same receiver; the others get only barriers and watermarks. */
+  /**
+   * Returns a writer that sends all records to one receiver, which is chosen by the sender's
+   * number. The other receivers get only barriers and watermarks.
+   */
   public static <T> EdgeWriter<T> toOne(List<OutputPort> ports, int sender) {
     return new EdgeWriter<>(ports, null, false, sender % ports.size(), 0);
   }
 
-  /** Each record goes to all of them. */
+  /** Returns a writer that broadcasts each record to all receivers. */
   public static <T> EdgeWriter<T> toAll(List<OutputPort> ports) {
     return new EdgeWriter<>(ports, null, true, 0, 0);
   }
@@ -54,7 +61,7 @@ public final class EdgeWriter<T> {
     return ports;
   }
 
-  /** Sends a record, of which the first so many bytes are the serialized form. */
+  /** Sends a record. Its serialized form is the first {@code length} bytes of {@code bytes}. */
   void write(T record, byte[] bytes, int length)
       throws IOException, ChannelException, InterruptedException {
     if (all) {

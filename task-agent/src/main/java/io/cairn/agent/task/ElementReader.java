@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the elements out of buffers; see {@link Elements}. */
+/**
+ * Parses the elements of a channel buffer: records, barriers, watermarks and idle markers. {@link
+ * Elements} describes the format.
+ */
 final class ElementReader {
   private byte[] bytes = new byte[0];
   private final ByteReader input = new ByteReader(bytes, 0, 0);
@@ -15,14 +18,14 @@ final class ElementReader {
   private int limit;
   private int recordEnd;
 
-  /** What stands next in the buffer. */
+  /** The type of an element. {@code TIME} is a watermark. */
   enum Kind {
     RECORD,
     BARRIER,
     TIME,
-    /** The time as of which the sender is idle. */
+    /** An idle marker, which holds the time as of which the sender is idle. */
     IDLE,
-    /** The next element is a part of a record. */
+    /** The header before one piece of a large record. */
     PIECE
   }
 
@@ -30,14 +33,14 @@ final class ElementReader {
     start(buffer, 0);
   }
 
-  /** Goes on where a reader of this buffer had its {@link #position}. */
+  /** Starts to read a buffer at an offset that {@link #position} has returned earlier. */
   void start(ChannelBuffer buffer, int at) {
     bytes = buffer.bytes();
     position = at;
     limit = buffer.length();
   }
 
-  /** Where the next element begins. */
+  /** Returns the offset of the next element in the buffer. */
   int position() {
     return position;
   }
@@ -47,7 +50,8 @@ final class ElementReader {
   }
 
   /**
-   * Begins the next element. A record is then read from {@link #input}, then {@link #endRecord}.
+   * Starts to read the next element and returns its type. For a record, the caller then
+   * deserializes it from {@link #input} and calls {@link #endRecord}.
    */
   Kind next() throws IOException {
     int header = readLength();
@@ -57,7 +61,7 @@ final class ElementReader {
       if (kind != Elements.TIME && kind != Elements.PIECE && kind != Elements.IDLE) {
         return Kind.BARRIER;
       }
-      input.reset(bytes, position, recordEnd); // to be passed over like a record
+      input.reset(bytes, position, recordEnd); // The caller can skip this element like a record.
       if (kind == Elements.IDLE) {
         return Kind.IDLE;
       }
@@ -71,14 +75,14 @@ final class ElementReader {
     return Kind.RECORD;
   }
 
-  /** As {@link #next}, where only records are expected. */
+  /** Starts to read the next element, and throws if it is not a record. */
   void nextRecord() throws IOException {
     if (next() != Kind.RECORD) {
       throw new IOException("something else among records");
     }
   }
 
-  /** Passes over the current record. */
+  /** Skips the current record. */
   void skipRecord() {
     position = recordEnd;
   }
@@ -87,12 +91,12 @@ final class ElementReader {
     return input;
   }
 
-  /** The length of the current record. */
+  /** Returns the length of the current record in bytes. */
   int recordBytes() {
     return recordEnd - position;
   }
 
-  /** The record has been read; checks that all of it was. */
+  /** Finishes the current record, and throws if the serializer has not read all of its bytes. */
   void endRecord() throws IOException {
     if (input.remaining() != 0) {
       throw new IOException(
@@ -113,16 +117,20 @@ final class ElementReader {
     return new Barrier(checkpointId, last);
   }
 
-  /** The number of a {@link Kind#TIME} or {@link Kind#IDLE}; see {@link WatermarkValues}. */
+  /**
+   * Reads the value of a {@link Kind#TIME} or {@link Kind#IDLE} element. See {@link
+   * WatermarkValues} for the special values.
+   */
   long time() {
     return number();
   }
 
   /**
-   * Reads the {@link Kind#IDLE} that follows a watermark, if there is one: the two belong together,
-   * as the sender has not been active in between.
+   * Reads the idle marker that directly follows a watermark, if there is one. The two must be
+   * handled together, because the watermark alone would mark the sender as active.
    *
-   * @return the time as of which the sender is idle, or {@link WatermarkValues#ACTIVE}
+   * @return the time as of which the sender is idle, or {@link WatermarkValues#ACTIVE} if no idle
+   *     marker follows
    */
   long idlenessAfterTime() throws IOException {
     int end = position + Elements.BARRIER_BYTES;
@@ -137,9 +145,10 @@ final class ElementReader {
   }
 
   /**
-   * Reads a piece of a record, after {@link Kind#PIECE}.
+   * Reads one piece of a large record, after {@link #next} has returned {@link Kind#PIECE}.
    *
-   * @param before what has come of the record; null: nothing
+   * @param before the pieces that have arrived so far, or null if this is the first piece
+   * @return the record with this piece added
    */
   PiecedRecord piece(@Nullable PiecedRecord before) throws IOException {
     long left = number();

@@ -4,36 +4,48 @@ import io.cairn.agent.channel.ChannelBuffer;
 import io.cairn.agent.channel.ChannelLimits;
 
 /**
- * What is in a channel's buffers, version 1: elements one after the other, none over two buffers.
- * An element is a variable-length number (7 bits per byte, low ones first); 0 is followed by a
- * barrier (checkpoint id, 8 bytes big-endian; 1 if it is the job's last, else 0) or by a {@link
- * WatermarkValues} (8 bytes; 2), n by a record of n - 1 bytes. From format level 7 on, 0 may also
- * be followed by the time as of which the sender is idle (8 bytes, milliseconds since 1970; 4); a
- * watermark that no such element follows makes the sender active again.
+ * Defines the format of channel buffers, version 1. A buffer is a sequence of elements, and no
+ * element spans two buffers.
  *
- * <p>A record that is too large for a buffer comes in pieces, one in each: 0, how many bytes of it
- * are left with this piece (8; 3), and the piece as if it were a record. Nothing else of the
- * channel but times comes in between.
+ * <p>Each element begins with a variable-length integer n, which has 7 bits per byte with the low
+ * bits first. If n is positive, a serialized record of n - 1 bytes follows. If n is 0, a value of 8
+ * bytes (big-endian) and a type of 1 byte follow:
+ *
+ * <pre>
+ * type  element           value
+ * 0     barrier           the checkpoint id
+ * 1     final barrier     the id of the job's last checkpoint
+ * 2     watermark         milliseconds since 1970, or one of the {@link WatermarkValues}
+ * 3     piece header      the number of bytes of the record that remain, including this piece
+ * 4     idle marker       the time as of which the sender is idle, in milliseconds since 1970
+ * </pre>
+ *
+ * <p>Idle markers exist from format level 7 on. A watermark that is not followed by an idle marker
+ * makes the sender active again.
+ *
+ * <p>A record that is too large for one buffer is sent in pieces, one per buffer. Each piece has a
+ * piece header and is then encoded like a record. Only watermarks and idle markers may appear
+ * between the pieces of a record.
  */
 final class Elements {
   static final int BARRIER_BYTES = 1 + Long.BYTES + 1;
 
-  /** The last byte of a time, which is as long as a barrier. */
+  /** The type byte of a watermark. The element is as long as a barrier. */
   static final byte TIME = 2;
 
-  /** The last byte of what is before a piece, which is as long as a barrier. */
+  /** The type byte of a piece header. The element is as long as a barrier. */
   static final byte PIECE = 3;
 
-  /** The last byte of the time as of which the sender is idle, which is as long as a barrier. */
+  /** The type byte of an idle marker. The element is as long as a barrier. */
   static final byte IDLE = 4;
 
-  /** Bytes of a piece: four buffers of a channel hold a megabyte. */
+  /** The size of a piece. The four buffers that a channel has credit for then hold 1 MiB. */
   static final int PIECE_BYTES = 256 << 10;
 
-  /** The largest record: its receiver has it in memory twice while it is read. */
+  /** The maximum size of a record. The receiver holds it in memory twice while deserializing it. */
   static final int MAX_BYTES_IN_PIECES = 64 << 20;
 
-  /** Bytes of the longest length. */
+  /** The maximum size of the variable-length integer at the start of an element. */
   static final int MAX_LENGTH_BYTES = 4;
 
   /** The largest serialized record that fits into one buffer. */
@@ -41,7 +53,7 @@ final class Elements {
 
   private Elements() {}
 
-  /** Whether a barrier is all that is in the buffer, but for a watermark and idleness. */
+  /** Returns whether the buffer holds only a barrier, possibly after a watermark or idle marker. */
   static boolean isBarrier(ChannelBuffer buffer) {
     int at = buffer.length() - BARRIER_BYTES;
     byte[] bytes = buffer.bytes();

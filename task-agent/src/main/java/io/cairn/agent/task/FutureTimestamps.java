@@ -4,34 +4,56 @@ import io.cairn.api.Watermarks;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides which timestamps of a source task are too far ahead of the clock to move the watermark.
- * Of the task's thread.
+ * Decides which timestamps of a source task are too far ahead of the wall clock to advance the
+ * watermark. Only the task's thread may use this class.
  *
- * <p>A wrong date must not move it, but a job that replays or generates future dates has no other
- * ones. They differ in their company. A <em>run</em> is a series of future timestamps with no sane
- * one in between. Unless the job has set a firm limit, the stream is trusted to live in the future
- * when a run advances, has lasted a while, and either is all that the source has ever seen, or
- * continues the sane timestamps without a leap. A device with a wrong clock leaps, so it is not
- * trusted however much it sends. Waiting for this evidence delays results, and loses no record.
+ * <p>One wrong date must not advance the watermark, because all later records would then be late.
+ * But a job that generates or replays future dates has no other timestamps, and its watermark must
+ * advance. This class tells the two cases apart by looking at runs. A timestamp is <em>sane</em> if
+ * it is within the limit. A <em>run</em> is a series of timestamps beyond the limit with no sane
+ * one in between.
+ *
+ * <p>Unless the job has set a firm limit, a run is trusted when all of these conditions hold:
+ *
+ * <ul>
+ *   <li>Its timestamps increase.
+ *   <li>It has lasted long enough.
+ *   <li>The source has never seen a sane timestamp, or the run continues the sane timestamps
+ *       without a large gap.
+ * </ul>
+ *
+ * <p>A device with a wrong clock causes a large gap, so it is never trusted, however many records
+ * it sends. Waiting for these conditions delays results but loses no record.
  */
 final class FutureTimestamps {
-  /** A clock before the year 2000 has not been set, or is that of a test. */
+  /**
+   * The start of the year 2000. A clock that shows an earlier time is unset or belongs to a test.
+   */
   private static final long EARLIEST_CLOCK_MILLIS = 946_684_800_000L;
 
-  /** More than a year: timestamps that are further apart are not of the same series. */
+  /** Timestamps that are further apart than this, a little over a year, are not in the same run. */
   private static final long LEAP_MILLIS = TimeUnit.DAYS.toMillis(400);
 
-  /** A run is judged when it has lasted so long, or has advanced so often. */
+  /**
+   * A run is judged once it has lasted this long, or has advanced {@link #PROBATION_ADVANCES}
+   * times.
+   */
   private static final long PROBATION_MILLIS = 10_000;
 
   private static final int PROBATION_ADVANCES = 10_000;
 
-  /** How often a run must advance if it is all there is, and if it follows sane timestamps. */
+  /**
+   * How often a run must advance if the source has never seen a sane timestamp. Otherwise {@link
+   * #ADVANCES_AFTER_SANE} applies.
+   */
   private static final int ADVANCES_ALONE = 2;
 
   private static final int ADVANCES_AFTER_SANE = 16;
 
-  /** A run continues the sane timestamps if it begins within so many of its own mean steps. */
+  /**
+   * A run continues the sane timestamps if the gap between them is at most this many times the
+   * run's mean step.
+   */
   private static final int STEPS_OF_A_GAP = 4;
 
   private static final long NONE = Long.MIN_VALUE;
@@ -52,7 +74,7 @@ final class FutureTimestamps {
     this.settings = settings;
   }
 
-  /** The latest timestamp that is not far ahead of this reading of the wall clock. */
+  /** Returns the latest timestamp that is sane at the given wall-clock time. */
   static long limitAt(long wallMillis, long maxAheadMillis) {
     return wallMillis < EARLIEST_CLOCK_MILLIS || maxAheadMillis == Long.MAX_VALUE
         ? Long.MAX_VALUE
@@ -60,9 +82,9 @@ final class FutureTimestamps {
   }
 
   /**
-   * The source had come this far in the restored checkpoint.
+   * Sets the newest timestamp that the source had reached in the restored checkpoint.
    *
-   * @param ahead whether that is far ahead of the clock
+   * @param ahead whether that timestamp is far ahead of the wall clock
    */
   void restored(long timestamp, boolean ahead) {
     newestSane = timestamp;
@@ -70,10 +92,10 @@ final class FutureTimestamps {
   }
 
   /**
-   * A step of the chain begins.
+   * Judges the current run and updates the limit, at the start of a step of the chain.
    *
-   * @param nowMillis by a clock that only goes forward
-   * @return whether the present {@link #run} is trusted from now on
+   * @param nowMillis the time of a monotonic clock
+   * @return whether the current {@link #run} has just become trusted
    */
   boolean step(long nowMillis, long wallMillis) {
     boolean trusts = inRun && settings.detectsFutureStreams() && isConvincing(nowMillis);
@@ -81,7 +103,8 @@ final class FutureTimestamps {
       inRun = false;
       newestSane = runLast;
     }
-    trusted = (trusted || trusts) && newestSane > wallMillis; // until the clock has caught up
+    // The trust ends when the wall clock has caught up with the timestamps.
+    trusted = (trusted || trusts) && newestSane > wallMillis;
     limit = limitAt(wallMillis, settings.maxAheadMillis());
     if (trusted) {
       limit = Math.max(limit, newestSane + LEAP_MILLIS);
@@ -104,7 +127,7 @@ final class FutureTimestamps {
         || runLeast - newestSane <= Math.max(settings.maxAheadMillis(), STEPS_OF_A_GAP * meanStep);
   }
 
-  /** Takes note of a record's timestamp, and says whether it is too far ahead. */
+  /** Registers a record's timestamp, and returns whether it is too far ahead. */
   boolean isAhead(long timestamp, long nowMillis) {
     if (timestamp <= limit) {
       inRun = false;
@@ -125,12 +148,12 @@ final class FutureTimestamps {
     return true;
   }
 
-  /** The number of the present run. */
+  /** Returns the sequence number of the current run. */
   long run() {
     return run;
   }
 
-  /** The latest timestamp that moves the watermark now. */
+  /** Returns the latest timestamp that may advance the watermark now. */
   long limit() {
     return limit;
   }

@@ -11,13 +11,17 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * How far the time of the stream has come in a task with keys. Each checkpoint holds it, so that
- * what was late stays late after a restore, and nothing else is.
+ * Tracks the watermark of a keyed task for each of its key groups. Every checkpoint stores these
+ * watermarks, so that a restore does not change which records are late.
  *
- * <p>After a change of parallelism a task may own key groups of several older ones, of which one
- * was further: its groups go on from there, while timers wait for the least. So the list in the
- * task state, which every task gets, has an element for each run of groups with one time: version 1
- * (1 byte), first and last group (2 each), milliseconds (8).
+ * <p>After a rescale, a task may own key groups from several earlier tasks that had different
+ * watermarks. Each key group then continues from the watermark of its earlier owner. Timers fire by
+ * the lowest of these watermarks.
+ *
+ * <p>The watermarks are stored as a list in the operator state, and every task restores the lists
+ * of all tasks. The list has one element for each range of key groups with the same watermark. An
+ * element consists of the version (1 byte, value 1), the first and the last key group (2 bytes
+ * each), and the watermark in milliseconds (8 bytes).
  */
 final class GroupTimes {
   private static final byte VERSION = 1;
@@ -25,7 +29,7 @@ final class GroupTimes {
 
   private final KeyGroupRange range;
 
-  /** What the older owner of each group had reached. */
+  /** For each key group, the watermark that its earlier owner had in the restored checkpoint. */
   private final long[] before;
 
   private long time = WatermarkValues.UNKNOWN;
@@ -36,7 +40,7 @@ final class GroupTimes {
     Arrays.fill(before, WatermarkValues.UNKNOWN);
   }
 
-  /** Of a task that owns these groups: what its state says of them. */
+  /** Reads the watermarks of the given key groups from a task's restored operator state. */
   static GroupTimes restore(OperatorStateStore state, KeyGroupRange range) throws IOException {
     GroupTimes times = new GroupTimes(range);
     List<byte[]> kept = state.getList(OperatorStateNames.TIME);
@@ -64,9 +68,11 @@ final class GroupTimes {
   }
 
   /**
-   * Sets back the restored watermarks that are beyond a limit, before any other has arrived. Each
-   * window that began before now may have been emitted and has to stay closed, so they stay a
-   * window's length ahead of the clock.
+   * Rewinds the restored watermarks that are beyond a limit. This must happen before any new
+   * watermark arrives.
+   *
+   * <p>A rewound watermark stays one window length ahead of the wall clock. Any window that began
+   * before now may already have been emitted, and must stay closed.
    */
   void rewind(long limit, long wallMillis, Duration windowLength) {
     for (int group = 0; group < before.length; group++) {
@@ -80,22 +86,22 @@ final class GroupTimes {
     time = Arrays.stream(before).min().orElse(WatermarkValues.UNKNOWN);
   }
 
-  /** Time has come so far; it never goes back. */
+  /** Advances the task's watermark. A lower value is ignored. */
   void reached(long millis) {
     time = Math.max(time, millis);
   }
 
-  /** By which timers fire. */
+  /** Returns the task's watermark, by which event-time timers fire. */
   long time() {
     return time;
   }
 
-  /** What is older is late, in this key group. */
+  /** Returns the watermark of a key group. Older records of that key group are late. */
   long of(int keyGroup) {
     return Math.max(time, before[keyGroup - range.first()]);
   }
 
-  /** Makes it part of the task state, before a snapshot. */
+  /** Writes the watermarks into the operator state, before a snapshot. */
   void keep(OperatorStateStore state) {
     List<byte[]> runs = new ArrayList<>();
     int first = range.first();

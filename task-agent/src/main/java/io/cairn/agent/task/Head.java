@@ -1,61 +1,76 @@
 package io.cairn.agent.task;
 
-/** Where the records of a chain come from. */
+/**
+ * Supplies an operator chain with records and decides when the chain takes a snapshot. {@link
+ * SourceHead} polls a source, and {@link InputHead} reads input channels.
+ */
 interface Head {
 
-  /** The user code is open and all channels are connected. */
+  /** Notifies the head that the user code is open and all channels are connected. */
   default void running() {}
 
   /**
-   * A step of the chain begins.
+   * Notifies the head that a step of the chain begins.
    *
-   * @param now as for {@link #work}
-   * @param wallMillis since 1970
+   * @param now the current time, as for {@link #work}
+   * @param wallMillis the wall-clock time, in milliseconds since 1970
    */
   default void step(long now, long wallMillis) {}
 
   /**
-   * Works on up to so many records, or polls.
+   * Processes at most {@code budget} records, or polls the source at most that many times.
    *
-   * @param now by the clock of whoever steps the machine, in nanoseconds
-   * @return whether there is more to do at once
+   * @param now the time of the chain's monotonic clock, in nanoseconds
+   * @return whether there is more work to do at once
    */
   boolean work(long now, int budget) throws Exception;
 
-  /** In how many nanoseconds there may be more to do though nothing comes. */
+  /** Returns the number of nanoseconds after which there may be work even if no input arrives. */
   long restNanos(long now);
 
   /**
-   * What coordinators say of checkpoints, and of the end.
+   * Applies the coordinator's latest instructions about checkpoints and draining.
    *
-   * @param now as for {@link #work}
+   * @param now the current time, as for {@link #work}
    */
   void obey(Control control, long now) throws Exception;
 
-  /** Takes a cut that waits no longer for the records before its barriers, if it can. */
+  /** Takes an unaligned snapshot if the alignment has timed out and all barriers have arrived. */
   default void overtake(long now) throws Exception {}
 
-  /** In how many nanoseconds {@link #overtake} may have something to do though nothing comes. */
+  /**
+   * Returns the number of nanoseconds until the next alignment timeout, when {@link #overtake} may
+   * have work even if no input arrives.
+   */
   default long overtakeInNanos(long now) {
     return ChainMachine.LONGEST_REST_NANOS;
   }
 
-  /** Whether a barrier that comes may overtake, so that each buffer is worth waking up for. */
+  /**
+   * Returns whether the next checkpoint has become unaligned. Every buffer should then wake the
+   * chain, because it may hold a barrier.
+   */
   default boolean isOvertaking() {
     return false;
   }
 
-  /** Whether the job goes on from this checkpoint elsewhere, and reads there what is here. */
+  /**
+   * Returns whether the attempt stops at this checkpoint. The next attempt then restores it and
+   * processes its in-flight records.
+   */
   default boolean haltsAt(long checkpointId) {
     return false;
   }
 
-  /** Of a source's input, the part that holds its time up. Any thread, a moment old. */
+  /**
+   * Returns the source's split that holds the watermark back, or an empty string if there is none.
+   * Any thread may call this method, and the result may be slightly stale.
+   */
   default String slowestPart() {
     return "";
   }
 
-  /** So many barriers are worth waking up for. */
+  /** Returns how many barriers must arrive before the chain should be woken. */
   default int barriersWanted() {
     return 1;
   }

@@ -13,7 +13,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A task's list, in memory; in the task state at each snapshot. */
+/**
+ * Implements a list of {@link OperatorState} for user code. The elements are held in memory as
+ * objects, and are serialized into the task's operator state store before each snapshot.
+ */
 final class HeldList<V> implements OperatorState<V> {
   private final String name;
   private final Serializer<V> serializer;
@@ -33,10 +36,10 @@ final class HeldList<V> implements OperatorState<V> {
   }
 
   /**
-   * Opens a list with what the restored checkpoint has of it.
+   * Opens a list and fills it with its elements from the restored checkpoint.
    *
-   * @param name in the task state
-   * @throws IncompatibleStateException if an element cannot be read
+   * @param name the list's name in the operator state store
+   * @throws IncompatibleStateException if an element cannot be deserialized
    */
   static <V> HeldList<V> open(
       String name,
@@ -46,7 +49,8 @@ final class HeldList<V> implements OperatorState<V> {
     HeldList<V> list = new HeldList<>(name, serializer, redistribution, state);
     List<byte[]> restored = state.getList(name);
     if (restored != null && redistribution == Redistribution.BROADCAST && !restored.isEmpty()) {
-      restored = unpacked(restored.get(0)); // after a rescale there is one from each older task
+      // After a rescale there is one copy from each earlier task, and the first one is used.
+      restored = unpacked(restored.get(0));
     }
     if (restored != null) {
       for (byte[] bytes : restored) {
@@ -70,7 +74,7 @@ final class HeldList<V> implements OperatorState<V> {
     }
   }
 
-  /** Writes the elements into the task state. */
+  /** Serializes the elements into the operator state store. */
   void keep() throws IOException {
     List<byte[]> written = new ArrayList<>();
     for (V element : elements) {
@@ -89,7 +93,7 @@ final class HeldList<V> implements OperatorState<V> {
         written);
   }
 
-  /** All elements as one: the length of each (4), and it. */
+  /** Concatenates the elements into one array. Each element is preceded by its length (4 bytes). */
   private static byte[] packed(List<byte[]> elements) {
     ByteBuffer all =
         ByteBuffer.allocate(elements.stream().mapToInt(each -> Integer.BYTES + each.length).sum());

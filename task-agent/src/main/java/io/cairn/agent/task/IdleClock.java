@@ -3,36 +3,40 @@ package io.cairn.agent.task;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Estimates the event time of a split that gets no records: it goes on from the newest record at
- * the pace of the clock, as far behind as the slowest record was that arrived while the source was
- * waiting for it. Of the task's thread.
+ * Estimates the current event time of a split that receives no records. The estimate starts at the
+ * newest record's timestamp and advances with processing time. It allows for the longest recent
+ * delay of a record that arrived while the source was waiting for input. Only the task's thread may
+ * use this class.
  *
- * <p>Only differences of one clock that never jumps count. So it does not matter what time the
- * machine believes it to be, and old records that are fed by hand keep the watermark in their own
- * days. (Apache Beam's {@code CustomTimestampPolicyWithLimitedDelay} is alike.)
+ * <p>The estimate uses only differences between readings of a monotonic clock. So a wrong wall
+ * clock has no effect, and if a user feeds in old records, the watermark stays near their dates.
+ * Apache Beam's {@code CustomTimestampPolicyWithLimitedDelay} works in a similar way.
  */
 final class IdleClock {
-  /** A delay counts for one to two of these. */
+  /**
+   * A measured delay is remembered for at least this period. It is dropped when the second period
+   * after its own begins.
+   */
   private static final long FORGOTTEN_AFTER_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   private static final long NONE = Long.MIN_VALUE;
 
-  // A delay is the clock's reading less a timestamp. The two have different zeros, so a delay is
-  // only good for being subtracted from another reading.
+  // A delay is a reading of the monotonic clock minus a record's timestamp. The two have different
+  // origins, so a delay is only meaningful when it is subtracted from another reading.
   private long lastDelay = NONE;
   private long slowest = NONE;
   private long slowestBefore = NONE;
   private long slowestSince;
 
   /**
-   * The split has a new newest record.
+   * Registers a record that has the split's highest timestamp so far.
    *
-   * @param nowMillis not before it was read
-   * @param awaited whether the split had been read to its end before it came
+   * @param nowMillis a reading of the monotonic clock that was taken after the record was read
+   * @param awaited whether the split had been read to its end before the record arrived
    */
   void newest(long timestamp, long nowMillis, boolean awaited) {
     long delay = nowMillis - timestamp;
-    // A split's first record is often a piece of history, which says nothing about the producer.
+    // A split's first record is often old data, so it says nothing about the producer's delay.
     if (awaited && lastDelay != NONE) {
       measured(delay, nowMillis);
     }
@@ -49,14 +53,18 @@ final class IdleClock {
     slowestSince = nowMillis;
   }
 
-  /** Whether there is a record to go on from. */
+  /** Returns whether a record has been registered, which {@link #eventTimeAt} requires. */
   boolean isSet() {
     return lastDelay != NONE;
   }
 
-  /** The oldest timestamp that a record written at this reading of the clock should have. */
+  /**
+   * Returns the oldest timestamp that is expected of a record that is written at the given reading
+   * of the monotonic clock.
+   */
   long eventTimeAt(long millis) {
-    // If no delay was measured, it is at most that of the last record, which may have waited.
+    // Without a measured delay, the last record's delay is used. It is an upper bound, because that
+    // record may have waited in the split before it was read.
     return millis - (slowest == NONE ? lastDelay : Math.max(slowest, slowestBefore));
   }
 }

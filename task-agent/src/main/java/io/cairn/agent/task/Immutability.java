@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Whether objects of a class can change, as far as the class alone can tell: no if in doubt. Any
- * thread.
+ * Determines by reflection whether the objects of a class are immutable, so that {@link
+ * RecordCopier} need not copy them. In case of doubt, a class counts as mutable. This class is
+ * thread-safe.
  */
 final class Immutability {
   private static final Set<Class<?>> KNOWN =
@@ -31,7 +32,7 @@ final class Immutability {
 
   private static final int MAX_DEPTH = 5;
 
-  /** Kept with the class, which is that of a job: it can be unloaded. */
+  /** Caches the results. A {@code ClassValue} does not keep a job's classes from being unloaded. */
   private static final ClassValue<Boolean> FOUND =
       new ClassValue<>() {
         @Override
@@ -60,9 +61,9 @@ final class Immutability {
       return true;
     }
     if (type.getPackageName().equals("java.time")) {
-      return Modifier.isFinal(type.getModifiers()); // the others are clocks
+      return Modifier.isFinal(type.getModifiers()); // The classes that are not final include Clock.
     }
-    if (!type.isRecord() || depth == MAX_DEPTH) { // it may contain itself
+    if (!type.isRecord() || depth == MAX_DEPTH) { // A record type may be recursive.
       return false;
     }
     for (RecordComponent component : type.getRecordComponents()) {

@@ -13,37 +13,47 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records that a barrier has overtaken: part of their reader's snapshot, and read before all others
- * once that is restored. As bytes, version 1: version (1), {@link Origin}, then the records as in
- * {@link Elements}. Version 2 has the number of the input (1) behind its own, where that is not 0.
+ * A batch of in-flight records: records that were queued before the barrier of an unaligned
+ * checkpoint and had not been processed yet. They are stored in the snapshot of the receiving task.
+ * After a restore, that task processes them before any other input.
+ *
+ * <p>In version 1, the serialized form is the version (1 byte), the {@link Origin}, and then the
+ * records in the format of {@link Elements}. Version 2 adds the number of the input (1 byte) after
+ * the version. It is written only if that number is not 0.
  */
 public record InFlightRecords(Origin origin, ChannelBuffer records) {
   private static final byte VERSION = 1;
   private static final byte OF_INPUT = 2;
 
   /**
-   * The most that a barrier overtakes at one task, in bytes: they are copied on its thread. With
-   * more before it, the barrier waits until some are processed.
+   * The maximum size of one task's in-flight records, in bytes. The limit exists because the task's
+   * thread copies them. If more input is queued, the snapshot waits until some is processed.
    */
   public static final int MAX_BYTES = 8 << 20;
 
-  /** Bytes of one element of the list, unless a single record has more. */
+  /** The maximum size of a batch in bytes, unless a single record is larger. */
   private static final int CHUNK_BYTES = 256 << 10;
 
   /**
-   * Where the records were: the instance that should have read them (4 bytes), then as length (2)
-   * and modified UTF-8 the operator that sent them, and what their serializer calls its schema.
+   * Identifies the channel in which the records were queued. The serialized form is the instance (4
+   * bytes), the operator and the schema. Each string is a length (2 bytes) and modified UTF-8.
    *
-   * @param input 1 if they are of the second of two streams, which may be one and the same
+   * @param instance the instance of the receiving operator
+   * @param operator the id of the sending operator
+   * @param schema the schema of the records' serializer
+   * @param input 1 for the second input of an operator with two inputs, and 0 otherwise. The
+   *     operator id does not tell them apart, because both inputs may be the same stream.
    */
   public record Origin(int instance, String operator, String schema, int input) {
-    /** Of the only stream, or the first. */
+    /** Creates the origin of records of an operator's first or only input. */
     public Origin(int instance, String operator, String schema) {
       this(instance, operator, schema, 0);
     }
   }
 
-  /** The elements of the list in the task state; the first ones are to be read first. */
+  /**
+   * Returns the batches in a task's operator state, in the order in which they must be processed.
+   */
   public static List<InFlightRecords> of(OperatorStateStore state) throws IOException {
     List<InFlightRecords> all = new ArrayList<>();
     List<byte[]> kept = state.getList(OperatorStateNames.OVERTAKEN);
@@ -53,7 +63,7 @@ public record InFlightRecords(Origin origin, ChannelBuffer records) {
     return all;
   }
 
-  /** All records in the state of a task, in order: for those who look into a snapshot. */
+  /** Deserializes all in-flight records in a task's operator state, for inspecting a snapshot. */
   public static <T> List<T> records(OperatorStateStore state, Serializer<T> serializer)
       throws IOException {
     List<T> records = new ArrayList<>();
@@ -69,7 +79,7 @@ public record InFlightRecords(Origin origin, ChannelBuffer records) {
     return records;
   }
 
-  /** Makes these the list in the task state. */
+  /** Replaces the in-flight records in a task's operator state with the given batches. */
   static void keep(List<InFlightRecords> all, OperatorStateStore state) throws IOException {
     if (all.isEmpty()) {
       state.remove(OperatorStateNames.OVERTAKEN);
@@ -112,13 +122,13 @@ public record InFlightRecords(Origin origin, ChannelBuffer records) {
     return bytes.toByteArray();
   }
 
-  /** Puts together what one origin has. */
+  /** Groups the serialized records of one origin into batches. */
   static final class Collector {
     private final Origin origin;
     private final List<InFlightRecords> all;
     private final ByteArrayOutputStream chunk = new ByteArrayOutputStream();
 
-    /** Adds to the end of a list. */
+    /** Creates a collector that appends each finished batch to {@code all}. */
     Collector(Origin origin, List<InFlightRecords> all) {
       this.origin = origin;
       this.all = all;

@@ -8,15 +8,16 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /**
- * What becomes of the states that a job's new code finds, and does not declare. A state that was
- * renamed would be empty without a word, so that is refused, unless a person has said that the old
- * one may go.
+ * Decides what happens to restored states that a new version of a job no longer declares. If the
+ * new version has renamed a state, it would start with an empty one, and the user would not notice
+ * the loss. So the restore is refused unless the user has asked to drop the old state.
  *
- * @param checked whether all must be declared; code that has run before is never refused
- * @param dropped what may go, as {@code operator/state}
+ * @param checked whether the code must declare all restored states; false for code that has run
+ *     before, which is never refused
+ * @param dropped the states that the user has asked to drop, each as {@code operator/state}
  */
 public record InheritedStates(boolean checked, Set<String> dropped) {
-  /** Nothing is dropped, and nothing refused. */
+  /** The rules that keep all states and refuse nothing. */
   public static final InheritedStates KEPT = new InheritedStates(false, Set.of());
 
   /** Copies the set. */
@@ -25,9 +26,10 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
   }
 
   /**
-   * Deletes what may go, before the code opens: it may declare another state by that name.
+   * Deletes the operator's states that the user has asked to drop. This happens before the code is
+   * opened, so that the code can declare a new state with the same name.
    *
-   * @return what was done, for people, a line each
+   * @return one message for the user about each state that was to be dropped
    */
   public List<String> drop(String operator, KeyedStateStore store) {
     List<String> told = new ArrayList<>();
@@ -48,11 +50,14 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
   }
 
   /**
-   * Looks at what the code has declared. Keyed states are declared in {@code open} or never. Lists
-   * may come later: those that are missing are only refused if others have taken their place.
+   * Compares the restored states with those that the opened code has declared.
    *
-   * @return what is kept and may be forgotten, for people, a line each
-   * @throws IncompatibleStateException if something would be lost
+   * <p>Keyed states can only be declared in {@code open}, so an undeclared one is always refused.
+   * Lists of operator state may be declared later. An undeclared list is therefore refused only if
+   * the code has declared a new list, which suggests a rename.
+   *
+   * @return one message for the user about each undeclared list that is kept
+   * @throws IncompatibleStateException if state would be lost
    */
   public List<String> check(StoreContext context) {
     if (!checked) {

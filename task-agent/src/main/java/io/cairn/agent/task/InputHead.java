@@ -12,8 +12,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the input channels of an operator or a sink, record by record, and takes the cut when the
- * barriers of all channels have come.
+ * Reads the input channels of an operator chain and passes the records to its first task. When a
+ * checkpoint's barrier has arrived on all channels, it makes the chain take its snapshots. {@link
+ * BarrierAligner} has the rules for aligned and unaligned checkpoints.
  */
 final class InputHead implements Head {
   private final int task;
@@ -26,24 +27,24 @@ final class InputHead implements Head {
   private final BarrierAligner aligner;
   private final ElementReader reader = new ElementReader();
 
-  /** Ports with buffers that may be read. */
+  /** The ports that have unread buffers and wait for their turn. */
   private final ArrayDeque<InputPort<?>> ready = new ArrayDeque<>();
 
-  /** For looking ahead. */
+  /** A second reader, which searches the queued buffers for barriers without consuming them. */
   private final ElementReader scout = new ElementReader();
 
-  /** After how many nanoseconds the barriers of a checkpoint overtake, by its id. */
+  /** The alignment timeouts in nanoseconds, by checkpoint id. */
   private SortedMap<Long, Long> overtakeAfter = new TreeMap<>();
 
-  /** When that was said first. */
+  /** The time at which each checkpoint's alignment timeout started, by checkpoint id. */
   private final TreeMap<Long, Long> heardAt = new TreeMap<>();
 
   private boolean overtaking;
 
-  /** Whether a port that could be read waits, as it is ahead of the others. */
+  /** Whether a port may be paused because its watermark is too far ahead of the others. */
   private boolean anyAhead;
 
-  /** The checkpoint that the job goes on from elsewhere; 0: none. */
+  /** The checkpoint at which this attempt stops, or 0 if there is none. */
   private long haltsAt;
 
   private @Nullable InputPort<?> current;
@@ -51,7 +52,11 @@ final class InputHead implements Head {
   private long alignSinceNanos;
   private long alignBytes;
 
-  /** Whose records these are. */
+  /**
+   * The parts of the chain that a {@link Head} works with.
+   *
+   * @param task the number of the chain's first task in the job
+   */
   record Place(int task, Chain chain, ChainOutputs outputs, ChainTime time, Cutter cutter) {}
 
   InputHead(
@@ -68,7 +73,7 @@ final class InputHead implements Head {
     this.aligner = new BarrierAligner(ports.size());
   }
 
-  /** A buffer has come. */
+  /** Queues a buffer that has arrived on the channel with this port. */
   void arrived(int port, ChannelBuffer buffer) {
     InputPort<?> to = ports.get(port);
     to.add(buffer);
@@ -82,9 +87,12 @@ final class InputHead implements Head {
   }
 
   /**
-   * Whether a port waits for the slower ones. What its sender has sent to those too is on its way,
-   * with the time, so they get as far. While a barrier is awaited none waits: it may be behind what
-   * is not read.
+   * Returns whether a port must pause because its watermark is too far ahead of the others
+   * (watermark alignment).
+   *
+   * <p>A pause cannot cause a deadlock. The port's sender has also sent its watermark towards the
+   * slower inputs, so they can catch up. No port pauses while the task expects a barrier, because
+   * the barrier may be queued behind the unread records.
    */
   private boolean isAhead(InputPort<?> port) {
     boolean ahead =
@@ -95,7 +103,7 @@ final class InputHead implements Head {
     return ahead;
   }
 
-  /** Those are read on that have waited for slower ones, if they have come. */
+  /** Resumes the paused ports whose watermarks are no longer too far ahead. */
   private void catchUp() {
     if (anyAhead) {
       anyAhead = false;
@@ -126,9 +134,10 @@ final class InputHead implements Head {
   }
 
   /**
-   * Of the barriers that are awaited only the last is worth waking up for, and the first. In an
-   * exchange of all with all there is one from each sender, and each wake-up would take a processor
-   * from a sender whose barrier others await.
+   * Returns 1 before an alignment, and the number of missing barriers during one. So only the first
+   * and the last barrier wake the chain. In an all-to-all exchange every sender sends a barrier,
+   * and each needless wake-up would take processor time from the senders that have yet to send
+   * theirs.
    */
   @Override
   public int barriersWanted() {
@@ -136,9 +145,10 @@ final class InputHead implements Head {
   }
 
   /**
-   * Reads on in a buffer: to its end, to a barrier that holds the port, or for as long as it may.
+   * Continues to read a port's current buffer. Reading stops at the end of the buffer, at a barrier
+   * that holds the port, when the budget is used up, or when the output is blocked.
    *
-   * @return what is left of the budget
+   * @return the remaining budget
    */
   private int read(InputPort<?> port, int budget) throws Exception {
     int left = budget;
@@ -157,7 +167,7 @@ final class InputHead implements Head {
           time.idle(port.index(), reader.time());
         }
         catchUp();
-        left = time.isDue() ? 0 : left; // before the next record
+        left = time.isDue() ? 0 : left; // Due timers must fire before the next record.
       } else if (kind == ElementReader.Kind.PIECE) {
         left -= passPiece(port) ? 1 : 0;
       } else {
@@ -166,7 +176,7 @@ final class InputHead implements Head {
           leave(port);
           return left;
         }
-        // Time has passed: whoever steps looks at the clock again.
+        // A snapshot takes time, so the step ends and the caller reads the clock again.
         left = decision == BarrierAligner.Decision.TAKE ? 0 : left;
       }
     }
@@ -188,7 +198,9 @@ final class InputHead implements Head {
     chain.blame().check(task);
   }
 
-  /** Whether the record is whole with it, and was passed on. */
+  /**
+   * Reads one piece of a large record. If that completes the record, processes it and returns true.
+   */
   private <T> boolean passPiece(InputPort<T> port) throws Exception {
     PiecedRecord pieced = port.piece(reader);
     if (pieced == null) {
@@ -206,7 +218,7 @@ final class InputHead implements Head {
     return true;
   }
 
-  /** The port is held: the rest of the buffer is read when it is released. */
+  /** Stops reading a port that is now held. The rest of its buffer is read after the alignment. */
   private void leave(InputPort<?> port) {
     current = null;
     if (reader.hasNext()) {
@@ -250,8 +262,12 @@ final class InputHead implements Head {
   }
 
   /**
-   * When the time for it has come, a barrier counts that is among what is not read. Where it has
-   * not even come, the sender may send on: it waits behind records for which there is no credit.
+   * Searches the unread buffers for the next checkpoint's barriers, once its alignment has timed
+   * out. The snapshot is taken when every channel's barrier has been read or found.
+   *
+   * <p>A barrier that has not arrived may be waiting at the sender, behind records that have no
+   * credit. Such a sender gets extra credit. Broadcast channels are not searched, because their
+   * barriers are always aligned.
    */
   @Override
   public void overtake(long atNanos) throws Exception {
@@ -338,7 +354,7 @@ final class InputHead implements Head {
     catchUp();
   }
 
-  /** For whoever looks from outside. */
+  /** Reports the progress of the alignment for monitoring. */
   private void tellAlignment() {
     if (aligner.aligning() == 0) {
       aligning.accept(null);
@@ -353,7 +369,7 @@ final class InputHead implements Head {
             ports.get(aligner.firstAwaited()).sender()));
   }
 
-  /** What was held is read on. */
+  /** Queues every port that has unread buffers and is no longer held or paused. */
   private void release() {
     ports.forEach(this::queue);
   }

@@ -8,7 +8,10 @@ import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One input channel of a task: what has come over it and is not read. */
+/**
+ * Holds the buffers that have arrived on one input channel of a chain and have not been read
+ * completely. {@link InputHead} has one port for each channel.
+ */
 final class InputPort<T> {
   private final InputChannel channel;
   private final Serializer<T> serializer;
@@ -16,21 +19,24 @@ final class InputPort<T> {
   private final InFlightRecords.Origin origin;
   private final ChainMachine.Role role;
 
-  /** The first is the one that is read; null while there has been none. */
+  /** The unread buffers, oldest first, or null until the first buffer arrives. */
   private @Nullable ArrayDeque<ChannelBuffer> buffers;
 
-  /** How far the first buffer is read. */
+  /** The offset at which reading continues in the first buffer. */
   private int position;
 
   private long bytes;
 
-  /** What has come of a record that needs several buffers; null: none is on its way. */
+  /** The pieces of a large record that have been read so far, or null if there are none. */
   private @Nullable PiecedRecord pieced;
 
-  /** Whether it stands in the queue of those that can be read. */
+  /** Whether this port is in {@link InputHead}'s queue of readable ports. */
   private boolean queued;
 
-  /** The first so many buffers do not hold the barrier of this checkpoint. */
+  /**
+   * The number of leading buffers that are known not to hold the barrier of the checkpoint {@link
+   * #searchedFor}.
+   */
   private int searched;
 
   private long searchedFor;
@@ -75,19 +81,22 @@ final class InputPort<T> {
     return buffers == null || buffers.isEmpty();
   }
 
-  /** What has come and is not read, in bytes; buffers that are begun count whole. */
+  /** Returns the size of the queued buffers in bytes. A partly read buffer counts in full. */
   long bytes() {
     return bytes;
   }
 
-  /** Whether it has to be put into the queue; then it counts as being there. */
+  /**
+   * Marks the port as queued if it has buffers and is not queued yet. Returns true in that case,
+   * and the caller must then add the port to its queue of readable ports.
+   */
   boolean queue() {
     boolean missing = !queued && !isEmpty();
     queued |= missing;
     return missing;
   }
 
-  /** Makes the reader stand where the last one stopped. */
+  /** Positions the reader where the reading of this port stopped. */
   void begin(ElementReader reader) {
     queued = false;
     if (buffers != null) {
@@ -96,9 +105,9 @@ final class InputPort<T> {
   }
 
   /**
-   * Reads a piece of a record.
+   * Reads one piece of a large record.
    *
-   * @return the record, once it is whole; else null
+   * @return the record if it is now complete, or null if pieces are missing
    */
   @Nullable PiecedRecord piece(ElementReader reader) throws IOException {
     PiecedRecord record = reader.piece(pieced);
@@ -106,12 +115,12 @@ final class InputPort<T> {
     return record.isWhole() ? record : null;
   }
 
-  /** It is not read on for now. */
+  /** Remembers the offset at which the reading of the first buffer will continue. */
   void leave(int at) {
     position = at;
   }
 
-  /** The first buffer is read to its end. */
+  /** Removes the first buffer, which has been read completely, and returns its credit. */
   void end() {
     position = 0;
     searched = Math.max(0, searched - 1);
@@ -122,10 +131,13 @@ final class InputPort<T> {
   }
 
   /**
-   * Looks for the barrier of a checkpoint in what is not read, at each buffer once.
+   * Searches the unread buffers for the barrier of an unaligned checkpoint. Buffers that an earlier
+   * call has searched in vain are skipped.
    *
-   * @param scout a reader for that
-   * @return whether it is there, and may overtake: not a record in pieces, half of which is read
+   * @param scout the reader to search with
+   * @return whether the barrier was found and the records before it can be stored as in-flight
+   *     records. The result is false for the job's final barrier, and while a record in pieces
+   *     precedes the barrier.
    */
   boolean holdsBarrier(long checkpointId, ElementReader scout) throws IOException {
     if (searchedFor != checkpointId) {
@@ -161,12 +173,15 @@ final class InputPort<T> {
     return false;
   }
 
-  /** The sender may send what it holds back, as its barrier stands behind that. */
+  /** Gives the sender extra credit, so that it can send the buffers that precede its barrier. */
   void hurry() {
     channel.hurry();
   }
 
-  /** Gives the records before a barrier that {@link #holdsBarrier} has found; they stay here. */
+  /**
+   * Copies the unread records before a barrier into {@code all}. {@link #holdsBarrier} must have
+   * found that barrier. The records also stay in this port, and are processed as usual.
+   */
   void overtaken(long checkpointId, ElementReader scout, List<InFlightRecords> all)
       throws IOException {
     InFlightRecords.Collector collector = new InFlightRecords.Collector(origin, all);
@@ -181,7 +196,7 @@ final class InputPort<T> {
           scout.skipRecord();
           collector.add(buffer.bytes(), begin, scout.position() - begin);
         } else if (kind == ElementReader.Kind.TIME || kind == ElementReader.Kind.IDLE) {
-          long unused = scout.time(); // its sender says it again
+          long unused = scout.time(); // The sender sends its watermark again after a restore.
         } else if (scout.barrier().checkpointId() == checkpointId) {
           collector.end();
           return;

@@ -9,14 +9,17 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Computes a record's key, its bytes and its key group. */
+/**
+ * Extracts the key of a record, serializes it, and computes its key group. Senders use this class
+ * to choose the receiving task, and keyed tasks use it to select the key's state.
+ */
 public final class KeyAddress<T, K> {
   private final KeyBy<T, K> keyBy;
   private final RecordEncoder<K> encoder;
   private final int keyGroups;
   private int keyGroup;
 
-  /** For keys of so many groups. */
+  /** Creates an instance for a job with the given number of key groups. */
   public KeyAddress(KeyBy<T, K> keyBy, int keyGroups) {
     this.keyBy = keyBy;
     this.encoder = new RecordEncoder<>(keyBy.serializer());
@@ -32,13 +35,16 @@ public final class KeyAddress<T, K> {
     return keyBy.selector().apply(record);
   }
 
-  /** Makes {@link #bytes}, {@link #length} and {@link #keyGroup} those of a key. */
+  /** Serializes a key. {@link #bytes}, {@link #length} and {@link #keyGroup} then describe it. */
   void take(K key) throws IOException {
     encoder.encode(key);
     keyGroup = KeyGroups.ofKey(encoder.bytes(), encoder.length(), keyGroups);
   }
 
-  /** The key's bytes are the first {@link #length}; until the next key is taken. */
+  /**
+   * Returns an array whose first {@link #length} bytes are the serialized key. The array is valid
+   * until the next key is serialized.
+   */
   byte[] bytes() {
     return encoder.bytes();
   }
@@ -51,13 +57,13 @@ public final class KeyAddress<T, K> {
     return keyGroup;
   }
 
-  /** Makes the key of a record the current one of a store. */
+  /** Makes the record's key the current key of the store. */
   public void select(T record, KeyedStateStore store) throws IOException {
     take(Objects.requireNonNull(key(record), "the key is null"));
     store.setCurrentKey(bytes(), length(), keyGroup);
   }
 
-  /** Whether that one, of so many instances, owns the key of a record. */
+  /** Returns whether the given instance owns the record's key at the given parallelism. */
   public boolean isOwner(T record, int parallelism, int instance) {
     try {
       return owner(record, parallelism) == instance;
@@ -66,11 +72,11 @@ public final class KeyAddress<T, K> {
     }
   }
 
-  /** The instance, of so many, that owns the key of a record. */
+  /** Returns the instance that owns the record's key at the given parallelism. */
   int owner(T record, int parallelism) throws IOException {
     K key = key(record);
     if (key == null) {
-      return 0; // any instance can reject it
+      return 0; // Any instance can reject a record without a key.
     }
     take(key);
     return KeyGroups.ownerOf(keyGroup, keyGroups, parallelism);

@@ -11,23 +11,25 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timers of a task by one clock: {@link TimedRows}, whose word is the name of a timer that has
- * one. Of the task's thread.
+ * Stores either the processing-time timers or the event-time timers of a keyed task. Each timer is
+ * a row in {@link TimedRows}. The row's tag is the timer's name, or is empty if the timer has no
+ * name. Only the task's thread may use this class.
  *
- * <p>Up to format level 5 they were a map state, and whoever may take over the task then reads only
- * that. So it is kept beside the rows until the level is higher.
+ * <p>Up to format level 5, processing-time timers were stored in a map state. An agent of an older
+ * release reads only that map, and may take over the task. So the map is written in addition to the
+ * rows until the cluster has a higher format level.
  */
 final class KeyTimers implements Timers {
   /**
-   * As {@code map<long,int>}: each time of a key, with 1. User code cannot take such a name: it has
-   * a dot.
+   * The name of the older state, a {@code map<long,int>} that maps each timer's time to 1. User
+   * code cannot declare this name, because it contains a dot.
    */
   private static final String OLDER = "cairn.timers";
 
   private static final String ROWS = "cairn.timers.clock";
   private static final String ROWS_OF_STREAM = "cairn.timers.stream";
 
-  /** Behind the name of the rows. */
+  /** The suffix of the name of the state in which {@link NamedTimers} keeps its settings. */
   private static final String NAMED = ".named";
 
   private static final String NO_NAME = "";
@@ -36,24 +38,24 @@ final class KeyTimers implements Timers {
   private final String state;
   private final TimedRows rows;
 
-  /** What older agents read; null: there is none in the cluster. */
+  /** The map state that older agents read, or null if no such agent can need it. */
   private final @Nullable MapState<Long, Integer> older;
 
   private @Nullable NamedTimers named;
   private long nowMillis;
 
-  /** Is told of a timer that is due, when its key is the current one. */
+  /** The callback for a timer that is due. The timer's key is the store's current key. */
   interface Alarm {
     /**
-     * Calls the user code.
+     * Calls the user code for the timer.
      *
-     * @param key its bytes
-     * @param name empty: it has none
+     * @param key the serialized key
+     * @param name the timer's name, or an empty string if it has none
      */
     void ring(byte[] key, String name, long atMillis) throws Exception;
   }
 
-  /** By the time of the stream. */
+  /** Opens the event-time timers. */
   KeyTimers(KeyedStateStore store) {
     this.store = store;
     this.state = ROWS_OF_STREAM;
@@ -61,13 +63,14 @@ final class KeyTimers implements Timers {
     this.older = null;
   }
 
-  /** By the clock of the machine; the format level is that of the cluster. */
+  /** Opens the processing-time timers in a cluster with the given format level. */
   KeyTimers(KeyedStateStore store, int formatLevel) {
     this.store = store;
     this.state = ROWS;
     boolean mixed = formatLevel < FormatLevel.TIMED_ROWS;
     if (store.storedStates().contains(OLDER)) {
-      // An older agent may have changed it since there were rows.
+      // An older agent may have changed the map since the rows were written, so the rows are
+      // rebuilt from the map.
       boolean unused = store.drop(ROWS);
       rows = store.timedFrom(OLDER, ROWS);
       if (!mixed) {
@@ -82,7 +85,7 @@ final class KeyTimers implements Timers {
   @Override
   public void set(long atMillis) {
     if (nowMillis == WatermarkValues.END) {
-      return; // or one that sets itself anew would never end
+      return; // After the final watermark, a timer that sets itself again would fire forever.
     }
     rows.add(atMillis, NO_NAME);
     if (older != null) {
@@ -103,12 +106,14 @@ final class KeyTimers implements Timers {
     return nowMillis;
   }
 
-  /** The time as the machine knows it. */
+  /**
+   * Sets the current time: the wall-clock time or the watermark, depending on the kind of timers.
+   */
   void now(long millis) {
     nowMillis = millis;
   }
 
-  /** A timer with a name. */
+  /** Returns the timer with this name. Its methods apply to the current key. */
   Timer named(String name) {
     if (older != null) {
       throw new IllegalStateException(
@@ -119,7 +124,8 @@ final class KeyTimers implements Timers {
     return new Timer() {
       @Override
       public void set(long atMillis) {
-        if (nowMillis != WatermarkValues.END) { // as above
+        // After the final watermark, a timer that sets itself again would fire forever.
+        if (nowMillis != WatermarkValues.END) {
           all.set(name, atMillis);
         }
       }
@@ -148,20 +154,22 @@ final class KeyTimers implements Timers {
     return named;
   }
 
-  /** Whether a state of the store is theirs. */
+  /** Returns whether the state with this name belongs to these timers. */
   boolean isOwn(String name) {
     return name.startsWith(state) || (state.equals(ROWS) && name.equals(OLDER));
   }
 
-  /** No timer is due before this time; {@link Long#MAX_VALUE} if there is none. */
+  /**
+   * Returns a time before which no timer is due, or {@link Long#MAX_VALUE} if there is no timer.
+   */
   long nextAtMillis() {
     return rows.first();
   }
 
   /**
-   * Takes the next row that is due, and has it ring if it still counts.
+   * Removes the next row that is due, and fires its timer unless that was cleared or postponed.
    *
-   * @return false if none is due by this time
+   * @return false if no row is due at {@code byMillis}
    */
   boolean next(long byMillis, Alarm alarm) throws Exception {
     TimedRows.Due due = rows.takeDue(byMillis);

@@ -10,12 +10,20 @@ import java.io.DataInput;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Drives a {@link KeyedOperator}. */
+/**
+ * Runs a {@link KeyedOperator} in a task. It selects the state of each record's key, tracks the
+ * watermark, and fires the operator's timers.
+ */
 public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
-  /** Then the channels have their turn again, and with them the barriers. */
+  /**
+   * The maximum number of timers that fire in a row, so that they do not stall the chain's step.
+   */
   private static final int TIMERS_AT_ONCE = 256;
 
-  /** A live stream cannot pass a timer that is further ahead of the clock than this hour. */
+  /**
+   * One hour. In a live stream, an event-time timer that is further ahead of the wall clock cannot
+   * fire soon, so it does not count as a pending result.
+   */
   private static final long DISTANT_TIMER_MILLIS = 3_600_000;
 
   private final KeyedOperator<K, T, R> operator;
@@ -29,13 +37,15 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   private boolean rewinds;
   private @Nullable KeyTimers timers;
 
-  /** By the time of the stream, which is here if they are. */
+  /**
+   * The event-time timers, or null if the operator has none. With them, {@link #times} is set too.
+   */
   private @Nullable KeyTimers eventTimers;
 
   private @Nullable TaskClock clock;
   private @Nullable GroupTimes times;
 
-  /** Makes the user code's instance; does not open it. */
+  /** Creates the operator, but does not open it. */
   public KeyedTaskCode(
       Supplier<? extends KeyedOperator<K, T, R>> code,
       KeyAddress<T, K> keys,
@@ -83,7 +93,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   }
 
   @Override
-  @SuppressWarnings("NullAway") // the code that reads such a stream looks at no key
+  @SuppressWarnings("NullAway") // Operators do not use the key of a broadcast record.
   public void recordOfAll(T record) throws Exception {
     context.store().clearCurrentKey();
     if (times != null) {
@@ -94,7 +104,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
     output.end();
   }
 
-  /** Tells the code what time it is for the key that is current. */
+  /** Makes the watermarks of the current key and of the task visible to the operator. */
   private void tell(long ofKey, GroupTimes ofTask) {
     if (eventTimers != null) {
       eventTimers.now(ofKey);
@@ -157,7 +167,8 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
       return false;
     }
     long next = eventTimers.nextAtMillis();
-    return next <= times.time() && next != Long.MAX_VALUE; // which means none, or the end of time
+    // Long.MAX_VALUE means that there is no timer. It is also the value of the final watermark.
+    return next <= times.time() && next != Long.MAX_VALUE;
   }
 
   @Override
@@ -179,7 +190,8 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
       tell(times.time(), times);
     }
     if (timers != null) {
-      context.recordTimestamp().set(watermark); // so that what the timers emit is not late
+      // The timers' output gets the watermark as its timestamp, so that it is not late.
+      context.recordTimestamp().set(watermark);
       fire(timers, nowMillis, this::ring);
     }
   }
@@ -249,13 +261,13 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
     return new ByteReader(bytes, 0, bytes.length);
   }
 
-  /** Carries what user code throws through the store's loop. */
+  /** Carries a checked exception of user code out of the store's loop over the keys. */
   private static final class VisitFailed extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private final Exception cause;
 
     VisitFailed(Exception cause) {
-      super(null, cause, false, false); // asks it for nothing: its text is user code too
+      super(null, cause, false, false); // The cause's toString() is user code, so it is not called.
       this.cause = cause;
     }
   }

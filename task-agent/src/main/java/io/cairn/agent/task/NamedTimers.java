@@ -11,10 +11,13 @@ import java.io.IOException;
 import java.util.OptionalLong;
 
 /**
- * Timers of which each key has one by each name. Beside the row by time, a row under the key says
- * when the timer is really due. To put it off changes only that: when the row by time comes, it is
- * set anew. So an alarm after ten minutes of silence costs a row by time in ten minutes, not one
- * for each record. Of the task's thread.
+ * Stores named timers. Each key has at most one timer with each name. Only the task's thread may
+ * use this class.
+ *
+ * <p>A named timer has a row in {@link TimedRows}, which are sorted by time. It also has a setting
+ * in keyed state, which holds the time at which it is really due. Postponing the timer changes only
+ * the setting. When the row becomes due, a new row is added for the later time. So a timeout of ten
+ * minutes that every record postpones costs one row in ten minutes, rather than one row per record.
  */
 final class NamedTimers {
   private static final long NEVER = Long.MAX_VALUE;
@@ -23,10 +26,10 @@ final class NamedTimers {
   private final MapState<String, Setting> settings;
 
   /**
-   * What a key has by a name.
+   * The state of one named timer of one key.
    *
-   * @param atMillis when the timer is due
-   * @param rowMillis of the row that counts; others of that name are left from before
+   * @param atMillis the time at which the timer is due
+   * @param rowMillis the time of the timer's valid row; other rows with the same name are obsolete
    */
   private record Setting(long atMillis, long rowMillis) {}
 
@@ -78,9 +81,10 @@ final class NamedTimers {
   }
 
   /**
-   * A row has come, and is gone: takes the timer if it is due, and else sees to its next row.
+   * Handles a row that has become due and has been removed. If the timer is due, it is removed too.
+   * If the timer was postponed, a new row is added for it.
    *
-   * @return when it was due; empty if it is not
+   * @return the time at which the timer was due, or empty if it must not fire now
    */
   OptionalLong take(String name, long rowMillis, long byMillis) {
     Setting now = settings.get(name);

@@ -3,7 +3,8 @@ package io.cairn.agent.task;
 import java.io.IOException;
 
 /**
- * The way from an operator to the next one of its chain: a call.
+ * Passes records to a downstream operator in the same operator chain, by a direct method call. That
+ * operator is called the neighbour.
  *
  * @param <T> the record type
  */
@@ -15,10 +16,10 @@ public final class NeighbourEdge<T> {
   private final Chain chain;
 
   /**
-   * Makes the way to an operator.
+   * Creates an edge to a task of the same chain.
    *
-   * @param task its number in the job
-   * @param stage its place in the chain
+   * @param task the receiving task's number in the job
+   * @param stage the receiving task's position in the chain
    */
   public NeighbourEdge(
       int task, int stage, Receiver<T> receiver, RecordCopier<T> copier, Chain chain) {
@@ -29,23 +30,29 @@ public final class NeighbourEdge<T> {
     this.chain = chain;
   }
 
-  /** What the neighbour's code throws is its failure, whatever the caller makes of it. */
+  /**
+   * Copies a record and passes it to the neighbour. An exception from the neighbour's code fails
+   * the neighbour's task, even if the caller catches it.
+   */
   void accept(T record) throws IOException, TaskException {
     deliver(copy(record));
   }
 
-  /** The first half of {@link #accept}, which the neighbour does not notice. */
+  /**
+   * Returns the neighbour's copy of a record. This is the first half of {@link #accept}, and has no
+   * effect on the neighbour.
+   */
   T copy(T record) throws IOException {
     return copier.copy(record);
   }
 
-  /** The second half of {@link #accept}. */
+  /** Passes a copied record to the neighbour. This is the second half of {@link #accept}. */
   void deliver(T own) throws TaskException {
     TaskTimes times = chain.times();
     int before = times.pass(stage);
     try {
       receiver.record(own);
-    } catch (Throwable e) { // user code may throw anything at all
+    } catch (Throwable e) { // User code may throw any Throwable.
       throw chain.blame().of(task, e);
     }
     times.pass(before);

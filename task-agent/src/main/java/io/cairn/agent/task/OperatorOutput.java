@@ -5,29 +5,38 @@ import io.cairn.api.SideOutput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The output as an operator's code has it. What it leads to is of the chain's thread alone. Another
- * thread may emit while the operator's code waits for it; at any other time what it emits would be
- * lost, or in the wrong checkpoint, without a word. So that is refused, and the task fails, as
- * callbacks tend to swallow what is thrown.
+ * The {@link Output} that an operator's code receives. This class checks that records are emitted
+ * from a thread that may do so.
  *
- * <p>The chain's thread only counts its moves, in a plain field: it waits for nobody. Whoever emits
- * on another thread sees the count, because the operator's code has handed something over to that
- * thread, and sees afterwards whether it has moved meanwhile.
+ * <p>Normally the chain's thread emits. Another thread may emit only while the operator's code is
+ * waiting for that thread. At any other time, the record could be lost or end up in the wrong
+ * checkpoint without any error. Such a call therefore throws. It also fails the task, because
+ * callbacks often swallow exceptions.
+ *
+ * <p>The check needs no lock on the chain's thread. That thread only updates a counter in a plain
+ * field when it enters and leaves the operator's code. Another thread sees the counter's value,
+ * because the operator's code has handed work over to that thread. After emitting, the other thread
+ * checks that the counter has not changed.
  */
 public abstract class OperatorOutput<R> implements Output<R> {
   private final Caller caller;
 
-  /** Odd while the operator's code is running. */
+  /**
+   * A counter that changes whenever the operator's code is entered or left. It is odd while that
+   * code is running.
+   */
   private int moves;
 
-  /** Whether another thread emits. */
+  /** Whether a thread other than the chain's is emitting right now. */
   private volatile boolean lent;
 
   private volatile @Nullable IllegalStateException misuse;
 
-  /** What this package must not know: threads. */
+  /**
+   * Identifies the calling thread. The runtime implements it, because this package has no threads.
+   */
   public interface Caller {
-    /** Where there is only one. */
+    /** The implementation for code that runs with only one thread. */
     Caller ONLY =
         new Caller() {
           @Override
@@ -39,10 +48,10 @@ public abstract class OperatorOutput<R> implements Output<R> {
           public void misused(IllegalStateException why) {}
         };
 
-    /** Whether it is the chain's thread that asks. */
+    /** Returns whether the current thread is the chain's thread. */
     boolean isOwn();
 
-    /** The task is to fail. Any thread. */
+    /** Fails the task because of a forbidden call. Any thread may call this method. */
     void misused(IllegalStateException why);
   }
 
@@ -50,31 +59,33 @@ public abstract class OperatorOutput<R> implements Output<R> {
     void run() throws Exception;
   }
 
-  /** The output of one operator, whose code {@code caller} calls. */
+  /** Creates the output of one operator. */
   protected OperatorOutput(Caller caller) {
     this.caller = caller;
   }
 
-  /** Emits a record, on whichever thread. */
+  /** Passes a record downstream, without checking the calling thread. */
   protected abstract void pass(R record) throws Exception;
 
-  /** The same to a side output. */
+  /** Passes a record to a side output, without checking the calling thread. */
   protected abstract <S> void pass(SideOutput<S> side, S record) throws Exception;
 
-  /** The operator is a source, so its records are checked before they enter the job. */
+  /** Marks this as a source's output, whose records are validated before they enter the job. */
   void checksRecords() {}
 
-  /** The operator's code is called. */
+  /** Notes that the chain's thread is about to call the operator's code. */
   void begin() {
     moves = (moves + 2) | 1;
   }
 
-  /** It has returned. */
+  /** Notes that the operator's code has returned. */
   void end() {
     moves = (moves + 2) & ~1;
   }
 
-  /** Fails if something was refused, whatever the operator's code has made of it. */
+  /**
+   * Throws if an earlier {@code emit} was refused, even if the operator's code caught that error.
+   */
   void check() {
     if (misuse != null) {
       throw misuse;
@@ -101,7 +112,7 @@ public abstract class OperatorOutput<R> implements Output<R> {
 
   private void lend(Emission emission) throws Exception {
     if (caller.isOwn()) {
-      throw refused(); // while another thread does
+      throw refused(); // Another thread is emitting at the same time.
     }
     synchronized (this) {
       lent = true;

@@ -2,33 +2,39 @@ package io.cairn.agent.task;
 
 import io.cairn.storage.state.OperatorStateStore;
 
-/** The names of what the runtime keeps in a task's unkeyed state. Part of the snapshot's format. */
+/**
+ * The names under which the runtime stores its entries in a task's operator state. The names belong
+ * to the snapshot format and must not change.
+ */
 public final class OperatorStateNames {
-  /** What the user code's {@code snapshot()} returned. */
+  /** The bytes that the user code's {@code snapshot()} method returned. */
   public static final String USER = "user";
 
-  /** A list, shared out when the parallelism changes: a split source's parts of its position. */
+  /** The list of a split source's splits. A rescale distributes them among the new tasks. */
   public static final String SPLITS = "splits";
 
-  /** Before the name of each list of the task's own; it is shared out as the user code says. */
+  /** The prefix of each list that user code declares. The code chooses how it is redistributed. */
   public static final String LIST = "list/";
 
-  /** Present if the end of input is behind this snapshot: sources stay silent after a restore. */
+  /**
+   * A flag that is present if the input ended before the snapshot. A source that restores the flag
+   * emits nothing.
+   */
   public static final String ENDED = "ended";
 
   /**
-   * A sink's prepared transactions: a list with one element per older instance, which all new ones
-   * get; see {@link PreparedTransactions}.
+   * The list of a sink's prepared transactions, with one element per instance. Every instance
+   * restores all elements. See {@link PreparedTransactions}.
    */
   public static final String PREPARED = "prepared";
 
-  /** A list of what barriers have overtaken; see {@link InFlightRecords}. */
+  /** The list of an unaligned checkpoint's in-flight records. See {@link InFlightRecords}. */
   public static final String OVERTAKEN = OperatorStateStore.OF_THE_RUNTIME + "overtaken";
 
-  /** A list of how far the time of the stream has come; see {@link GroupTimes}. */
+  /** The list of the watermarks of a keyed task's key groups. See {@link GroupTimes}. */
   static final String TIME = OperatorStateStore.OF_THE_RUNTIME + "time";
 
-  /** A list of what the parts of a source's input have promised; see {@link SourceTime}. */
+  /** The list of the watermarks of a source's splits. See {@link SplitWatermarks}. */
   static final String PARTS = OperatorStateStore.OF_THE_RUNTIME + "parts";
 
   private OperatorStateNames() {}

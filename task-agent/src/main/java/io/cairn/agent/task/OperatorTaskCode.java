@@ -7,7 +7,7 @@ import io.cairn.storage.state.OperatorStateStore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Drives an {@link Operator}. */
+/** Runs an {@link Operator}, which has no keyed state, in a task. */
 public final class OperatorTaskCode<T, R> implements RecordCode<T> {
   private final Operator<T, R> operator;
   private final TaskContext context;
@@ -15,10 +15,10 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
   private final OperatorOutput<R> output;
   private final long maxAheadMillis;
 
-  /** If it also emits when no record comes. */
+  /** The same operator if it can emit without new input, as an async operator does; else null. */
   private final @Nullable WakingOperator<T, R> waking;
 
-  /** As below, where somebody looks for himself whether there is something to emit. */
+  /** Creates the operator without a wake-up callback. The caller must poll for pending output. */
   public OperatorTaskCode(
       Supplier<? extends Operator<T, R>> code,
       TaskContext context,
@@ -28,9 +28,10 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
   }
 
   /**
-   * Makes the user code's instance; does not open it.
+   * Creates the operator, but does not open it.
    *
-   * @param wake makes the machine step, if the operator has something to emit; any thread
+   * @param wake makes the chain take a step; the operator calls it, from any thread, when it has
+   *     something to emit
    */
   public OperatorTaskCode(
       Supplier<? extends Operator<T, R>> code,
@@ -72,7 +73,7 @@ public final class OperatorTaskCode<T, R> implements RecordCode<T> {
     return maxAheadMillis;
   }
 
-  /** What is ready counts as a timer that is due. */
+  /** Returns 0 if the operator has results ready, so that they are emitted like a due timer. */
   @Override
   public long timerAtMillis() {
     return waking != null && waking.isReady() ? 0 : Long.MAX_VALUE;

@@ -10,13 +10,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the elements for one channel into buffers; see {@link Elements}. Full buffers without
- * credit wait here.
+ * Writes the records, barriers and watermarks for one output channel into buffers, in the format of
+ * {@link Elements}. Full buffers wait here while the channel has no credit. The buffer size adapts
+ * to the receiver's speed, so that barriers do not queue behind much data.
  */
 public final class OutputPort {
   private static final int FIRST_SIZE = 512;
 
-  /** Until the speed of the receiver is known. */
+  /** The buffer size that is used until the receiver's speed has been measured. */
   private static final int FIRST_BUFFER_BYTES = 1_024;
 
   private static final byte[] NONE = new byte[0];
@@ -26,34 +27,36 @@ public final class OutputPort {
   private final OutputChannel channel;
   private final ChainOutputs outputs;
 
-  /** At which size a buffer is sent: see {@link ChannelLimits#UNDER_WAY}. */
+  /** The size at which a buffer is sent. See {@link ChannelLimits#UNDER_WAY}. */
   private int bufferBytes;
 
-  /** What was sent since that time. */
+  /** The number of bytes that have been sent since {@link #sinceNanos}. */
   private long sentBytes;
 
   private long sinceNanos;
   private byte[] bytes = NONE;
   private int length;
 
-  /** The last {@link WatermarkValues} that was said. */
+  /** The last watermark that was written to this channel. */
   private long saidTime = WatermarkValues.UNKNOWN;
 
   private long saidIdleAsOf = WatermarkValues.ACTIVE;
 
-  /** Whether {@link ChainOutputs} will flush this. */
+  /** Whether this port is registered for the next flush of {@link ChainOutputs}. */
   private boolean noted;
 
-  /** Whether what is collected should have been sent, and there was no credit. */
+  /** Whether a flush could not send the current buffer for lack of credit. */
   private boolean late;
 
-  /** Whether a barrier is in what was not sent. */
+  /** Whether the unsent data includes a barrier. */
   private boolean holdsBarrier;
 
-  /** Whether the chain reads no further, though nothing waits: see {@link #credited}. */
+  /** Whether this port has paused the chain although no buffer waits. See {@link #credited}. */
   private boolean pausing;
 
-  /** The first is the oldest; null while there has been none. */
+  /**
+   * The full buffers that wait for credit, oldest first, or null until the first one has to wait.
+   */
   private @Nullable ArrayDeque<ChannelBuffer> waiting;
 
   OutputPort(OutputChannel channel, ChainOutputs outputs) {
@@ -92,7 +95,7 @@ public final class OutputPort {
     length += size;
   }
 
-  /** Each piece has a buffer of its own. */
+  /** Writes a large record in pieces, each in a buffer of its own. */
   private void inPieces(byte[] record, int size) throws ChannelException, InterruptedException {
     outputs.checkInPieces(size);
     for (int from = 0; from < size; from += Elements.PIECE_BYTES) {
@@ -107,7 +110,7 @@ public final class OutputPort {
     }
   }
 
-  /** An element that is no record. */
+  /** Writes an element other than a record, which consists of a value and a type byte. */
   private void mark(long number, byte kind) {
     bytes[length] = 0;
     ByteBuffer.wrap(bytes).putLong(length + 1, number);
@@ -115,7 +118,7 @@ public final class OutputPort {
     length += Elements.BARRIER_BYTES;
   }
 
-  /** Goes behind all that was emitted, and never waits. */
+  /** Writes a barrier after all records that have been emitted. This method never blocks. */
   void barrier(Barrier barrier) {
     sayTime();
     makeRoom(Elements.BARRIER_BYTES);
@@ -125,8 +128,8 @@ public final class OutputPort {
   }
 
   /**
-   * Says what time it is in the stream, if that is news: behind all that is collected. So it costs
-   * some bytes for each buffer.
+   * Writes the chain's watermark and idle status after the collected records, if they have changed.
+   * This is done only before a barrier and at the end of a buffer, so it costs few bytes.
    */
   private void sayTime() {
     if (!hasTimeToSay() || length + 2 * Elements.BARRIER_BYTES > ChannelLimits.MAX_BUFFER_BYTES) {
@@ -150,7 +153,7 @@ public final class OutputPort {
     return outputs.time() != saidTime || outputs.idleAsOf() != saidIdleAsOf;
   }
 
-  /** The time is to be said though no record is. */
+  /** Registers this port for a flush if it has a new watermark or idle status to send. */
   void noteTime() {
     if (hasTimeToSay()) {
       note();
@@ -164,7 +167,7 @@ public final class OutputPort {
     }
   }
 
-  /** The buffer is full: it is sent, or waits. */
+  /** Finishes the current buffer and sends it, or queues it if there is no credit. */
   private void seal() throws ChannelException, InterruptedException {
     sayTime();
     if (isFirst() && channel.isReady()) {
@@ -184,13 +187,13 @@ public final class OutputPort {
   }
 
   /**
-   * Sends what was collected, full or not. Without credit it stays, and takes more, until {@link
-   * #credited} is called.
+   * Sends the current buffer, even if it is not full. Without credit, the buffer stays open for
+   * more records until {@link #credited} is called.
    */
   void flush() throws ChannelException {
     noted = false;
     if (!late || (isFirst() && channel.isReady())) {
-      sayTime(); // not again and again while the receiver does not read
+      sayTime(); // The condition keeps watermarks from piling up while the receiver does not read.
     }
     late = length > 0 && !(isFirst() && channel.isReady());
     if (length > 0 && !late) {
@@ -199,7 +202,10 @@ public final class OutputPort {
     }
   }
 
-  /** Where there is no credit, what is sent is what the receiver takes. */
+  /**
+   * Adapts the buffer size to the recent rate of sent bytes. Under backpressure, that is the rate
+   * at which the receiver processes them.
+   */
   private void measure(int sent) {
     long elapsed = outputs.now() - sinceNanos;
     if (elapsed >= UNDER_WAY_NANOS / 2) {
@@ -214,8 +220,11 @@ public final class OutputPort {
   }
 
   /**
-   * There is credit again. If it was given for the sake of a barrier, it is not for the records
-   * that would come next: before each checkpoint more of them would be under way to a slow
+   * Sends the waiting buffers after the channel has received credit.
+   *
+   * <p>If this sends a barrier and leaves little credit, the port pauses the chain until more
+   * credit arrives. The receiver may have granted extra credit only to get the barrier. If new
+   * records used that credit, each checkpoint would add to the data that is queued before a slow
    * receiver.
    */
   void credited() throws ChannelException {
@@ -242,7 +251,8 @@ public final class OutputPort {
   }
 
   private ChannelBuffer take() {
-    // The array goes with the buffer; a nearly empty one is not worth keeping alive.
+    // The receiver takes over the array. If less than half of it is used, a copy is sent instead,
+    // and the array is reused.
     byte[] sent = length * 2 < bytes.length ? Arrays.copyOf(bytes, length) : bytes;
     if (sent == bytes) {
       bytes = NONE;

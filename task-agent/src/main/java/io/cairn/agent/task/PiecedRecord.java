@@ -3,7 +3,7 @@ package io.cairn.agent.task;
 import io.cairn.encoding.bytes.ByteReader;
 import java.io.IOException;
 
-/** A record that comes in several buffers, as far as it has come; see {@link Elements}. */
+/** Reassembles a large record that arrives in several buffers. See {@link Elements}. */
 final class PiecedRecord {
   private final byte[] bytes;
   private int length;
@@ -12,7 +12,7 @@ final class PiecedRecord {
     this.bytes = new byte[size];
   }
 
-  /** Of so many bytes, none of which has come. */
+  /** Returns an empty record that will have the given size in bytes. */
   static PiecedRecord of(long size) throws IOException {
     if (size < 1 || size > Elements.MAX_BYTES_IN_PIECES) {
       throw new IOException("a record of " + size + " bytes in pieces");
@@ -21,9 +21,9 @@ final class PiecedRecord {
   }
 
   /**
-   * Adds the next piece.
+   * Appends the next piece.
    *
-   * @param left how much the sender says is missing with it
+   * @param left the number of bytes that remain according to the sender, including this piece
    */
   void add(long left, byte[] from, int at, int size) throws IOException {
     if (left != bytes.length - length || size > left) {
@@ -39,7 +39,7 @@ final class PiecedRecord {
     return length == bytes.length;
   }
 
-  /** Of a whole one. */
+  /** Returns a reader for the record's bytes. The record must be complete. */
   ByteReader input() {
     return new ByteReader(bytes, 0, length);
   }

@@ -16,19 +16,23 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sink's transactions that are prepared and not known committed, oldest first. As bytes, version
- * 1: version (1), count (4), then for each checkpoint id (8), length (4), the sink's own bytes; all
- * big-endian. Of the task's thread.
+ * The transactions that a sink has prepared and that are not yet known to be committed, oldest
+ * first. The sink's snapshot stores them, so that they can be committed after a restore. Only the
+ * task's thread may use this class.
+ *
+ * <p>The serialized form begins with the version (1 byte, value 1) and the number of transactions
+ * (4 bytes). Each transaction consists of its checkpoint id (8 bytes), a length (4 bytes), and the
+ * bytes that the sink returned. All numbers are big-endian.
  */
 final class PreparedTransactions {
   private static final byte VERSION = 1;
 
   private final Queue<Entry> entries = new ArrayDeque<>();
 
-  @SuppressWarnings("ArrayRecordComponent") // never compared
+  @SuppressWarnings("ArrayRecordComponent") // Entries are never compared.
   private record Entry(long checkpointId, byte[] transaction) {}
 
-  /** Reads what {@link #encode()} gave. */
+  /** Parses the result of {@link #encode()}. */
   static PreparedTransactions decode(byte[] bytes) throws IOException {
     PreparedTransactions prepared = new PreparedTransactions();
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
@@ -54,11 +58,11 @@ final class PreparedTransactions {
   }
 
   /**
-   * Those that older instances left: each is taken over by the one instance that stands for its
-   * own.
+   * Returns the restored transactions that this instance of the sink must commit. Each earlier
+   * instance has exactly one successor, which takes over its transactions.
    *
-   * @param lists of all that were restored, as {@link #encode(int)} wrote them
-   * @param mine whether this instance stands for an older one
+   * @param lists the lists of all earlier instances, as {@link #encode(int)} wrote them
+   * @param mine tests whether this instance is the successor of the earlier one with a given number
    */
   static PreparedTransactions decode(List<byte[]> lists, IntPredicate mine) throws IOException {
     List<Entry> all = new ArrayList<>();
@@ -79,7 +83,7 @@ final class PreparedTransactions {
     return prepared;
   }
 
-  /** With the instance that prepared them before. */
+  /** Serializes the list, preceded by the number of the instance that owns it (4 bytes). */
   byte[] encode(int instance) throws IOException {
     byte[] list = encode();
     return ByteBuffer.allocate(Integer.BYTES + list.length).putInt(instance).put(list).array();
@@ -102,20 +106,23 @@ final class PreparedTransactions {
     entries.add(new Entry(checkpointId, transaction));
   }
 
-  /** All of them, oldest first. */
+  /** Returns all transactions, oldest first. */
   List<byte[]> all() {
     List<byte[]> all = new ArrayList<>();
     entries.forEach(entry -> all.add(entry.transaction()));
     return all;
   }
 
-  /** The oldest, if it was prepared for this checkpoint or an earlier one; else null. */
+  /**
+   * Returns the oldest transaction if it was prepared for this checkpoint or an earlier one, and
+   * null otherwise.
+   */
   byte @Nullable [] oldestUpTo(long checkpointId) {
     Entry oldest = entries.peek();
     return oldest == null || oldest.checkpointId() > checkpointId ? null : oldest.transaction();
   }
 
-  /** The oldest is committed. */
+  /** Removes the oldest transaction, once its commit has been done or scheduled. */
   void removeOldest() {
     entries.remove();
   }

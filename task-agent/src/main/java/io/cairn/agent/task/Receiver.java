@@ -1,9 +1,10 @@
 package io.cairn.agent.task;
 
 /**
- * Takes the records of one input. An operator with inputs of several types has one for each.
+ * Processes the records of one input of an operator. An operator whose inputs have different types
+ * has one receiver for each type.
  *
- * @param <T> what it reads
+ * @param <T> the record type
  */
 public interface Receiver<T> {
 

@@ -1,13 +1,13 @@
 package io.cairn.agent.task;
 
 /**
- * The user code of an operator or a sink whose inputs all have one type.
+ * The {@link TaskCode} of an operator or sink whose inputs all have the same record type.
  *
- * @param <T> what it reads
+ * @param <T> the record type
  */
 public interface RecordCode<T> extends TaskCode, Receiver<T> {
 
-  /** A record has come that each instance gets, whatever its key would be. */
+  /** Processes a record of a broadcast stream. Every instance receives it, and it has no key. */
   default void recordOfAll(T record) throws Exception {
     record(record);
   }

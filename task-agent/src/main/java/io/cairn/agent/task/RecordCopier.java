@@ -6,8 +6,8 @@ import io.cairn.encoding.bytes.ByteReader;
 import java.io.IOException;
 
 /**
- * Gives a neighbour a record of its own: who emits one may change and emit it again. What cannot
- * change goes on as it is.
+ * Copies records that pass between the operators of a chain. The copy is needed because the
+ * emitting operator may modify a record and emit it again. Immutable records are not copied.
  */
 public final class RecordCopier<T> {
   private final Serializer<T> serializer;
@@ -16,9 +16,10 @@ public final class RecordCopier<T> {
   private Class<?> known = Void.class;
 
   /**
-   * Copies by the serializer of the edge.
+   * Creates a copier that serializes and deserializes each record with the edge's serializer.
    *
-   * @param unchanged whether the job promises that nobody changes a record
+   * @param unchanged whether the job has declared that it never modifies records, so that none
+   *     needs a copy
    */
   public RecordCopier(Serializer<T> serializer, boolean unchanged) {
     this.serializer = serializer;

@@ -4,7 +4,7 @@ import io.cairn.api.Serializer;
 import io.cairn.encoding.bytes.ByteWriter;
 import java.io.IOException;
 
-/** Serializes one value at a time into an array that is used again. Of one thread. */
+/** Serializes one value at a time into a reused array. This class is not thread-safe. */
 final class RecordEncoder<T> {
   private final Serializer<T> serializer;
   private final ByteWriter out = new ByteWriter();
@@ -13,13 +13,13 @@ final class RecordEncoder<T> {
     this.serializer = serializer;
   }
 
-  /** Makes {@link #bytes} and {@link #length} hold the value, until the next call. */
+  /** Serializes a value. {@link #bytes} and {@link #length} describe it until the next call. */
   void encode(T value) throws IOException {
     out.clear();
     try {
       serializer.write(value, out);
     } catch (NullPointerException e) {
-      // Not checked beforehand, because a job's own serializer may be able to write null.
+      // Null is not rejected up front, because a job's own serializer may be able to write it.
       throw value == null ? new NullPointerException("a record must not be null") : e;
     }
   }

@@ -1,14 +1,14 @@
 package io.cairn.agent.task;
 
-/** What the sender of a channel last said about its watermark and its idleness. */
+/** The latest watermark and idle status that the sender of one input channel has reported. */
 final class ReportedWatermark implements WatermarkCombiner.Input {
   private long watermark = WatermarkValues.UNKNOWN;
   private long idleAsOf = WatermarkValues.ACTIVE;
   private boolean ended;
 
   /**
-   * The sender has sent a watermark, which also says that it is active; see {@link
-   * WatermarkValues}.
+   * Registers a watermark from the sender. Any watermark but {@link WatermarkValues#SILENT} also
+   * marks the sender as active.
    */
   void watermark(long millis) {
     idleAsOf =
@@ -27,7 +27,7 @@ final class ReportedWatermark implements WatermarkCombiner.Input {
     return watermark;
   }
 
-  /** The sender had nothing to read as of this time, in milliseconds since 1970. */
+  /** Marks the sender as idle as of the given time, in milliseconds since 1970. */
   void idleAsOf(long wallMillis) {
     idleAsOf = wallMillis;
   }

@@ -11,24 +11,24 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The side outputs of one task that the job reads. The task's operator and its stateless steps all
- * emit to them. Only the chain's thread may use this class.
+ * Holds those side outputs of a task that have a consumer in the job. The task's operator and its
+ * stateless steps all emit to them. Only the chain's thread may use this class.
  */
 public final class SideOutputs {
   private final Map<String, TaskOutput<?>> byId = new TreeMap<>();
   private final @Nullable TaskContext context;
 
-  /** Makes the side outputs of a task. There are none until {@link #add} is called. */
+  /** Creates the side outputs of a task. There are none until {@link #add} is called. */
   public SideOutputs(TaskContext context) {
     this.context = context;
   }
 
-  /** Makes the side outputs of code that emits to none. */
+  /** Creates side outputs without a task context, for tests. */
   SideOutputs() {
     this.context = null;
   }
 
-  /** Adds a side output, before the first record is emitted. */
+  /** Adds a side output. This must happen before the first record is emitted. */
   public void add(String id, TaskOutput<?> output) {
     byId.put(id, output);
   }
@@ -38,10 +38,11 @@ public final class SideOutputs {
   }
 
   /**
-   * Emits a record. If nothing reads the side output, the record is dropped, unless it is a dead
-   * letter.
+   * Emits a record to a side output. If the side output has no consumer, the record is dropped. A
+   * dead letter without a consumer is handled by {@link #failOrSkip} instead.
    */
-  @SuppressWarnings("unchecked") // an edge has the serializer of the side output where it begins
+  // The output with this id was built for the type of this side output.
+  @SuppressWarnings("unchecked")
   <S> void emit(SideOutput<S> side, S record) throws Exception {
     TaskOutput<S> output = (TaskOutput<S>) byId.get(side.id());
     if (output != null) {
@@ -51,7 +52,9 @@ public final class SideOutputs {
     }
   }
 
-  /** Fails the task, unless {@code cairn job bad-records} has told it to skip bad records. */
+  /**
+   * Fails the task, unless a user has chosen to skip bad records ({@code cairn job bad-records}).
+   */
   private void failOrSkip(DeadLetter letter) {
     String reason = letter.reason() + "; the job has no dead-letter sink (JobBuilder.deadLetters)";
     if (context == null) {

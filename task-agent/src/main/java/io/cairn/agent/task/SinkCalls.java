@@ -5,24 +5,30 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** A sink's calls to the place it writes to, made one after the other, beside the task's thread. */
+/**
+ * Runs a sink's calls to its external system in the background, so that the task's thread does not
+ * wait for them. The calls run one at a time, in the order in which they were added.
+ */
 public interface SinkCalls {
 
-  /** A call that is made again if it ends in an {@link java.io.IOException}. */
+  /** A call to the external system. It is retried if it throws an {@link java.io.IOException}. */
   @FunctionalInterface
   interface Errand {
     void run() throws Exception;
   }
 
-  /** Makes the call later, after those before it. */
+  /** Schedules a call to run after all calls that were added before. */
   void add(Errand errand);
 
-  /** Completes when every call added until now has succeeded. */
+  /** Returns a future that completes when every call that was added so far has succeeded. */
   CompletableFuture<Void> done();
 
-  /** Says how the sink is asked what waits for its store. Any thread may then ask. */
+  /**
+   * Registers a function that reports how much of the sink's output has yet to be delivered. Any
+   * thread may call that function.
+   */
   default void watch(Supplier<Optional<DeliveryProgress>> progress) {}
 
-  /** Makes no further call. */
+  /** Stops running calls. Those that have not started are never run. */
   void close();
 }

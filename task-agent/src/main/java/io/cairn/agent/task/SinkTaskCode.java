@@ -15,9 +15,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives a {@link Sink} through its two phases. What it has to do outside are {@link SinkCalls}: a
- * snapshot counts when those before it are done, or else holds all that they need; so it need not
- * name what they commit.
+ * Runs a {@link Sink} in a task, with a two-phase commit. The sink prepares a transaction at each
+ * barrier, and commits it when the checkpoint has completed.
+ *
+ * <p>A {@link SpoolingSink} calls its external system in the background, through {@link SinkCalls}.
+ * A snapshot need not list a transaction whose commit is still queued there, for one of two
+ * reasons. Either the snapshot is acknowledged only after the queued calls have succeeded, or the
+ * sink's own state holds everything that is needed to repeat them.
  */
 public final class SinkTaskCode<T> implements RecordCode<T> {
   private final Sink<T> sink;
@@ -27,28 +31,37 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
   private final LongConsumer onCommitted;
   private final PreparedTransactions prepared = new PreparedTransactions();
 
-  /** Of a {@link SpoolingSink}; null: everything is done at once, by the task's thread. */
+  /**
+   * Runs the background calls of a {@link SpoolingSink}. If this is null, the task's thread makes
+   * all calls itself.
+   */
   private final @Nullable SinkCalls errands;
 
-  /** Whether a snapshot waits for them. */
+  /** Whether a snapshot is acknowledged only after the queued background calls have succeeded. */
   private boolean delaying = true;
 
   private Persisting persisting = transaction -> {};
   private long committed;
 
-  /** The second half of preparing, for sinks that write on this disk first. */
+  /** Makes a prepared transaction durable, for sinks that first write to the agent's disk. */
   private interface Persisting {
     void persist(byte[] transaction) throws Exception;
   }
 
-  /** Where a {@link SpoolingSink} writes, and who brings that to its place. */
+  /**
+   * The resources that a {@link SpoolingSink} needs to work in the background.
+   *
+   * @param spool the local directory to which the sink writes first
+   * @param errands the queue for the sink's calls to its external system
+   */
   public record Beside(Path spool, SinkCalls errands) {}
 
   /**
-   * Makes the user code's instance, which does everything on the task's thread; does not open it.
+   * Creates the sink, but does not open it. The sink does all its work on the task's thread.
    *
-   * @param restoredCheckpoint from which the state is; 0: none
-   * @param onCommitted told the checkpoint up to which all is committed
+   * @param restoredCheckpoint the checkpoint from which the state was restored, or 0 if there is
+   *     none
+   * @param onCommitted receives the id of the checkpoint up to which all output is committed
    */
   public SinkTaskCode(
       Supplier<? extends Sink<T>> code,
@@ -59,7 +72,10 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
     this(code, context, state, restoredCheckpoint, onCommitted, Optional.empty());
   }
 
-  /** The same, with what a {@link SpoolingSink} needs to do so beside the task's thread. */
+  /**
+   * Creates the sink, but does not open it. If the sink is a {@link SpoolingSink} and {@code
+   * beside} is present, it calls its external system in the background.
+   */
   public SinkTaskCode(
       Supplier<? extends Sink<T>> code,
       TaskContext context,
@@ -168,7 +184,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
 
   private void commit(byte[] transaction) throws Exception {
     Failpoint.BEFORE_SINK_COMMIT.reached();
-    sink.commit(transaction); // COMMIT POINT: others can see it, and it is never taken back.
+    sink.commit(transaction); // COMMIT POINT: the output becomes visible and cannot be withdrawn.
     Failpoint.AFTER_SINK_COMMIT.reached();
   }
 

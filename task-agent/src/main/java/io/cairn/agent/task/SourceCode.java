@@ -14,7 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Drives a {@link Source}. */
+/**
+ * Runs a {@link Source} in a task. It polls the source, tracks its watermark and its lag, and
+ * stores its position at each checkpoint.
+ */
 public final class SourceCode<T> implements TaskCode {
   private static final long LOOK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -26,17 +29,17 @@ public final class SourceCode<T> implements TaskCode {
   private boolean silent;
   private boolean ended;
 
-  /** Where the stream has none: null. */
+  /** Generates the source's watermarks, or is null if the stream has no event time. */
   private @Nullable SourceTime<?> time;
 
-  /** By checkpoint, what is to be done when it is complete. */
+  /** The actions that the source wants to run when a checkpoint completes, by checkpoint id. */
   private final NavigableMap<Long, Runnable> after = new TreeMap<>();
 
   private long lookedAtNanos;
   private volatile @Nullable InputProgress progress;
   private volatile String inputTrouble = "";
 
-  /** Makes the user code's instance; does not open it. */
+  /** Creates the source, but does not open it. */
   public SourceCode(
       Supplier<? extends Source<T>> code,
       TaskContext context,
@@ -56,7 +59,7 @@ public final class SourceCode<T> implements TaskCode {
     source.open(context);
   }
 
-  /** Lets it emit some records. */
+  /** Polls the source once, so that it can emit some records. */
   public Poll poll() throws Exception {
     output.begin();
     Poll poll = source.poll(output);
@@ -64,7 +67,10 @@ public final class SourceCode<T> implements TaskCode {
     return poll;
   }
 
-  /** Asks the source, once in a while, how much is left. */
+  /**
+   * Asks the source for its lag and for problems with its input. This happens once a second, or
+   * immediately if {@code atOnce} is true.
+   */
   void look(long now, boolean atOnce) throws Exception {
     if (atOnce || now - lookedAtNanos >= LOOK_EVERY_NANOS) {
       lookedAtNanos = now;
@@ -73,22 +79,27 @@ public final class SourceCode<T> implements TaskCode {
     }
   }
 
-  /** Why it could not read a moment ago; empty if it could, or reads no more. Any thread. */
+  /**
+   * Returns why the source could not read its input at the last check. The result is empty if the
+   * source could read, or if it has stopped. Any thread may call this method.
+   */
   public String inputTrouble() {
     return silent ? "" : inputTrouble;
   }
 
-  /** How many records it has emitted; 0 where its output does not count them. */
+  /** Returns the number of emitted records, or 0 if the source's output does not count them. */
   long emitted() {
     return output instanceof TaskOutput<T> counting ? counting.emitted() : 0;
   }
 
-  /** What it emits tells the time of the stream. To be said before it opens. */
+  /**
+   * Sets the generator of the source's watermarks. This must happen before the source is opened.
+   */
   void tells(SourceTime<?> ofSource) {
     time = ofSource;
   }
 
-  /** A step of the chain begins; see {@link SourceTime#step}. */
+  /** Passes on the time at the start of a step of the chain. See {@link SourceTime#step}. */
   void step(long now, long wallMillis) {
     if (time != null) {
       time.step(now, wallMillis);
@@ -96,17 +107,18 @@ public final class SourceCode<T> implements TaskCode {
   }
 
   /**
-   * Tells the chain the watermark after a poll.
+   * Gives the source's watermark to the chain, after a poll.
    *
-   * @param idle whether the poll has said so
-   * @return whether the clock is to be read again before the next poll
+   * @param idle whether the poll reported that there is nothing to read
+   * @return whether the clock must be read again before the next poll
    */
   boolean passWatermark(boolean idle, ChainTime chain) {
     if (time == null) {
       return false;
     }
     InputProgress left = progress;
-    boolean atEnd = idle && (left == null || left.left() == 0); // else it only reads slowly
+    // A source that pauses while it still has input left is slow, not idle.
+    boolean atEnd = idle && (left == null || left.left() == 0);
     chain.reached(time.polled(atEnd), time.idleAsOf());
     return time.wantsClockReading();
   }
@@ -116,12 +128,15 @@ public final class SourceCode<T> implements TaskCode {
     return time == null ? Long.MAX_VALUE : time.maxAheadMillis();
   }
 
-  /** The part of its input that holds the time up. Any thread, a moment old. */
+  /**
+   * Returns the split that holds the watermark back. Any thread may call this method, and the
+   * result may be slightly stale.
+   */
   String slowestPart() {
     return time == null ? "" : time.slowest();
   }
 
-  /** Whether its input has ended; not so if the job goes on from a cut. */
+  /** Returns whether the input has ended. A source that was only {@link #halt halted} has not. */
   boolean hasEnded() {
     return ended;
   }
@@ -130,7 +145,10 @@ public final class SourceCode<T> implements TaskCode {
     return time != null;
   }
 
-  /** How far it was a moment ago; null: it does not know. Any thread. */
+  /**
+   * Returns the source's progress at the last check, or null if the source does not know it. Any
+   * thread may call this method.
+   */
   public @Nullable InputProgress progress() {
     return progress;
   }
@@ -139,12 +157,12 @@ public final class SourceCode<T> implements TaskCode {
     return report;
   }
 
-  /** Whether it is not polled any more. */
+  /** Returns whether the source is no longer polled, because it has ended or was halted. */
   boolean isSilent() {
     return silent;
   }
 
-  /** Not the end of the input: whoever goes on from this cut reads on from here. */
+  /** Stops polling without ending the input. The next attempt continues from this position. */
   void halt() {
     silent = true;
   }
@@ -164,7 +182,8 @@ public final class SourceCode<T> implements TaskCode {
     output.begin();
     if (source instanceof SplitSource<?> splitSource) {
       List<byte[]> splits = splitSource.splits();
-      state.remove(OperatorStateNames.USER); // of before it was a split source
+      // The entry may be left from a version of the job in which this was not a split source.
+      state.remove(OperatorStateNames.USER);
       state.putList(OperatorStateNames.SPLITS, OperatorStateStore.Redistribution.SPLIT, splits);
     } else {
       state.put(OperatorStateNames.USER, source.snapshot());

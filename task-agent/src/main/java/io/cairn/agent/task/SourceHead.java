@@ -3,7 +3,10 @@ package io.cairn.agent.task;
 import io.cairn.api.Poll;
 import java.util.List;
 
-/** Polls a source and takes the barriers that are triggered between two polls. */
+/**
+ * Polls the source at the start of an operator chain. When the coordinator triggers a checkpoint,
+ * this class makes the chain take its snapshots and emit the barrier between two polls.
+ */
 final class SourceHead implements Head {
   private final SourceCode<?> source;
   private final Task stage;
@@ -81,7 +84,7 @@ final class SourceHead implements Head {
   public void obey(Control control, long now) throws Exception {
     if (control.draining()) {
       end();
-      time.pass(now); // before the last barrier
+      time.pass(now); // The final watermark must precede the final barrier.
     }
     for (Barrier barrier : control.triggers()) {
       if (barrier.checkpointId() > lastTaken) {

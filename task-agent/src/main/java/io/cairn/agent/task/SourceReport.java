@@ -1,11 +1,16 @@
 package io.cairn.agent.task;
 
-/** Hears what a source does. */
+/** Receives notifications about the progress of a source task. */
 public interface SourceReport {
 
-  /** It has emitted its last record: by itself, or because the job drains. Once. */
+  /**
+   * Reports that the source has emitted its last record, because its input has ended or the job is
+   * draining. This method is called at most once.
+   */
   void endOfInput();
 
-  /** It is at the barrier of a checkpoint; the snapshot follows. */
+  /**
+   * Reports that the source has reached a checkpoint's barrier and is about to take its snapshot.
+   */
   void barrierTaken(long checkpointId);
 }

@@ -17,19 +17,21 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Where watermarks begin: a source task {@link WatermarkCombiner combines} those of its {@link
- * SplitWatermark splits}, and keeps {@link FutureTimestamps} out of them. Of the task's thread.
+ * Generates the watermark of a source task. Each split has its own {@link SplitWatermark}, and a
+ * {@link WatermarkCombiner} combines them. {@link FutureTimestamps} keeps timestamps that are far
+ * in the future from advancing the watermark. Only the task's thread may use this class.
  */
 public final class SourceTime<T> {
-  /** The format level from which channels carry the time as of which a sender is idle. */
+  /** The first format level at which channels carry idle markers. */
   private static final int IDLE_PROOFS_LEVEL = 7;
 
   /**
-   * Leaves room to add the size of a window, and for the special values of {@link WatermarkValues}.
+   * The largest valid timestamp. It leaves room to add a window's length without overflow, and
+   * stays clear of the special values of {@link WatermarkValues}.
    */
   private static final long LARGEST_TIMESTAMP = 1L << 62;
 
-  /** The id of the split of a source that has named none. */
+  /** The id of the implicit split of a source that does not name its splits. */
   private static final String WHOLE = "";
 
   private final EventTime<T> rule;
@@ -39,7 +41,7 @@ public final class SourceTime<T> {
   private final Map<String, SplitWatermark> partsById = new TreeMap<>();
   private final List<SplitWatermark> parts = new ArrayList<>();
 
-  /** The splits, and before them one input that stands for all splits that have ended. */
+  /** The combiner's inputs. The first one represents all ended splits, and the others follow. */
   private final List<WatermarkCombiner.Input> inputs = new ArrayList<>();
 
   private final ReportedWatermark ended = new ReportedWatermark();
@@ -52,8 +54,11 @@ public final class SourceTime<T> {
   private long wallMillis;
   private String slowest = WHOLE;
 
-  /** Has a source give its stream a time, if the job says so. To be called before it opens. */
-  @SuppressWarnings("unchecked") // what the job says of a source is said of its own stream
+  /**
+   * Sets up watermarks for a source, if the job has called {@code withWatermarks} on its stream.
+   * This must happen before the source is opened.
+   */
+  @SuppressWarnings("unchecked") // A source's EventTime is for that source's record type.
   public static <T> void begin(StoreContext context, SourceCode<?> code, TaskOutput<T> output)
       throws IOException {
     Optional<EventTime<?>> rule = context.eventTime();
@@ -76,7 +81,7 @@ public final class SourceTime<T> {
     output.tells(time);
   }
 
-  /** Goes on from what the state holds. */
+  /** Creates a generator that continues from the watermarks in the restored operator state. */
   SourceTime(
       EventTime<T> rule,
       OperatorStateStore state,
@@ -93,7 +98,10 @@ public final class SourceTime<T> {
     this.current = add(WHOLE);
   }
 
-  /** A split that the checkpoint does not know begins where the slowest of those in it is. */
+  /**
+   * Adds a split. If the restored checkpoint has no watermark for it, the split starts at the
+   * lowest restored watermark.
+   */
   private SplitWatermark add(String id) {
     long least = restored.values().stream().min(Long::compare).orElse(WatermarkValues.UNKNOWN);
     SplitWatermark part =
@@ -110,7 +118,10 @@ public final class SourceTime<T> {
     inputs.remove(part);
   }
 
-  /** A split as the source's code has it. */
+  /**
+   * Returns the handle through which the source's code reports on a split, and makes that split the
+   * current one. The split is added if it is new.
+   */
   InputSplit part(String id) {
     SplitWatermark whole = partsById.get(WHOLE);
     if (whole != null && !whole.hasRecords() && !id.equals(WHOLE)) {
@@ -122,10 +133,10 @@ public final class SourceTime<T> {
   }
 
   /**
-   * A step of the chain begins.
+   * Updates the splits and the combiner at the start of a step of the chain.
    *
-   * @param nowNanos by a clock that only goes forward
-   * @param wall milliseconds since 1970
+   * @param nowNanos the time of a monotonic clock
+   * @param wall the wall-clock time, in milliseconds since 1970
    */
   void step(long nowNanos, long wall) {
     nowMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos);
@@ -146,9 +157,12 @@ public final class SourceTime<T> {
   }
 
   /**
-   * If all restored watermarks are far ahead of the clock, the stream is too, unless a person has
-   * asked for a rewind. If only some are, these are dropped, and the records decide again. That is
-   * always safe, because the keyed tasks keep their own watermarks.
+   * Decides what to do with restored watermarks that are far ahead of the wall clock.
+   *
+   * <p>If all of them are far ahead, the stream really has future timestamps, and they are kept. If
+   * only some are far ahead, or a user has asked for a rewind, those that are far ahead are
+   * dropped. New records then determine these watermarks again. Dropping them is always safe,
+   * because keyed tasks store their own watermarks.
    */
   private void judgeRestored(long limit) {
     LongSummaryStatistics known =
@@ -169,14 +183,15 @@ public final class SourceTime<T> {
         .filter(part -> part.watermark() > limit)
         .forEach(SplitWatermark::forgetWatermark);
     if (rule.rewinds()) {
-      future.restored(wallMillis, false); // the person has said that the stream is of the present
+      // By asking for a rewind, the user has said that the stream has present-day timestamps.
+      future.restored(wallMillis, false);
     }
   }
 
   /**
-   * When a record happened, in milliseconds since 1970.
+   * Returns a record's timestamp, in milliseconds since 1970.
    *
-   * @throws BadRecordException if it has no usable timestamp
+   * @throws BadRecordException if the record has no usable timestamp
    */
   long timestampOf(T record) {
     long millis;
@@ -197,9 +212,10 @@ public final class SourceTime<T> {
   }
 
   /**
-   * A record with this timestamp is emitted.
+   * Registers the timestamp of a record that the current split is about to emit.
    *
-   * @return the side output to which it goes instead, if there is one
+   * @return the side output that must receive the record instead, if the timestamp is too far ahead
+   *     and the job has a side output for such records
    */
   Optional<SideOutput<T>> record(long millis) {
     if (!future.isAhead(millis, nowMillis)) {
@@ -212,7 +228,10 @@ public final class SourceTime<T> {
     return rule.futureRecordsTo();
   }
 
-  /** Whether the step should end, since a record may only seem ahead of an old clock reading. */
+  /**
+   * Returns whether the step should end so that the clock is read again. A timestamp may only have
+   * seemed too far ahead because the last reading of the clock is old.
+   */
   boolean wantsClockReading() {
     return sawFutureRecord;
   }
@@ -220,11 +239,11 @@ public final class SourceTime<T> {
   /**
    * Returns the watermark after a poll.
    *
-   * @param idle whether the source has nothing to read right now, in any split
+   * @param idle whether the source has nothing to read right now in any split
    */
   long polled(boolean idle) {
     if (parts.isEmpty()) {
-      current = add(WHOLE); // all splits have ended, but the source has not
+      current = add(WHOLE); // All splits have ended, but the source has not.
     }
     for (int i = 0; i < parts.size(); i++) {
       parts.get(i).polled(nowMillis, idle);
@@ -234,7 +253,10 @@ public final class SourceTime<T> {
     return combiner.watermark();
   }
 
-  /** As of when all splits were idle, in milliseconds since 1970; see {@link WatermarkValues}. */
+  /**
+   * Returns the time as of which all splits were idle, in milliseconds since 1970, or a special
+   * value of {@link WatermarkValues}.
+   */
   long idleAsOf() {
     long asOf = combiner.idleAsOf();
     if (asOf == WatermarkValues.ACTIVE) {
@@ -243,27 +265,32 @@ public final class SourceTime<T> {
     if (sendsProofs) {
       return wallMillis - (nowMillis - asOf);
     }
-    // Receivers of 0.3.0 either wait for a sender's watermark or ignore the sender.
+    // Agents of release 0.3.0 do not know idle markers. They either wait for a sender's watermark
+    // or ignore the sender.
     return parts.stream().anyMatch(SplitWatermark::followsClock)
         ? WatermarkValues.ACTIVE
         : WatermarkValues.UNTIL_FURTHER_NOTICE;
   }
 
-  /** How far ahead of the clock the job lets a timestamp be. */
+  /** Returns how far the job allows a timestamp to be ahead of the wall clock. */
   long maxAheadMillis() {
     return rule.watermarks().maxAheadMillis();
   }
 
-  /** The split that holds the watermark back. Any thread, a moment old. */
+  /**
+   * Returns the split that holds the watermark back. Any thread may call this method, and the
+   * result may be slightly stale.
+   */
   String slowest() {
     return slowest;
   }
 
-  /** Makes the watermarks of the splits part of the task state, before a snapshot. */
+  /** Writes the watermarks of the splits into the operator state, before a snapshot. */
   void keep(OperatorStateStore state) throws IOException {
     List<byte[]> kept = new ArrayList<>();
     for (SplitWatermark part : partsById.values()) {
-      // Also of one that has promised nothing: else it would begin where the others are.
+      // An unknown watermark is stored too. Otherwise the split would count as new after a restore,
+      // and would start at the other splits' watermark.
       kept.add(SplitWatermarks.encode(part.id(), part.watermark()));
     }
     state.putList(OperatorStateNames.PARTS, OperatorStateStore.Redistribution.UNION, kept);
@@ -298,7 +325,7 @@ public final class SourceTime<T> {
 
     @Override
     public void end() {
-      part.polled(nowMillis, false); // takes in its last records
+      part.polled(nowMillis, false); // This includes the split's last records in its watermark.
       ended.watermark(part.watermark());
       remove(part);
     }

@@ -3,18 +3,24 @@ package io.cairn.agent.task;
 import io.cairn.api.Watermarks;
 
 /**
- * The watermark of one split, and whether the split is idle. Of the task's thread. Times other than
- * timestamps are milliseconds of a clock that only goes forward.
+ * Tracks the watermark of one split of a source, and whether the split is idle. Only the task's
+ * thread may use this class. All times other than timestamps and watermarks are milliseconds of a
+ * monotonic clock.
  *
- * <p>The split becomes idle when the source has proved, an idle timeout apart, that it is read to
- * its end, with no record in between. It is idle only <em>as of</em> the last proof: without a new
- * one nothing here moves. Unless the job waits when idle, each proof advances the split's watermark
- * by its {@link IdleClock}, less the idle timeout and the allowed delay.
+ * <p>A <em>proof</em> is the source's confirmation that it has read the split to its end. The split
+ * becomes idle after two proofs that are at least the idle timeout apart, with no record in
+ * between. It is idle only <em>as of</em> its last proof. Without a new proof, neither that time
+ * nor the watermark advances.
+ *
+ * <p>Each proof for an idle split advances the watermark, unless the job has chosen to wait for
+ * idle splits. The new watermark is the estimate of the {@link IdleClock}, minus the idle timeout
+ * and the allowed out-of-orderness.
  */
 final class SplitWatermark implements WatermarkCombiner.Input {
   /**
-   * When the source cannot tell for this long, the idle timeout begins anew. The producers were
-   * probably cut off as well, and need their time to deliver what they have kept.
+   * If the source cannot check the split for this long, the idle timeout starts again. The
+   * producers were probably cut off as well, and need time to deliver the records that they have
+   * buffered.
    */
   private static final long OUTAGE_MILLIS = 3_000;
 
@@ -27,32 +33,35 @@ final class SplitWatermark implements WatermarkCombiner.Input {
   private long newest = NONE;
   private long idleAsOf = WatermarkValues.ACTIVE;
 
-  /** The newest timestamp that the clock knows, and whether a newer one was waited for. */
+  /** The newest timestamp that has been given to the {@link IdleClock}. */
   private long clocked = NONE;
 
   private boolean awaited;
 
-  /** What the source has said in this poll. */
+  /** Whether the split has delivered a record in the current poll. */
   private boolean heard;
 
   private long proofAgeMillis = NONE;
   private boolean paused;
   private boolean holds;
 
-  /** Whether the last poll proved the end. */
+  /** Whether the last poll proved that the split was read to its end. */
   private boolean atEnd;
 
-  /** When the end was first proved after the last record or outage. */
+  /** The time of the first proof after the last record or outage. The idle timeout starts then. */
   private long quietSince = NONE;
 
   private long unprovenSince = NONE;
 
-  /** The last timestamp that was far ahead of the clock, and its {@link FutureTimestamps#run}. */
+  /**
+   * The last timestamp that was far ahead of the wall clock. {@link #futureRun} is its {@link
+   * FutureTimestamps#run}.
+   */
   private long future;
 
   private long futureRun = NONE;
 
-  /** Begins with the watermark of a checkpoint, or with {@link WatermarkValues#UNKNOWN}. */
+  /** Creates a split that starts at a restored watermark, or at {@link WatermarkValues#UNKNOWN}. */
   SplitWatermark(String id, Watermarks settings, long promised) {
     this.id = id;
     this.settings = settings;
@@ -70,13 +79,16 @@ final class SplitWatermark implements WatermarkCombiner.Input {
     }
   }
 
-  /** Such a record is no sign of life: a split that has only these must not hold the others. */
+  /**
+   * Registers a timestamp that is far ahead of the wall clock. It does not make the split active,
+   * because a split with only such records must not hold back the watermark of the others.
+   */
   void futureRecord(long timestamp, long run) {
     future = timestamp;
     futureRun = run;
   }
 
-  /** The future records of this run have turned out to be the stream itself. */
+  /** Accepts the split's last future timestamp if it belongs to a run that has become trusted. */
   void trustFutureRecords(long run) {
     if (futureRun == run) {
       record(future);
@@ -87,31 +99,32 @@ final class SplitWatermark implements WatermarkCombiner.Input {
     return newest != NONE;
   }
 
-  /** See {@link io.cairn.api.InputSplit#idle(long)}. */
+  /** Registers a proof of the given age. See {@link io.cairn.api.InputSplit#idle(long)}. */
   void idle(long ageMillis) {
     proofAgeMillis = ageMillis;
   }
 
-  /** See {@link io.cairn.api.InputSplit#pause}. */
+  /** Notes that the source cannot read the split now. See {@link io.cairn.api.InputSplit#pause}. */
   void pause(boolean holdsOthers) {
     paused = true;
     holds = holdsOthers;
   }
 
-  /** The source knows that nothing older comes. */
+  /** Advances the watermark. A lower value is ignored. */
   void reached(long millis) {
     promised = Math.max(promised, millis);
   }
 
-  /** The restored watermark is not to be trusted. */
+  /** Discards the restored watermark, because it cannot be trusted. */
   void forgetWatermark() {
     promised = WatermarkValues.UNKNOWN;
     clock = new IdleClock();
   }
 
   /**
-   * A step of the chain begins. Records are dated here and not in their poll, because a step reads
-   * the clock only at its beginning, and a slow operator can make it last long.
+   * Gives the newest timestamp to the {@link IdleClock}, at the start of a step of the chain. The
+   * poll that read the record cannot do this. It knows only the time at which its step began, and a
+   * slow operator can make a step last long.
    */
   void step(long nowMillis) {
     if (newest > clocked) {
@@ -119,16 +132,16 @@ final class SplitWatermark implements WatermarkCombiner.Input {
       clocked = newest;
       awaited = false;
     } else if (!clock.isSet() && WatermarkValues.isKnown(promised)) {
-      // After a restart the clock goes on from the checkpoint, even if no record ever comes.
+      // After a restore, the estimate starts from the restored watermark even if no record arrives.
       clock.newest(promised + settings.outOfOrdernessMillis(), nowMillis, false);
     }
   }
 
   /**
-   * Takes in what the source has said in a poll.
+   * Updates the watermark and the idle status from what the source has reported during a poll.
    *
-   * @param nowMillis not after the poll began
-   * @param sourceAtEnd whether the poll has said that there is nothing to read in any split
+   * @param nowMillis a reading of the clock that was taken before the poll began
+   * @param sourceAtEnd whether the poll reported that there is nothing to read in any split
    */
   void polled(long nowMillis, boolean sourceAtEnd) {
     if (heard) {
@@ -168,7 +181,7 @@ final class SplitWatermark implements WatermarkCombiner.Input {
     }
   }
 
-  /** Whether proofs of the end advance the watermark. */
+  /** Returns whether proofs advance this split's watermark once the idle timeout has passed. */
   boolean followsClock() {
     return quietSince != NONE && clock.isSet() && !settings.waitsWhenIdle();
   }

@@ -12,16 +12,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The watermarks of a source's splits in a checkpoint. They are a list in the task state, which
- * every task gets, as splits may go to others. An element is version 1 (1 byte), milliseconds (8),
- * and the split's id as length (2) and modified UTF-8.
+ * Serializes the watermarks of a source's splits for checkpoints. They are stored as a list in the
+ * operator state. Every task restores the lists of all tasks, because a split may move to another
+ * task.
+ *
+ * <p>An element consists of the version (1 byte, value 1), the watermark in milliseconds (8 bytes),
+ * and the split's id as a length (2 bytes) and modified UTF-8.
  */
 final class SplitWatermarks {
   private static final byte VERSION = 1;
 
   private SplitWatermarks() {}
 
-  /** The watermarks of the splits of all tasks, by id. */
+  /** Returns the restored watermarks of the splits of all tasks, by split id. */
   static Map<String, Long> read(OperatorStateStore state) throws IOException {
     Map<String, Long> restored = new HashMap<>();
     List<byte[]> kept = state.getList(OperatorStateNames.PARTS);
@@ -38,7 +41,7 @@ final class SplitWatermarks {
     return restored;
   }
 
-  /** One element of the list. */
+  /** Serializes one element of the list. */
   static byte[] encode(String id, long watermark) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);

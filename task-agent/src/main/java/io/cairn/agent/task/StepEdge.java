@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Runs one stateless {@link Step}, such as a {@code map}, on the records of a {@link TaskOutput},
  * and passes the results to the step's own {@code TaskOutput}. Only the chain's thread may use it.
  *
- * @param <T> the records that the step reads
- * @param <R> the records that it emits
+ * @param <T> the type of the records that the step reads
+ * @param <R> the type of the records that the step emits
  */
 public final class StepEdge<T, R> implements Output<R> {
   private final Step.Code<T, R> code;
@@ -26,7 +26,7 @@ public final class StepEdge<T, R> implements Output<R> {
   /**
    * The task that runs the step.
    *
-   * @param task its number in the job
+   * @param task the task's number in the job
    */
   public record Owner(
       int task, Chain chain, RecordTimestamp timestamp, boolean recordsNeverChange) {}
@@ -34,7 +34,7 @@ public final class StepEdge<T, R> implements Output<R> {
   /**
    * Connects a step to the output for its results.
    *
-   * @param keepsTimestamps whether an operator behind the step needs the records' timestamps
+   * @param keepsTimestamps whether an operator downstream of the step needs the records' timestamps
    */
   public StepEdge(Step<T, R> step, boolean keepsTimestamps, TaskOutput<R> results, Owner owner) {
     boolean transforms = step.kind() == Step.Kind.TRANSFORMS;
@@ -60,7 +60,7 @@ public final class StepEdge<T, R> implements Output<R> {
             DeadLetter.OUTPUT,
             DeadLetter.of(DeadLetter.Kind.BROKEN, "", String.valueOf(record), reason));
       }
-    } catch (Throwable e) { // user code may throw anything at all
+    } catch (Throwable e) { // User code may throw any Throwable.
       throw owner.chain().blame().of(owner.task(), e);
     }
   }
@@ -76,7 +76,7 @@ public final class StepEdge<T, R> implements Output<R> {
     try {
       code.apply(record, timestamp, this);
     } finally {
-      timestamp.set(ofOperator); // the operator's other edges may need it
+      timestamp.set(ofOperator); // The operator's other edges may need the original timestamp.
     }
   }
 

@@ -42,7 +42,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What user code is told about its task, and its states in the task's store. */
+/**
+ * The context that user code receives when it is opened. It describes the task, and creates the
+ * code's states and timers in the task's state store.
+ */
 public final class StoreContext implements KeyedContext {
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}");
 
@@ -61,7 +64,7 @@ public final class StoreContext implements KeyedContext {
   private long wallMillis;
   private boolean sealed;
 
-  /** Of one task; no state is declared yet. */
+  /** Creates the context of one task, in which no state is declared yet. */
   public StoreContext(
       TaskIdentity identity,
       KeyedStateStore store,
@@ -96,12 +99,12 @@ public final class StoreContext implements KeyedContext {
                     node.id(), ((OperatorCode.OfSink<DeadLetter>) node.code()).code()));
   }
 
-  /** Where the state is kept. */
+  /** Returns the store that holds the task's state. */
   public KeyedStateStore store() {
     return store;
   }
 
-  /** No state is declared from now on. */
+  /** Forbids further declarations of keyed states and timers, after the code has been opened. */
   void seal() {
     sealed = true;
   }
@@ -143,7 +146,7 @@ public final class StoreContext implements KeyedContext {
     return () -> wallMillis;
   }
 
-  /** What {@link #clock} says from now on. */
+  /** Sets the processing time that {@link #clock} returns from now on. */
   void now(long millis) {
     wallMillis = millis;
   }
@@ -160,7 +163,7 @@ public final class StoreContext implements KeyedContext {
     return eventClock;
   }
 
-  /** The same, if the user code has asked for it. */
+  /** Returns the event-time clock, or null if the user code has not asked for it. */
   @Nullable TaskClock taskClock() {
     return eventClock;
   }
@@ -172,7 +175,10 @@ public final class StoreContext implements KeyedContext {
     }
   }
 
-  /** Renaming the state instead would lose what is stored without a word. */
+  /**
+   * Opens a state, and adds advice to the error if the stored state is incompatible. Without the
+   * advice, users might rename the state, which abandons its data.
+   */
   private <S> S opened(String name, Supplier<S> open) {
     try {
       return open.get();
@@ -185,7 +191,7 @@ public final class StoreContext implements KeyedContext {
     }
   }
 
-  /** How the keys of the states are written. */
+  /** Declares the schema of the keys, and throws if the stored keys are incompatible with it. */
   void declareKeys(String schema) {
     try {
       store.declareKeys(schema);
@@ -195,7 +201,7 @@ public final class StoreContext implements KeyedContext {
     }
   }
 
-  /** The keyed states that are stored, and that the code has not declared. */
+  /** Returns the names of the stored keyed states that the code has not declared. */
   SortedSet<String> undeclaredStates() {
     SortedSet<String> undeclared = new TreeSet<>(store.storedStates());
     undeclared.removeAll(declared);
@@ -205,14 +211,14 @@ public final class StoreContext implements KeyedContext {
     return undeclared;
   }
 
-  /** The same of the task's lists. */
+  /** Returns the names of the stored operator state lists that the code has not declared. */
   SortedSet<String> undeclaredLists() {
     SortedSet<String> undeclared = storedLists();
     undeclared.removeAll(lists.keySet());
     return undeclared;
   }
 
-  /** Whether the code has declared a list of which nothing was stored. */
+  /** Returns whether the code has declared a list that is not in the restored state. */
   boolean hasNewLists() {
     return !storedLists().containsAll(lists.keySet());
   }
@@ -247,7 +253,7 @@ public final class StoreContext implements KeyedContext {
     return opened(name, () -> store.blocks(name, schema));
   }
 
-  /** Puts the task's lists into its state, before a snapshot. */
+  /** Writes the declared lists into the operator state store, before a snapshot. */
   public void keepLists() throws IOException {
     for (HeldList<?> list : lists.values()) {
       list.keep();
@@ -297,22 +303,24 @@ public final class StoreContext implements KeyedContext {
     return eventTimers;
   }
 
-  /** Those by the time of the stream, if the user code has asked for them. */
+  /** Returns the event-time timers, or null if the user code has not asked for them. */
   @Nullable KeyTimers keyEventTimers() {
     return eventTimers;
   }
 
-  /** How the records of this source tell when they happened, if the job says so. */
+  /** Returns this source's timestamp and watermark settings, or empty if it has no event time. */
   Optional<EventTime<?>> eventTime() {
     return identity.node().traits().time();
   }
 
-  /** How far ahead of the clock the sources that feed this task let a timestamp be. */
+  /**
+   * Returns how far the sources upstream of this task allow a timestamp to be ahead of the clock.
+   */
   long maxAheadMillis() {
     return sourceTimes().mapToLong(time -> time.watermarks().maxAheadMillis()).max().orElse(0);
   }
 
-  /** Whether a restored watermark that is far ahead of the clock is to be set back. */
+  /** Returns whether a restored watermark that is far ahead of the wall clock must be rewound. */
   boolean rewindsWatermark() {
     return sourceTimes().anyMatch(EventTime::rewinds);
   }
@@ -327,7 +335,7 @@ public final class StoreContext implements KeyedContext {
     windowLength = length.compareTo(windowLength) > 0 ? length : windowLength;
   }
 
-  /** The longest that the user code has declared. */
+  /** Returns the longest window length that the user code has declared. */
   Duration windowLength() {
     return windowLength;
   }
@@ -342,7 +350,7 @@ public final class StoreContext implements KeyedContext {
     return Optional.ofNullable(identity.spec().badRecords().get(operatorId()));
   }
 
-  /** The user code is a source that gives its stream a time. */
+  /** Sets the watermark generator of a source task, which {@link #inputSplit} then uses. */
   void tells(SourceTime<?> ofSource) {
     sourceTime = ofSource;
   }
@@ -352,7 +360,7 @@ public final class StoreContext implements KeyedContext {
     return sourceTime == null ? InputSplit.untimed() : sourceTime.part(id);
   }
 
-  /** The timers, if the user code has asked for them. */
+  /** Returns the processing-time timers, or null if the user code has not asked for them. */
   @Nullable KeyTimers keyTimers() {
     return timers;
   }

@@ -3,7 +3,10 @@ package io.cairn.agent.task;
 import io.cairn.storage.state.OperatorStateStore;
 import java.util.List;
 
-/** One operator of a chain: its user code, its state, and the channels out of it. */
+/**
+ * One parallel instance of an operator within an operator chain. It ties together the user code,
+ * the operator state and the output channels, and takes the snapshot at each barrier.
+ */
 public final class Task {
   private final int task;
   private final TaskCode code;
@@ -13,10 +16,10 @@ public final class Task {
   private boolean ended;
 
   /**
-   * Makes one whose code is not open yet.
+   * Creates a task whose code is not open yet.
    *
-   * @param task its number in the job
-   * @param outputs where its code emits, by their numbers; each has a type of its own
+   * @param task the task's number in the job
+   * @param outputs the outputs to which the code emits; each may have a different record type
    */
   public Task(
       int task,
@@ -32,7 +35,7 @@ public final class Task {
     this.ended = state.get(OperatorStateNames.ENDED) != null;
   }
 
-  /** Its number in the job. */
+  /** Returns the task's number in the job. */
   public int task() {
     return task;
   }
@@ -42,15 +45,15 @@ public final class Task {
   }
 
   /**
-   * Whether the end of input is behind the state, now or in the checkpoint it was restored from.
+   * Returns whether the task's input has ended, in this attempt or before the restored checkpoint.
    */
   boolean isEnded() {
     return ended;
   }
 
   /**
-   * The task has reached a barrier, and {@link #cut} follows. At the job's last barrier the code
-   * emits what it has left.
+   * Notifies the task that it has reached a barrier. The caller must call {@link #cut} next. At the
+   * job's final barrier, the user code sees the end of its input and emits its remaining results.
    *
    * @return whether the input has ended with this barrier
    */
@@ -66,10 +69,12 @@ public final class Task {
   }
 
   /**
-   * Passes the barrier on and takes the snapshot at it. Nothing is read or emitted in between, so
-   * that the cut is the same, and the tasks behind align meanwhile.
+   * Forwards a barrier and takes the task's snapshot. The barrier is sent first, so that downstream
+   * tasks can align while the snapshot is taken. No record is read or emitted in between, so the
+   * snapshot matches the barrier's position exactly.
    *
-   * @param overtaken what the barrier has overtaken: to be read after a restore, and so state
+   * @param overtaken the in-flight records, which are stored in the snapshot and processed after a
+   *     restore
    */
   void cut(
       Barrier barrier, Alignment alignment, List<InFlightRecords> overtaken, ChainOutputs outputs)

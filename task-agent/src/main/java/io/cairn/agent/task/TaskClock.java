@@ -2,13 +2,18 @@ package io.cairn.agent.task;
 
 import io.cairn.api.EventClock;
 
-/** The time of the stream as the code of a keyed operator sees it. Of the task's thread. */
+/**
+ * Makes the current watermarks available to the code of a keyed operator. {@link KeyedTaskCode}
+ * updates them before it calls that code. Only the task's thread may use this class.
+ */
 final class TaskClock implements EventClock {
   private long lateBefore = WatermarkValues.UNKNOWN;
   private long passed = WatermarkValues.UNKNOWN;
   private long inOther = WatermarkValues.UNKNOWN;
 
-  /** A record or a timer of a key comes next. */
+  /**
+   * Sets the watermarks of the current key and of the task, before a record or timer is handled.
+   */
   void at(long keysTime, long tasksTime) {
     lateBefore = keysTime;
     passed = tasksTime;

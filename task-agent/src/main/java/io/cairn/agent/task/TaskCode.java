@@ -2,86 +2,96 @@ package io.cairn.agent.task;
 
 import java.util.concurrent.CompletableFuture;
 
-/** The user code of one operator, as its machine drives it. */
+/**
+ * The interface through which {@link ChainMachine} runs the user code of one task. Sources,
+ * operators, keyed operators and sinks each have an implementation. The methods for watermarks,
+ * timers and {@link #room} are called only on the first task of a chain.
+ */
 public interface TaskCode {
 
-  /** Called once, before all else. */
+  /** Opens the user code. This method is called once, before any record is processed. */
   void open() throws Exception;
 
-  /** All channels are connected; records will come. */
+  /** Notifies the code that all channels are connected and that records may follow. */
   default void running() throws Exception {}
 
   /**
-   * What time it is, before records and timers: of the first operator of a chain.
+   * Sets the processing time for the records and timers of the current step.
    *
-   * @param wallMillis since 1970
+   * @param wallMillis the wall-clock time, in milliseconds since 1970
    */
   default void now(long wallMillis) {}
 
   /**
-   * The time of the stream has come so far; of the first operator of a chain.
+   * Passes the input watermark to the code.
    *
-   * @param millis see {@link WatermarkValues}
-   * @return how far it goes on behind what was emitted
+   * @param millis the watermark, or a special value of {@link WatermarkValues}
+   * @return the output watermark, which may be lower while the code holds results back
    */
   default long time(long millis) {
     return millis;
   }
 
-  /** The same of the second of two streams alone; before {@link #time}. */
+  /** Passes the watermark of only the second of two inputs. It is called before {@link #time}. */
   default void timeOfOther(long millis) {}
 
-  /** How far ahead of the clock the job lets a timestamp be; {@link Long#MAX_VALUE}: any. */
+  /**
+   * Returns how far the job allows a timestamp to be ahead of the wall clock, or {@link
+   * Long#MAX_VALUE} if there is no limit.
+   */
   default long maxAheadMillis() {
     return Long.MAX_VALUE;
   }
 
   /**
-   * Whether it will emit results when the watermark advances, even if no record comes. They would
-   * be late for a receiver that took the task for idle.
+   * Returns whether the code will emit results when the watermark advances, even without new
+   * records. Such a task must not report itself as idle, or its results would be late downstream.
    */
   default boolean hasPendingResults() {
     return false;
   }
 
-  /** Whether something is due by the time of the stream: then no record comes before it. */
+  /** Returns whether event-time timers are due. They must fire before the next record. */
   default boolean isDue() {
     return false;
   }
 
-  /** Does some of it. */
+  /** Fires some of the event-time timers that are due. */
   default void fireDue() throws Exception {}
 
-  /** When the next timer is due, in milliseconds since 1970; {@link Long#MAX_VALUE}: never. */
+  /**
+   * Returns when the next processing-time timer is due, in milliseconds since 1970, or {@link
+   * Long#MAX_VALUE} if there is none.
+   */
   default long timerAtMillis() {
     return Long.MAX_VALUE;
   }
 
-  /** Fires some of the timers that are due by now. */
+  /** Fires some of the processing-time timers that are due. */
   default void fireTimers(long nowMillis) throws Exception {}
 
-  /** How many records it takes now; of the first operator of a chain. */
+  /** Returns how many more records the code can accept right now. */
   default int room() {
     return Integer.MAX_VALUE;
   }
 
-  /** The end of the input, once in the life of the job. */
+  /** Notifies the code that its input has ended. This happens once in the life of the job. */
   void endOfInput() throws Exception;
 
-  /** Puts what is not keyed state into the task state, before a snapshot. */
+  /** Writes everything but keyed state into the operator state, before a snapshot. */
   void prepare(long checkpointId) throws Exception;
 
   /**
-   * Completes when what {@link #prepare} left to be done outside is done: before that the snapshot
-   * does not count. The task goes on.
+   * Returns a future that completes when the external work that {@link #prepare} has scheduled is
+   * done. The snapshot is not acknowledged before that, but the task continues to process records.
    */
   default CompletableFuture<Void> outside() {
     return CompletableFuture.completedFuture(null);
   }
 
-  /** A checkpoint is COMPLETED. May be called again with the same. */
+  /** Notifies the code that a checkpoint is COMPLETED. The same id may be passed repeatedly. */
   default void completed(long checkpointId) throws Exception {}
 
-  /** Called once, even if {@link #open} failed half-way. */
+  /** Closes the user code. This method is called once, even if {@link #open} has failed. */
   void close() throws Exception;
 }

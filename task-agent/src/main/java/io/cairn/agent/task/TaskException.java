@@ -1,17 +1,19 @@
 package io.cairn.agent.task;
 
-/** What the code of an operator has thrown, with the task whose code it was. */
+/** Wraps an exception that a task's code has thrown, and identifies that task. */
 public final class TaskException extends Exception {
   private static final long serialVersionUID = 1L;
   private final int task;
 
-  /** Thrown by the code of this task, or by what it stands on. */
+  /**
+   * Wraps an exception from the task's user code, or from the runtime code that serves the task.
+   */
   public TaskException(int task, Throwable thrown) {
-    super(null, thrown, false, false); // asks it for nothing: its text is user code too
+    super(null, thrown, false, false); // The cause's toString() is user code, so it is not called.
     this.task = task;
   }
 
-  /** The number of the task in the job. */
+  /** Returns the failed task's number in the job. */
   public int task() {
     return task;
   }

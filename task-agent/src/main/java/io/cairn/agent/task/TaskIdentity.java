@@ -5,32 +5,35 @@ import io.cairn.api.KeyGroupRange;
 import io.cairn.storage.state.KeyGroups;
 
 /**
- * Which task of which attempt.
+ * Identifies one task of one attempt of a job.
  *
- * @param task its number in the job
- * @param operator the place of its operator in the plan
- * @param instance its place among the operator's instances
+ * @param task the task's number in the job
+ * @param operator the index of the task's operator in the job's plan
+ * @param instance the task's index among the operator's parallel instances
  */
 public record TaskIdentity(AttemptSpec spec, int task, int operator, int instance) {
 
-  /** The task with this number. */
+  /** Returns the identity of the task with this number. */
   public static TaskIdentity of(AttemptSpec spec, int task) {
     JobPlan plan = spec.definition().plan();
     int operator = plan.nodeOf(task);
     return new TaskIdentity(spec, task, operator, task - plan.firstTask(operator));
   }
 
-  /** The job's. */
+  /** Returns the job's plan. */
   public JobPlan plan() {
     return spec.definition().plan();
   }
 
-  /** Its operator. */
+  /** Returns the task's operator in the plan. */
   public JobPlan.Node node() {
     return plan().nodes().get(operator);
   }
 
-  /** The key groups it owns. An operator with more tasks than key groups is not keyed. */
+  /**
+   * Returns the key groups that the task owns. An operator with more tasks than key groups cannot
+   * be keyed, so each of its tasks simply gets the whole range.
+   */
   public KeyGroupRange keyGroups() {
     int groups = plan().keyGroups();
     int parallelism = node().parallelism();
@@ -39,7 +42,7 @@ public record TaskIdentity(AttemptSpec spec, int task, int operator, int instanc
         : new KeyGroupRange(0, groups - 1);
   }
 
-  /** For people: {@code job-7/count/3}. */
+  /** Returns the task's name for messages, such as {@code job-7/count/3}. */
   public String shown() {
     return "job-" + spec.jobId() + "/" + node().id() + "/" + instance;
   }

@@ -12,8 +12,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An output of an operator or of a stateless step. Each record goes to all that read the output: by
- * a call to the steps and to the operators of the same chain, and through channels to the others.
+ * An output of an operator or of a stateless step. It passes each record to all of its consumers.
+ * Stateless steps and operators of the same chain are called directly. Other operators receive the
+ * record through channels.
  */
 public final class TaskOutput<T> extends OperatorOutput<T> {
   private final Optional<RecordEncoder<T>> encoder;
@@ -25,7 +26,7 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
   private boolean ofSource;
   private @Nullable SourceTime<T> time;
 
-  /** Makes an output without steps, for a test that has only one thread. */
+  /** Creates an output without stateless steps, for tests that have only one thread. */
   public TaskOutput(
       Optional<Serializer<T>> serializer,
       List<EdgeWriter<T>> edges,
@@ -36,7 +37,7 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
   }
 
   /**
-   * Makes an output. It drops the records if all three lists are empty.
+   * Creates an output. It drops the records if all three lists are empty.
    *
    * @param serializer the serializer of the records, or empty if no edge begins here
    * @param sides the side outputs of the task
@@ -57,7 +58,10 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
     this.sides = sides;
   }
 
-  /** Makes the source's watermark follow the records of this output. Call it before the first. */
+  /**
+   * Makes this output report its records' timestamps to the source's watermark generator. This must
+   * happen before the first record is emitted.
+   */
   void tells(SourceTime<T> sourceTime) {
     time = sourceTime;
     ofSource = true;
@@ -92,8 +96,8 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
   }
 
   /**
-   * Passes on a record of a source. Everything that can refuse the record comes first, so that a
-   * refused record has left no trace, not even in the watermark.
+   * Passes on a record of a source. All checks that can reject the record run first, so that a
+   * rejected record has no effect, not even on the watermark.
    */
   private void enter(T record) throws Exception {
     if (record == null) {
@@ -114,12 +118,14 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
       }
       write(record);
       passToSteps(record);
-    } catch (BadRecordException e) { // of a key selector, say: others may have the record by now
+      // A key selector may throw this. It is too late to reject the record, because other consumers
+      // may have received it.
+    } catch (BadRecordException e) {
       throw new IllegalStateException("a record cannot be sent on: " + e.getMessage(), e);
     }
   }
 
-  /** Serializes a record for the channels, and returns the first neighbour's copy of it. */
+  /** Serializes a record for the channels, and returns the copy for the first chained operator. */
   private T serialize(T record) {
     try {
       if (!edges.isEmpty()) {
@@ -149,7 +155,10 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
     sides.emit(side, record);
   }
 
-  /** How many records were emitted, by side outputs that are read too. Any thread, a moment old. */
+  /**
+   * Returns the number of emitted records, including those of side outputs that have a consumer.
+   * Any thread may call this method, and the result may be slightly stale.
+   */
   public long emitted() {
     long all = emitted;
     for (TaskOutput<?> side : sides.all()) {
@@ -158,7 +167,7 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
     return all;
   }
 
-  /** Those of all channels. */
+  /** Returns the ports of all channels, including those after stateless steps and side outputs. */
   List<OutputPort> ports() {
     List<OutputPort> ports = new ArrayList<>();
     addPorts(ports);

@@ -3,8 +3,8 @@ package io.cairn.agent.task;
 import io.cairn.agent.channel.DataAddress;
 
 /**
- * Where a task runs.
+ * The location of a task: the agent that runs it, and the address of that agent's data plane.
  *
- * @param part of the job: tasks of different ones exchange no records
+ * @param part the task's failover region; tasks in different regions exchange no records
  */
 public record TaskPlace(String agentId, DataAddress address, int part) {}

@@ -2,23 +2,28 @@ package io.cairn.agent.task;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Takes the snapshots of one stage; told in this order, between two records. */
+/**
+ * Takes the snapshots of one task. At each barrier, {@link Task} calls the three methods in the
+ * order in which they are declared, and reads no input in between.
+ */
 public interface TaskSnapshots {
 
-  /** The last barrier has come. */
+  /** Notes that the checkpoint's barrier has arrived on all inputs. */
   void reached(long checkpointId);
 
   /**
-   * User code has said what its state is.
+   * Notes that the user code has written its state.
    *
-   * @throws InterruptedException if it was stopped meanwhile, and may have said half of it
+   * @throws InterruptedException if the task was stopped meanwhile, so that the state may be
+   *     incomplete
    */
   void prepared() throws InterruptedException;
 
   /**
-   * The state is that of the cut until this returns. The task does not wait for the files.
+   * Captures the task's state, which does not change until this method returns. The snapshot's
+   * files are written in the background.
    *
-   * @param outside the snapshot does not count before this completes
+   * @param outside a future that must complete before the snapshot is acknowledged
    */
   void begin(long checkpointId, Alignment alignment, CompletableFuture<Void> outside)
       throws Exception;

@@ -4,16 +4,19 @@ import io.cairn.api.Poll;
 import java.util.function.LongSupplier;
 
 /**
- * How many records the operators of a chain have read, which of them works now, and how they share
- * the chain's time: one record of many is timed on its way. Of the chain's thread; others may read
- * what is a moment old.
+ * Measures the tasks of an operator chain: how many records each has read, which one is running
+ * now, and how the chain's time is divided among them. To keep the cost low, only one record in 64
+ * is timed.
+ *
+ * <p>Only the chain's thread may update the measurements. Other threads may read them, and may see
+ * slightly stale values.
  */
 public final class TaskTimes {
   private static final int ONE_OF = 64;
 
   /**
-   * So many polls are timed after one that found the source idle. A source that works at full speed
-   * is never idle, so it does not pay for reading the clock.
+   * The number of polls that are timed after a poll that found the source idle. A source that works
+   * at full speed is never idle, so it does not pay for reading the clock.
    */
   private static final int TIMED_POLLS = 1_024;
 
@@ -27,7 +30,7 @@ public final class TaskTimes {
   private int timedPolls;
   private long idlePollNanos;
 
-  /** For so many operators. */
+  /** Creates the measurements for a chain with the given number of tasks. */
   public TaskTimes(int stages, LongSupplier nanoClock) {
     this.nanos = new long[stages];
     this.read = new long[stages];
@@ -35,8 +38,8 @@ public final class TaskTimes {
   }
 
   /**
-   * Polls the source that the chain begins with. A poll that emits nothing and says that the source
-   * is idle has waited for input, however long it took.
+   * Polls the chain's source. If the poll emits nothing and reports that the source is idle, its
+   * whole duration counts as waiting for input.
    */
   Poll poll(SourceCode<?> source) throws Exception {
     boolean timed = timedPolls > 0;
@@ -48,7 +51,7 @@ public final class TaskTimes {
       timedPolls = TIMED_POLLS;
       if (timed && source.emitted() == emitted) {
         idlePollNanos += nanoClock.getAsLong() - begun;
-        timing = false; // waiting is no share of the work
+        timing = false; // Waiting does not count towards the source's share of the time.
       }
     } else if (timed) {
       timedPolls--;
@@ -57,12 +60,14 @@ public final class TaskTimes {
     return poll;
   }
 
-  /** How long the source has waited for input within its polls. */
+  /** Returns the total time for which the source has waited for input inside its polls. */
   public long idlePollNanos() {
     return idlePollNanos;
   }
 
-  /** A record comes to this operator, or the first one is polled. */
+  /**
+   * Notes that the task at this position starts to process a record, or that the source is polled.
+   */
   void begin(int stage) {
     inside = stage;
     read[stage]++;
@@ -81,7 +86,10 @@ public final class TaskTimes {
     inside = 0;
   }
 
-  /** The operator inside hands over to this one, or back; which one it was. */
+  /**
+   * Notes that control passes to the task at this position, by a call or a return. Returns the
+   * position of the task that was running before.
+   */
   int pass(int stage) {
     int before = inside;
     if (timing) {
@@ -96,17 +104,17 @@ public final class TaskTimes {
     return before;
   }
 
-  /** How many records this operator has read; for a source, how often it was polled. */
+  /** Returns how many records the task has read. For a source, returns how often it was polled. */
   public long read(int stage) {
     return read[stage];
   }
 
-  /** Which operator works, or was the last to. */
+  /** Returns the position of the task that is running, or 0 between two records. */
   public int inside() {
     return inside;
   }
 
-  /** Which part of the chain's time is that of this operator, 0 to 1. */
+  /** Returns the task's share of the chain's processing time, from 0 to 1. */
   public double share(int stage) {
     long all = 0;
     for (long each : nanos) {

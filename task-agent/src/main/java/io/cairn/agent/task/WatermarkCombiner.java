@@ -4,39 +4,48 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Makes one watermark from several: from the splits of a source, or from the channels of a chain.
- * Of the chain's thread.
+ * Combines the watermarks of several inputs into one. The inputs are the splits of a source, or the
+ * input channels of a chain. Only the chain's thread may use this class.
  *
- * <p>The <em>candidate</em> is the least watermark of the active inputs. Idle inputs are left out,
- * however old their watermarks are. If no input is active, it is the greatest of all.
+ * <p>The <em>candidate</em> for the combined watermark is the lowest watermark of the active
+ * inputs. Idle inputs are left out, however old their watermarks are. If no input is active, the
+ * candidate is the highest watermark of all inputs.
  *
- * <p>An input that was idle a moment ago may have records by now, which are held up by a stalled
- * task, a slow network or a server that cannot be reached. So an input never just says "idle", but
- * "idle as of time T", and says so again and again. The watermark advances only to what the
- * candidate was at a time as of which all idle inputs are known to have been empty. Whatever they
- * send later was written after the records that made this candidate, so it is late only if it
- * really is out of order. While proofs arrive, that costs one round of them; when they stop, for
- * whatever reason, the watermark stops too. Event time is never compared with T, so this also holds
- * for replays.
+ * <p>The candidate cannot be used at once. An input that was idle a moment ago may have new
+ * records, which a stalled task, a slow network or an unreachable server is delaying. So an idle
+ * input repeatedly reports "idle as of time T". Such a report is called a <em>proof</em>. The
+ * combiner samples the candidate together with the current time. The watermark advances to a sample
+ * only when every idle input has a proof for the sample's time or later.
+ *
+ * <p>Any record that an idle input sends after that was written after the records that produced the
+ * sample. So the record is late only if it really is out of order. While proofs arrive, this rule
+ * delays the watermark by one round of proofs. If they stop for any reason, the watermark stops
+ * too. Event time is never compared with T, so the rule also works when a job replays old data.
  */
 final class WatermarkCombiner {
-  /** Proofs are sent every 200 ms, so closer samples would gain little. */
+  /** The minimum time between samples. Proofs are sent every 200 ms, so more would gain little. */
   private static final long SAMPLE_EVERY_MILLIS = 100;
 
-  /** Enough for proofs that are 6 s old. With older ones the watermark advances in bursts. */
+  /**
+   * The maximum number of samples, which is enough for proofs that are 6 s old. With older proofs,
+   * the watermark advances in bursts.
+   */
   private static final int MOST_SAMPLES = 64;
 
-  /** An idle input whose proof is older than this is named as the one that holds the watermark. */
+  /** An idle input whose proof is older than this is reported as holding the watermark back. */
   private static final long STALE_PROOF_MILLIS = 2_000;
 
-  /** A split or a channel. */
+  /** One input of the combiner: a split or a channel. */
   interface Input {
-    /** The last watermark before the end, or {@link WatermarkValues#UNKNOWN}. */
+    /**
+     * Returns the input's latest watermark other than the final one, or {@link
+     * WatermarkValues#UNKNOWN} if there is none.
+     */
     long watermark();
 
     /**
-     * As of when it had nothing to read, by the combiner's clock, or {@link
-     * WatermarkValues#ACTIVE}.
+     * Returns the time of the input's latest proof, on the clock that is passed to {@link
+     * WatermarkCombiner#step}. Returns {@link WatermarkValues#ACTIVE} if the input is not idle.
      */
     long idleAsOf();
 
@@ -49,7 +58,7 @@ final class WatermarkCombiner {
 
   private final List<? extends Input> inputs;
 
-  /** Candidates that wait for proof, the oldest first. */
+  /** The sampled candidates that wait for proofs, oldest first. */
   private final ArrayDeque<Sample> samples = new ArrayDeque<>();
 
   private long watermark = WatermarkValues.UNKNOWN;
@@ -58,26 +67,32 @@ final class WatermarkCombiner {
   private long futureLimit = Long.MAX_VALUE;
   private long nowMillis = Long.MIN_VALUE + STALE_PROOF_MILLIS;
 
-  /** The places of the slowest active input and of the idle one with the oldest proof, or -1. */
+  /**
+   * The index of the active input with the lowest watermark, or -1 if no input is active. Likewise,
+   * {@link #oldestIdle} is the index of the idle input with the oldest proof.
+   */
   private int slowestActive = -1;
 
   private int oldestIdle = -1;
   private long oldestProof = WatermarkValues.UNTIL_FURTHER_NOTICE;
 
-  /** Looks at the list, which may change, on each {@link #combine}. */
+  /**
+   * Creates a combiner. The caller may change the list later, and each {@link #combine} reads it.
+   */
   WatermarkCombiner(List<? extends Input> inputs) {
     this.inputs = inputs;
   }
 
   /**
-   * A step of the chain begins. Samples are taken here, because only now is it certain that the
-   * candidate is not younger than the clock's reading.
+   * Samples the candidate at the start of a step of the chain. Only at this point is it certain
+   * that the candidate was computed before the clock was read.
    *
-   * @param limit a watermark beyond it is far ahead of the clock
+   * @param limit the highest watermark that does not count as far ahead of the wall clock
    */
   void step(long atMillis, long limit) {
     if (atMillis < nowMillis) {
-      samples.clear(); // the clock was set back, and no proof would reach them for that long
+      // The clock was set back, so new proofs would not reach the samples' times for a while.
+      samples.clear();
     }
     nowMillis = atMillis;
     futureLimit = limit;
@@ -92,7 +107,7 @@ final class WatermarkCombiner {
     releaseSamples();
   }
 
-  /** An input has changed. */
+  /** Recomputes the candidate and the watermark after an input has changed. */
   void combine() {
     long least = WatermarkValues.END;
     long greatest = WatermarkValues.UNKNOWN;
@@ -124,17 +139,20 @@ final class WatermarkCombiner {
     oldestIdle = idle;
     oldestProof = proof;
     leastActive = least;
-    // Only when all inputs have ended does time end: an idle one may wake (FLINK-38477).
+    // The final watermark requires that all inputs have ended, because an idle input may become
+    // active again (FLINK-38477).
     candidate = active >= 0 || idle < 0 ? least : greatest;
     if (candidate > futureLimit && WatermarkValues.isKnown(greatestSaneIdle)) {
-      // The inputs disagree on what time it is. A pause of the sane ones must not settle that.
+      // Some inputs are far ahead of the wall clock and others are not. The watermark must not jump
+      // into the future just because the plausible inputs are idle.
       candidate = greatestSaneIdle;
     }
-    if (proof == WatermarkValues.UNTIL_FURTHER_NOTICE) { // there is no proof to wait for
+    if (proof == WatermarkValues.UNTIL_FURTHER_NOTICE) { // No input sends proofs to wait for.
       samples.clear();
       advanceTo(candidate);
     } else {
-      // The watermark of the input with the oldest proof is no younger than any of the proofs.
+      // The input with the oldest proof reached its watermark before any of the proofs was made, so
+      // that watermark is already proven.
       advanceTo(inputs.get(idle).watermark());
       releaseSamples();
     }
@@ -150,27 +168,39 @@ final class WatermarkCombiner {
     return atMillis <= oldestProof;
   }
 
-  /** An input may have woken since the sample was taken, so the present candidate bounds it. */
+  /**
+   * Advances the watermark, but not beyond the current candidate. An input may have become active
+   * since the sample was taken.
+   */
   private void advanceTo(long sampled) {
     watermark = Math.max(watermark, Math.min(sampled, candidate));
   }
 
-  /** It never goes back. */
+  /** Returns the combined watermark, which never decreases. */
   long watermark() {
     return watermark;
   }
 
-  /** As of when all inputs that have not ended were idle, or {@link WatermarkValues#ACTIVE}. */
+  /**
+   * Returns the time as of which all inputs that have not ended were idle. Returns {@link
+   * WatermarkValues#ACTIVE} if an input is active, or if all have ended.
+   */
   long idleAsOf() {
     return slowestActive < 0 && oldestIdle >= 0 ? oldestProof : WatermarkValues.ACTIVE;
   }
 
-  /** The least watermark of the active inputs; {@link WatermarkValues#END} if there is none. */
+  /**
+   * Returns the lowest watermark of the active inputs, or {@link WatermarkValues#END} if no input
+   * is active.
+   */
   long leastActive() {
     return leastActive;
   }
 
-  /** The place of the input that holds the watermark back; -1: none. Any thread, a moment old. */
+  /**
+   * Returns the index of the input that holds the watermark back, or -1 if there is none. Any
+   * thread may call this method, and the result may be slightly stale.
+   */
   int slowest() {
     int idle = oldestIdle;
     boolean stale = candidate > watermark && oldestProof < nowMillis - STALE_PROOF_MILLIS;

@@ -1,31 +1,32 @@
 package io.cairn.agent.task;
 
 /**
- * The special values of a watermark, and of the time as of which an input is idle. Otherwise a
- * watermark is milliseconds since 1970, and its sender promises that no older record will follow.
+ * Defines the special values of a watermark, and of the time as of which an input is idle. An
+ * ordinary watermark is a time in milliseconds since 1970, and says that no older record is
+ * expected any more.
  */
 final class WatermarkValues {
-  /** A watermark that promises nothing: its receiver waits. */
+  /** The watermark of an input that has not produced one yet. The receiver waits for the input. */
   static final long UNKNOWN = Long.MIN_VALUE;
 
   /**
-   * Sent instead of a watermark where the format level has no element for idleness: the sender is
+   * Replaces the watermark at format levels that have no idle markers. It says that the sender is
    * idle until it sends a watermark again.
    */
   static final long SILENT = Long.MIN_VALUE + 1;
 
-  /** The final watermark: the input has ended. */
+  /** The final watermark, which says that the input has ended. */
   static final long END = Long.MAX_VALUE;
 
-  /** Instead of the time as of which an input is idle: it is not idle. */
+  /** The idle time of an input that is not idle. */
   static final long ACTIVE = Long.MIN_VALUE;
 
-  /** Instead of the time as of which an input is idle: it has sent {@link #SILENT}. */
+  /** The idle time of an input that has sent {@link #SILENT}, and so is idle without proofs. */
   static final long UNTIL_FURTHER_NOTICE = Long.MAX_VALUE;
 
   private WatermarkValues() {}
 
-  /** Whether it is a time, or the end of it. */
+  /** Returns whether the value is an ordinary watermark or the final one. */
   static boolean isKnown(long time) {
     return time > SILENT;
   }

@@ -1,19 +1,25 @@
 /**
- * A chain of tasks as a machine that anyone can step: records and barriers in, records, barriers
- * and snapshots out. No thread, no clock, no socket, and nothing that waits; an architecture test
- * holds it to that.
+ * Runs an operator chain as a state machine. Records and barriers go in, and records, barriers and
+ * snapshots come out. The package has no threads, clocks or sockets and never waits, which an
+ * architecture test enforces. So the same code runs in an agent and in the simulator.
  *
- * <pre>
- * Head            where records come from: {@link io.cairn.agent.task.InputHead}, with the rules of
- *                 the cut in {@link io.cairn.agent.task.BarrierAligner}, or {@link
- *                 io.cairn.agent.task.SourceHead}
- * Task           an operator: its {@link io.cairn.agent.task.TaskCode}, state and snapshots
- * NeighbourEdge   from stage to stage, by a call
- * ChainOutputs     what leaves the chain, and waits here while there is no credit
- * </pre>
+ * <p>Begin with {@link io.cairn.agent.task.ChainMachine}. Its main parts are:
  *
- * <p>It knows the job API, buffers, both ends of a channel, and the state store. Begin with {@link
- * io.cairn.agent.task.ChainMachine}. Its thread is in {@code agent.runtime}.
+ * <ul>
+ *   <li>{@link io.cairn.agent.task.SourceHead} polls a source. In other chains, {@link
+ *       io.cairn.agent.task.InputHead} reads the input channels, and {@link
+ *       io.cairn.agent.task.BarrierAligner} decides when to take a snapshot.
+ *   <li>{@link io.cairn.agent.task.Task} is one operator instance, with its {@link
+ *       io.cairn.agent.task.TaskCode}, its state and its snapshots.
+ *   <li>{@link io.cairn.agent.task.NeighbourEdge} passes records from one task of the chain to the
+ *       next.
+ *   <li>{@link io.cairn.agent.task.ChainOutputs} buffers the records that leave the chain, and
+ *       holds them while a channel has no credit.
+ *   <li>{@link io.cairn.agent.task.ChainTime} tracks the chain's watermark.
+ * </ul>
+ *
+ * <p>The package depends on the job API, the two ends of a channel, and the state store. The thread
+ * that runs a chain is in {@code agent.runtime}.
  */
 @NullMarked
 package io.cairn.agent.task;
