@@ -43,7 +43,7 @@ final class Cuts {
     return taken.get(key(job, checkpoint, operator, instance));
   }
 
-  /** A task begins from what a checkpoint of that job has of it, or has its part of that. */
+  /** A task begins from what a checkpoint of that job has of it, or from its share of that. */
   void restored(long fromJob, long checkpoint, String operator, int instance, Position position) {
     Position then = at(fromJob, checkpoint, operator, instance);
     Violation.unless(

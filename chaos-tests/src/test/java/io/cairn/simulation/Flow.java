@@ -13,17 +13,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a task has said and heard: after a restore it misses no record and sees none again, also of
- * those that were in flight.
+ * What a task has emitted and read. After a restore it must neither miss nor repeat a record,
+ * including the in-flight records.
  *
  * @param emitted records, of the job's life at this parallelism
  * @param seen the number of the last record of each sender
- * @param inFlight the list in the operator state
- * @param parts another one there, of a source: its watermark
- * @param time how far that had come
+ * @param inFlight the list of in-flight records in the operator state
+ * @param splitWatermarks the list of a source's watermarks in the operator state
+ * @param time the task's input watermark
  */
 record Flow(
-    long emitted, Map<Integer, Long> seen, List<byte[]> inFlight, List<byte[]> parts, long time) {
+    long emitted,
+    Map<Integer, Long> seen,
+    List<byte[]> inFlight,
+    List<byte[]> splitWatermarks,
+    long time) {
   static final Flow BEGIN = new Flow(0, Map.of(), List.of(), List.of(), SimulatedTime.UNKNOWN);
 
   byte[] encode() {
@@ -36,7 +40,7 @@ record Flow(
         out.writeLong(last.getValue());
       }
       write(inFlight, out);
-      write(parts, out);
+      write(splitWatermarks, out);
       out.writeLong(time);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

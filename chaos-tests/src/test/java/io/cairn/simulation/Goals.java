@@ -10,7 +10,7 @@ import java.util.Map;
 
 /** What a job with a goal for recovery would process again, while nothing is wrong. */
 final class Goals {
-  /** A leader looks, proposes and commits; and one that nothing holds up takes no longer. */
+  /** The time that a leader needs to decide, propose and commit if nothing delays it. */
   private static final long SLACK_MILLIS = 200;
 
   private final World world;

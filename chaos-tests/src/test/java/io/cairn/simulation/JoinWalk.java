@@ -124,7 +124,7 @@ public final class JoinWalk {
         .source(
             "things-" + stream,
             1 + random.nextInt(2),
-            () -> new SplitsReader<>(random, plain.parts(stream)),
+            () -> new SplitsReader<>(random, plain.splits(stream)),
             THINGS)
         .withWatermarksMillis(Thing::at, Duration.ofMillis(PlainJoins.LATENESS));
   }

@@ -167,10 +167,10 @@ final class Ledger {
 
   private static boolean isOf(JobState job, CheckpointState checkpoint, CheckpointComplete ack) {
     AttemptState attempt = job.attempt();
-    int part = new FailoverRegions(job.spec().graph()).of(ack.getTask());
+    int region = new FailoverRegions(job.spec().graph()).of(ack.getTask());
     return attempt != null
         && attempt.number().equals(checkpoint.attempt())
-        && attempt.regions().attempt(part).value() == ack.getAttempt();
+        && attempt.regions().attempt(region).value() == ack.getAttempt();
   }
 
   /** A file of the store becomes another one, for good. */
@@ -188,21 +188,21 @@ final class Ledger {
 
   /** A file or directory is about to be deleted. */
   void deleting(String path) {
-    String[] parts = path.split("/", 5);
+    String[] names = path.split("/", 5);
     Violation.unless(
-        !parts[0].equals(Foreign.DIRECTORY), "%s is deleted, and is another cluster's", path);
-    if (parts.length < 4 || !parts[0].equals("jobs")) {
+        !names[0].equals(Foreign.DIRECTORY), "%s is deleted, and is another cluster's", path);
+    if (names.length < 4 || !names[0].equals("jobs")) {
       return;
     }
-    if (parts[2].equals("segments")) {
-      JobState job = state.job(new JobId(Long.parseLong(parts[1])));
+    if (names[2].equals("segments")) {
+      JobState job = state.job(new JobId(Long.parseLong(names[1])));
       world.count("segment deleted");
-      stored.mayDelete(job, parts[2] + "/" + parts[3]);
+      stored.mayDelete(job, names[2] + "/" + names[3]);
       return;
     }
     CheckpointState checkpoint = checkpointOf(path);
     if (checkpoint != null && !path.endsWith(".pending")) {
-      if (parts[2].equals("savepoints")) {
+      if (names[2].equals("savepoints")) {
         world.count("savepoint's files deleted");
       }
       Violation.unless(
@@ -214,8 +214,8 @@ final class Ledger {
   }
 
   private CheckpointState checkpointOf(String path) {
-    String[] parts = path.split("/", 5);
-    JobState job = state.job(new JobId(Long.parseLong(parts[1])));
+    String[] names = path.split("/", 5);
+    JobState job = state.job(new JobId(Long.parseLong(names[1])));
     return job == null ? null : job.checkpoint(StoredFiles.checkpointIn(path));
   }
 
@@ -228,14 +228,14 @@ final class Ledger {
   }
 
   /** Tasks of an attempt start on an agent. */
-  void tasksStart(long job, long attempt, int part, String agent) {
+  void tasksStart(long job, long attempt, int region, String agent) {
     world.count("tasks start");
     Violation.unless(
         attempt <= state.job(new JobId(job)).attemptNumber().value(),
         "tasks of attempt %d of job %d start, which is not in the log",
         attempt,
         job);
-    boolean first = started.add(job + "/" + attempt + "/" + part + "/" + agent);
+    boolean first = started.add(job + "/" + attempt + "/" + region + "/" + agent);
     Violation.unless(
         first || !faults.coordinatorsOnly, "tasks of attempt %d start twice on %s", attempt, agent);
   }

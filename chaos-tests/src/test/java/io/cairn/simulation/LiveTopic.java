@@ -39,7 +39,9 @@ final class LiveTopic {
   private final List<Click> all = new ArrayList<>();
   private long closesAt = Long.MAX_VALUE;
 
-  /** All splits have bursts and silences until {@code calmFrom}; then only the first is written. */
+  /**
+   * All splits have bursts and idle periods until {@code calmFrom}; then only the first is written.
+   */
   LiveTopic(Random random, LongSupplier clock, long start, long calmFrom, long end) {
     this.random = random;
     this.clock = clock;
@@ -100,7 +102,7 @@ final class LiveTopic {
   /** What a reader knows of a split: what the last answer of the server said. */
   private static final class Position {
     private final int split;
-    private final InputSplit part;
+    private final InputSplit inputSplit;
     private int next;
     private int end;
     private long answeredAt;
@@ -109,7 +111,7 @@ final class LiveTopic {
       this.split = split;
       this.next = next;
       this.end = next;
-      this.part = context.inputSplit("split-" + split);
+      this.inputSplit = context.inputSplit("split-" + split);
     }
   }
 
@@ -140,14 +142,14 @@ final class LiveTopic {
           fetch(position, now, closed ? Long.MAX_VALUE : now);
         }
         if (position.next < position.end && random.nextBoolean()) {
-          position.part.begin();
+          position.inputSplit.begin();
           out.emit(splits.get(position.split).get(position.next++).click());
         }
         long age = now - position.answeredAt;
         if (position.next == position.end && age < STALE_MILLIS) {
-          position.part.idle(TimeUnit.MILLISECONDS.toNanos(age));
+          position.inputSplit.idle(TimeUnit.MILLISECONDS.toNanos(age));
         } else {
-          position.part.pause(true);
+          position.inputSplit.pause(true);
         }
         more |= position.next < position.end;
       }

@@ -63,7 +63,7 @@ final class Network {
     }
   }
 
-  /** A message between coordinators: may be late, lost or overtaken; its receiver may be new. */
+  /** A message between coordinators: may be late, lost or reordered; its receiver may be new. */
   void to(String from, String to, Consumer<RaftNode> message) {
     if (isCut(from, to)) {
       return;

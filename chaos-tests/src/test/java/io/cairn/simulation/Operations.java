@@ -69,7 +69,7 @@ final class Operations {
   private void rescale(JobState job) {
     if (job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS) != CheckpointPolicy.NEVER
         || Graph.isApart(job.spec().graph())) {
-      return; // who takes what was on its way to older sinks is beyond what Outputs follows
+      return; // who takes the in-flight records of older sinks is beyond what Outputs follows
     }
     requests++;
     world.count("person rescales a job");

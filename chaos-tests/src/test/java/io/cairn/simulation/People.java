@@ -68,7 +68,7 @@ final class People {
     mustEnd(answer, one, world.nanos(one.life()) + limit);
   }
 
-  /** In bounded time, by the clock of the process that was asked. */
+  /** In bounded time, on the clock of the process that was asked. */
   private void mustEnd(CompletableFuture<?> answer, SimCoordinator one, long deadlineNanos) {
     World.Life life = one.life();
     world.after(

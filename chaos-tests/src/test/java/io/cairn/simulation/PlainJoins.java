@@ -58,15 +58,15 @@ final class PlainJoins {
     boolean someLate = kind != Kind.AS_OF && random.nextBoolean();
     long[] next = {0};
     for (int stream = 0; stream < 2; stream++) {
-      List<List<Thing>> parts = new ArrayList<>();
-      for (int part = 0; part < SPLITS; part++) {
-        parts.add(part(random, someLate, next));
+      List<List<Thing>> splits = new ArrayList<>();
+      for (int split = 0; split < SPLITS; split++) {
+        splits.add(split(random, someLate, next));
       }
-      streams.add(parts);
+      streams.add(splits);
     }
   }
 
-  private List<Thing> part(Random random, boolean someLate, long[] next) {
+  private List<Thing> split(Random random, boolean someLate, long[] next) {
     List<Thing> things = new ArrayList<>();
     long newest = 1_000L * random.nextInt(200);
     for (int i = 0; i < THINGS; i++) {
@@ -86,7 +86,7 @@ final class PlainJoins {
   }
 
   /** The splits of the first stream, or of the second. */
-  List<List<Thing>> parts(int stream) {
+  List<List<Thing>> splits(int stream) {
     return streams.get(kind == Kind.WITH_ITSELF ? 0 : stream);
   }
 
@@ -112,9 +112,9 @@ final class PlainJoins {
   void check(List<Met> found) {
     Map<Met, Integer> times = new HashMap<>();
     found.forEach(met -> times.merge(met, 1, Integer::sum));
-    for (Thing first : parts(0).stream().flatMap(List::stream).toList()) {
+    for (Thing first : splits(0).stream().flatMap(List::stream).toList()) {
       boolean alone = true;
-      for (Thing second : parts(1).stream().flatMap(List::stream).toList()) {
+      for (Thing second : splits(1).stream().flatMap(List::stream).toList()) {
         int expected = first.key() == second.key() ? meetings(first, second) : 0;
         int there = times.getOrDefault(new Met(first.number(), second.number()), 0);
         boolean certain = first.inTime() && second.inTime();
@@ -153,7 +153,7 @@ final class PlainJoins {
 
   private boolean isNewest(Thing first, Thing second) {
     return second.at() <= first.at()
-        && parts(1).stream()
+        && splits(1).stream()
             .flatMap(List::stream)
             .noneMatch(
                 other ->

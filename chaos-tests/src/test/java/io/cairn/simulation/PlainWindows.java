@@ -33,7 +33,7 @@ final class PlainWindows {
   private final long step;
 
   private final long lateForMillis;
-  private final List<List<Click>> parts = new ArrayList<>();
+  private final List<List<Click>> splits = new ArrayList<>();
 
   /** Records that nobody may call late. */
   private final Set<Long> inTime = new HashSet<>();
@@ -46,19 +46,19 @@ final class PlainWindows {
     this.lateForMillis = lateForMillis;
   }
 
-  static PlainWindows random(Random random, int parts) {
+  static PlainWindows random(Random random, int splits) {
     long step = 20L * random.nextInt(5);
     long size = step == 0 ? 30 + random.nextInt(100) : step * (1 + random.nextInt(3)) + 10;
     PlainWindows made =
         new PlainWindows(size, step, step > 0 && random.nextBoolean() ? random.nextInt(80) : 0);
     boolean someLate = random.nextBoolean();
-    for (int part = 0; part < parts; part++) {
-      made.parts.add(made.part(random, someLate));
+    for (int split = 0; split < splits; split++) {
+      made.splits.add(made.split(random, someLate));
     }
     return made;
   }
 
-  private List<Click> part(Random random, boolean someLate) {
+  private List<Click> split(Random random, boolean someLate) {
     List<Click> clicks = new ArrayList<>();
     long newest = random.nextInt(200);
     for (int i = 0; i < CLICKS; i++) {
@@ -78,8 +78,8 @@ final class PlainWindows {
     return clicks;
   }
 
-  List<List<Click>> parts() {
-    return parts;
+  List<List<Click>> splits() {
+    return splits;
   }
 
   long lateForMillis() {

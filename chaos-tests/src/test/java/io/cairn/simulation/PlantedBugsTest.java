@@ -400,7 +400,7 @@ class PlantedBugsTest {
   }
 
   @Test
-  void aTimeThatDoesNotWaitForTheSlowestInput() throws Exception {
+  void aWatermarkThatDoesNotWaitForTheSlowestInput() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
         "reads a record of",
@@ -413,10 +413,10 @@ class PlantedBugsTest {
   }
 
   @Test
-  void aTimeThatHasNotEndedAtTheLastBarrier() throws Exception {
+  void aFinalWatermarkThatIsMissingAtTheLastBarrier() throws Exception {
     planted.mustBeFound(
         Walk.CLUSTER,
-        "before time does",
+        "before the final watermark",
         Map.of(
             "io.cairn.agent.task.ChainTime",
             MemberSubstitution.relaxed()

@@ -17,7 +17,7 @@ class PlantedWindowBugsTest {
   @RegisterExtension final PlantedBugs planted = new PlantedBugs();
 
   @Test
-  void aTimeThatRunsAheadAfterARestore() throws Exception {
+  void aWatermarkThatRunsAheadAfterARestore() throws Exception {
     planted.mustBeFound(
         Walk.WINDOWS,
         "is called late",
@@ -25,12 +25,12 @@ class PlantedWindowBugsTest {
             "io.cairn.agent.task.SourceTime",
             MemberSubstitution.relaxed()
                 .method(named("watermark"))
-                .replaceWith(AheadAfterRestore.class.getMethod("promised", Object.class))
+                .replaceWith(AheadAfterRestore.class.getMethod("watermark", Object.class))
                 .on(named("keep"))));
   }
 
   @Test
-  void aTimeThatBeginsAnewAfterARestore() throws Exception {
+  void aWatermarkThatIsLostInARestore() throws Exception {
     planted.mustBeFound(
         Walk.WINDOWS,
         "was said before",

@@ -15,7 +15,7 @@ import java.util.Map;
 final class Recovery {
   private final Cluster cluster;
   private final Jobs jobs;
-  private final OutputProgress movement;
+  private final OutputProgress progress;
   private final Map<JobId, Long> completedAtEnd = new HashMap<>();
 
   /** Since when each job has completed two checkpoints more. */
@@ -24,10 +24,10 @@ final class Recovery {
   /** Each running job when all else was first well with it. */
   private final Map<JobId, JobState> whenWell = new HashMap<>();
 
-  Recovery(Cluster cluster, Jobs jobs, OutputProgress movement) {
+  Recovery(Cluster cluster, Jobs jobs, OutputProgress progress) {
     this.cluster = cluster;
     this.jobs = jobs;
-    this.movement = movement;
+    this.progress = progress;
   }
 
   /** What is not well yet; "" when everything is. */
@@ -74,7 +74,7 @@ final class Recovery {
       return "two more checkpoints";
     }
     long now = cluster.world().micros();
-    String still = movement.still(job.id(), wellSince.computeIfAbsent(job.id(), id -> now));
+    String still = progress.still(job.id(), wellSince.computeIfAbsent(job.id(), id -> now));
     return still.isEmpty() ? unclean(job) : still;
   }
 

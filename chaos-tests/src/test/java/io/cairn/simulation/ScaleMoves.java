@@ -76,10 +76,10 @@ final class ScaleMoves {
         attempt.number(),
         attempt.placement().size(),
         job.spec().graph().taskCount());
-    FailoverRegions parts = new FailoverRegions(job.spec().graph());
+    FailoverRegions regions = new FailoverRegions(job.spec().graph());
     for (int task = 0; task < attempt.placement().size(); task++) {
       AgentState agent = after.agent(attempt.placement().get(task).agent());
-      boolean stays = !attempt.regions().attempt(parts.of(task)).equals(attempt.number());
+      boolean stays = !attempt.regions().attempt(regions.of(task)).equals(attempt.number());
       Violation.unless(
           stays || agent.drain() == null, "attempt %s is placed on %s", attempt.number(), agent);
     }

@@ -74,7 +74,7 @@ final class SimAttempt implements HostedJobs.Host {
     this.deploy = deploy;
     this.region = region;
     this.agent = agent;
-    this.life = agent.life().part();
+    this.life = agent.life().child();
     this.cluster = agent.cluster();
     this.world = cluster.world();
     this.graph = cluster.graph(deploy.getSpec());

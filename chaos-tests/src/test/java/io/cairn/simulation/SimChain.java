@@ -84,7 +84,7 @@ final class SimChain implements AttemptControl {
     ChainMachine.Ends ends = new ChainMachine.Ends(backlog, outputs);
     for (int i = tasks.size() - 1; i >= 0; i--) {
       SimTask task = tasks.get(i);
-      List<TaskOutput<Word>> all =
+      List<TaskOutput<SimRecord>> all =
           attempt.graph().isSource(task.task)
               ? List.of(output(task, outputs, 0), output(task, outputs, 1))
               : List.of(output(task, outputs, next, i + 1, chain));
@@ -99,8 +99,8 @@ final class SimChain implements AttemptControl {
       return ChainMachine.ofSource(stages, source, chain, ends);
     }
     int task = tasks.get(0).task;
-    Serializer<Word> serializer = serializer(task);
-    List<ChainMachine.Input<Word>> channels = new ArrayList<>();
+    Serializer<SimRecord> serializer = serializer(task);
+    List<ChainMachine.Input<SimRecord>> channels = new ArrayList<>();
     for (int from : attempt.graph().inputs(task)) {
       InputChannel channel = inbox.open(key(from, task), channels.size());
       InFlightRecords.Origin origin = new InFlightRecords.Origin(0, "", "");
@@ -119,8 +119,8 @@ final class SimChain implements AttemptControl {
   }
 
   @SuppressWarnings("unchecked")
-  private static RecordCode<Word> recordCode(TaskCode code) {
-    return (RecordCode<Word>) code;
+  private static RecordCode<SimRecord> recordCode(TaskCode code) {
+    return (RecordCode<SimRecord>) code;
   }
 
   private ChannelKey key(int from, int to) {
@@ -128,13 +128,13 @@ final class SimChain implements AttemptControl {
   }
 
   /** Every second counter reads the other output of the sources, which has a type of its own. */
-  private Serializer<Word> serializer(int task) {
+  private Serializer<SimRecord> serializer(int task) {
     boolean other = attempt.graph().isCounter(task) && attempt.graph().instance(task) % 2 == 1;
-    return other ? Word.BACKWARDS : Word.SERIALIZER;
+    return other ? SimRecord.BACKWARDS : SimRecord.SERIALIZER;
   }
 
   /** Of a source: all who read it learn how far the input is read. */
-  private TaskOutput<Word> output(SimTask source, ChainOutputs outputs, int number) {
+  private TaskOutput<SimRecord> output(SimTask source, ChainOutputs outputs, int number) {
     List<OutputPort> ports = new ArrayList<>();
     for (int to : attempt.graph().outputs(source.task)) {
       if (attempt.graph().instance(to) % 2 == number) {
@@ -142,25 +142,25 @@ final class SimChain implements AttemptControl {
       }
     }
     return new TaskOutput<>(
-        Optional.of(number == 0 ? Word.SERIALIZER : Word.BACKWARDS),
+        Optional.of(number == 0 ? SimRecord.SERIALIZER : SimRecord.BACKWARDS),
         List.of(EdgeWriter.toAll(ports)),
         List.of(),
         Map.of());
   }
 
-  private TaskOutput<Word> output(
+  private TaskOutput<SimRecord> output(
       SimTask task, ChainOutputs outputs, TaskCode next, int stage, Chain chain) {
-    List<EdgeWriter<Word>> edges = new ArrayList<>();
-    List<NeighbourEdge<Word>> neighbours = new ArrayList<>();
+    List<EdgeWriter<SimRecord>> edges = new ArrayList<>();
+    List<NeighbourEdge<SimRecord>> neighbours = new ArrayList<>();
     for (int to : attempt.graph().outputs(task.task)) {
       if (next != null && to == tasks.get(stage).task) {
-        RecordCopier<Word> copier = new RecordCopier<>(Word.SERIALIZER, false);
+        RecordCopier<SimRecord> copier = new RecordCopier<>(SimRecord.SERIALIZER, false);
         neighbours.add(new NeighbourEdge<>(to, stage, recordCode(next), copier, chain));
       } else {
         edges.add(EdgeWriter.inTurn(List.of(open(key(task.task, to), outputs)), 0));
       }
     }
-    return new TaskOutput<>(Optional.of(Word.SERIALIZER), edges, neighbours, Map.of());
+    return new TaskOutput<>(Optional.of(SimRecord.SERIALIZER), edges, neighbours, Map.of());
   }
 
   private OutputPort open(ChannelKey key, ChainOutputs outputs) {

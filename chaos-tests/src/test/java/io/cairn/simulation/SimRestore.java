@@ -116,12 +116,12 @@ final class SimRestore {
   private static Position.State begun(Position.State state) {
     Violation.unless(
         Flow.decode(state.flow()).inFlight().isEmpty(),
-        "records are on their way in a cut that another graph begins from");
+        "records are in flight in a cut that another graph begins from");
     return new Position.State(
         state.position(), state.since(), state.ended(), new byte[0], state.transactions());
   }
 
-  /** Each new task gets what all the older ones left, and takes its part of it. */
+  /** Each new task gets what all the older ones left, and takes its share of it. */
   private Restored merged(int task, OperatorRestore restore) throws IOException {
     boolean sink = graph.isSink(task);
     int lanes = restore.getHandlesCount();

@@ -56,7 +56,7 @@ final class SimTask implements TaskSnapshots {
     this.emitted = flow.emitted();
     this.seen = new HashMap<>(flow.seen());
     this.time = flow.time();
-    SimulatedTime.restore(flow.parts(), state);
+    SimulatedTime.restore(flow.splitWatermarks(), state);
     if (!flow.inFlight().isEmpty()) {
       state.putList(
           OperatorStateNames.OVERTAKEN, OperatorStateStore.Redistribution.UNION, flow.inFlight());
@@ -75,13 +75,13 @@ final class SimTask implements TaskSnapshots {
    *
    * @param first whether it is the first one of its chain
    */
-  TaskCode code(List<TaskOutput<Word>> outputs, boolean first) {
-    TaskOutput<Word> output = outputs.get(0);
+  TaskCode code(List<TaskOutput<SimRecord>> outputs, boolean first) {
+    TaskOutput<SimRecord> output = outputs.get(0);
     if (attempt.graph().isSource(task)) {
-      SourceCode<Word> code =
+      SourceCode<SimRecord> code =
           new SourceCode<>(
               () -> new Reader(outputs.get(1)), context(), state, output, new Report());
-      EventTime<Word> rule = new EventTime<>(TimeCheck::timeOf, TimeCheck.LATENESS);
+      EventTime<SimRecord> rule = new EventTime<>(TimeCheck::timeOf, TimeCheck.LATENESS);
       SimulatedTime.begin(rule, state, code, output);
       return code;
     }
@@ -89,7 +89,7 @@ final class SimTask implements TaskSnapshots {
     return check;
   }
 
-  private RecordCode<Word> code(TaskOutput<Word> output) {
+  private RecordCode<SimRecord> code(TaskOutput<SimRecord> output) {
     return attempt.graph().isSink(task)
         ? new SinkTaskCode<>(
             Writer::new,
@@ -97,36 +97,36 @@ final class SimTask implements TaskSnapshots {
             state,
             attempt.restoredFrom(),
             checkpoint -> attempt.report(task, checkpoint))
-        : new OperatorTaskCode<Word, Word>(Counter::new, context(), state, output);
+        : new OperatorTaskCode<SimRecord, SimRecord>(Counter::new, context(), state, output);
   }
 
-  private Word next() {
+  private SimRecord next() {
     emitted++;
-    return new Word(task, emitted, position);
+    return new SimRecord(task, emitted, position);
   }
 
-  private void see(Word word) {
+  private void see(SimRecord record) {
     // A job that goes on from another one's cut may drop the state of some tasks: they begin anew.
     // That may show only in a later attempt, if the first one ends before a record has come.
-    boolean anew =
-        (!seen.containsKey(word.from()) && (attempt.isOfAnotherJob() || attempt.wasDropped(task)))
-            || (word.number() == 1
-                && (attempt.isOfAnotherJob() || attempt.wasDropped(word.from())));
-    long before = seen.getOrDefault(word.from(), 0L);
+    boolean startsOver =
+        (!seen.containsKey(record.from()) && (attempt.isOfAnotherJob() || attempt.wasDropped(task)))
+            || (record.number() == 1
+                && (attempt.isOfAnotherJob() || attempt.wasDropped(record.from())));
+    long before = seen.getOrDefault(record.from(), 0L);
     Violation.unless(
-        anew || word.number() == before + 1,
+        startsOver || record.number() == before + 1,
         "task %d reads record %d of task %d after record %d",
         task,
-        word.number(),
-        word.from(),
+        record.number(),
+        record.from(),
         before);
     attempt.reads(
         task,
         attempt
             .load()
-            .work(word.number(), lane(), attempt.graph().lanes(), attempt.graph().isSink(task)));
-    seen.put(word.from(), word.number());
-    position = position.later(word.position());
+            .work(record.number(), lane(), attempt.graph().lanes(), attempt.graph().isSink(task)));
+    seen.put(record.from(), record.number());
+    position = position.later(record.position());
   }
 
   /** How many records of that task it has not read yet. */
@@ -203,11 +203,11 @@ final class SimTask implements TaskSnapshots {
   }
 
   /** Reads a few records at a time, and says how far it is. */
-  private final class Reader implements Source<Word> {
-    private final Output<Word> other;
+  private final class Reader implements Source<SimRecord> {
+    private final Output<SimRecord> other;
     private int left;
 
-    Reader(Output<Word> other) {
+    Reader(Output<SimRecord> other) {
       this.other = other;
     }
 
@@ -215,16 +215,16 @@ final class SimTask implements TaskSnapshots {
     public void open(TaskContext context) {}
 
     @Override
-    public Poll poll(Output<Word> out) throws Exception {
+    public Poll poll(Output<SimRecord> out) throws Exception {
       for (int partition = 0; partition < 2; partition++) {
         if (attempt.graph().reads(task, partition)) {
           position = position.advanced(partition, 1 + world.random.nextInt(5));
         }
       }
       attempt.read(task, position);
-      Word word = next();
-      out.emit(word);
-      other.emit(word);
+      SimRecord record = next();
+      out.emit(record);
+      other.emit(record);
       Load load = attempt.load();
       attempt.reads(task, 0);
       if (!load.isBusy()) {
@@ -241,16 +241,16 @@ final class SimTask implements TaskSnapshots {
     }
   }
 
-  private final class Counter implements Operator<Word, Word> {
+  private final class Counter implements Operator<SimRecord, SimRecord> {
     @Override
-    public void process(Word word, Output<Word> out) throws Exception {
-      see(word);
+    public void process(SimRecord record, Output<SimRecord> out) throws Exception {
+      see(record);
       out.emit(next());
     }
   }
 
   /** Writes nothing but where it got to. */
-  private final class Writer implements Sink<Word> {
+  private final class Writer implements Sink<SimRecord> {
     @Override
     public void open(TaskContext context) {}
 
@@ -260,8 +260,8 @@ final class SimTask implements TaskSnapshots {
     }
 
     @Override
-    public void write(Word word) {
-      see(word);
+    public void write(SimRecord record) {
+      see(record);
     }
 
     @Override

@@ -14,7 +14,7 @@ public final class Simulation {
   private final World world;
   private final Cluster cluster;
   private final Script script;
-  private final OutputProgress movement;
+  private final OutputProgress progress;
 
   /**
    * What came of a run.
@@ -32,7 +32,7 @@ public final class Simulation {
     this.world = new World(seed, tracing);
     this.cluster = new Cluster(world, 3, 2 + world.random.nextInt(2));
     this.script = new Script(cluster, FAULTS_UNTIL, often);
-    this.movement = new OutputProgress(cluster);
+    this.progress = new OutputProgress(cluster);
   }
 
   /** Runs it; a violation is a result, not an exception. */
@@ -72,10 +72,10 @@ public final class Simulation {
   private void run() {
     cluster.start();
     script.start();
-    movement.watch();
+    progress.watch();
     advance(FAULTS_UNTIL);
     script.end();
-    Recovery recovery = new Recovery(cluster, script.jobs(), movement);
+    Recovery recovery = new Recovery(cluster, script.jobs(), progress);
     until(recovery::missing);
     if (seed % 4 == 0) {
       until(() -> recovery.unended(StopMode.DRAIN));
@@ -123,7 +123,7 @@ public final class Simulation {
 
   private long piledUp() {
     return cluster.ledger().state().jobs().entries().keySet().stream()
-        .mapToLong(movement::piledUp)
+        .mapToLong(progress::piledUp)
         .sum();
   }
 }

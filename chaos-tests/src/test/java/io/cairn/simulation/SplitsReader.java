@@ -38,13 +38,13 @@ final class SplitsReader<T> implements SplitSource<T> {
     List<byte[]> restored = context.restoredSplits().orElse(null);
     for (int split = 0; restored == null && split < all.size(); split++) {
       if (split % context.parallelism() == context.instance()) {
-        splits.add(new Split(split, 0, context.inputSplit("part-" + split)));
+        splits.add(new Split(split, 0, context.inputSplit("split-" + split)));
       }
     }
     for (byte[] saved : restored == null ? List.<byte[]>of() : restored) {
       ByteBuffer in = ByteBuffer.wrap(saved);
       int split = in.getInt();
-      splits.add(new Split(split, in.getInt(), context.inputSplit("part-" + split)));
+      splits.add(new Split(split, in.getInt(), context.inputSplit("split-" + split)));
     }
   }
 

@@ -5,14 +5,14 @@ import io.cairn.agent.task.SimulatedTime;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Stands before a task's code, and holds the time of its stream to what was promised: no record is
- * older, also of those that come after a restore, and time ends before the last barrier.
+ * Wraps a task's code and checks its watermarks. No record may be older than the watermark, even
+ * after a restore, and the final watermark must arrive before the final barrier.
  */
-final class TimeCheck implements RecordCode<Word> {
-  /** So much older than the newest one a source's record may be. */
+final class TimeCheck implements RecordCode<SimRecord> {
+  /** How much older than a source's newest record its next record may be. */
   static final long LATENESS = 13;
 
-  private final RecordCode<Word> code;
+  private final RecordCode<SimRecord> code;
   private final Graph graph;
   private final int task;
   private final boolean first;
@@ -21,10 +21,10 @@ final class TimeCheck implements RecordCode<Word> {
   /**
    * Checks a task.
    *
-   * @param first whether it is the first one of its chain: others are told no time
-   * @param reached what the cut says that it was restored from
+   * @param first whether it is the first one of its chain: the others receive no watermarks
+   * @param reached the watermark in the restored checkpoint
    */
-  TimeCheck(RecordCode<Word> code, Graph graph, int task, boolean first, long reached) {
+  TimeCheck(RecordCode<SimRecord> code, Graph graph, int task, boolean first, long reached) {
     this.code = code;
     this.graph = graph;
     this.task = task;
@@ -33,8 +33,8 @@ final class TimeCheck implements RecordCode<Word> {
   }
 
   /** When a record of a source happened: not in the order in which it emits them. */
-  static long timeOf(Word word) {
-    return word.position().first() + word.position().second() - word.number() * 7 % LATENESS;
+  static long timeOf(SimRecord record) {
+    return record.position().first() + record.position().second() - record.number() * 7 % LATENESS;
   }
 
   long reached() {
@@ -50,21 +50,21 @@ final class TimeCheck implements RecordCode<Word> {
   }
 
   @Override
-  public void record(Word word) throws Exception {
+  public void record(SimRecord record) throws Exception {
     long at =
-        graph.isSource(word.from())
-            ? timeOf(word)
-            : word.position().first() + word.position().second();
+        graph.isSource(record.from())
+            ? timeOf(record)
+            : record.position().first() + record.position().second();
     Violation.unless(
-        at >= reached, "task %d reads a record of %d at the time %d", task, at, reached);
-    code.record(word);
+        at >= reached, "task %d reads a record of %d at the watermark %d", task, at, reached);
+    code.record(record);
   }
 
   @Override
   public void endOfInput() throws Exception {
     Violation.unless(
         !first || reached == Long.MAX_VALUE,
-        "the input of task %d ends at the time %d, before time does",
+        "the input of task %d ends at the watermark %d, before the final watermark",
         task,
         reached);
     code.endOfInput();

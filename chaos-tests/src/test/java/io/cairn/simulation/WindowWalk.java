@@ -93,7 +93,7 @@ public final class WindowWalk {
                   .source(
                       "clicks",
                       sources,
-                      () -> new SplitsReader<>(random, plain.parts()),
+                      () -> new SplitsReader<>(random, plain.splits()),
                       Serializers.records(Click.class))
                   .withWatermarksMillis(Click::at, Duration.ofMillis(PlainWindows.LATENESS));
           if (version % 2 == 1) { // an operator that the other versions do not have

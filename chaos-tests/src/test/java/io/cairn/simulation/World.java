@@ -54,8 +54,8 @@ final class World {
       return new Life(null, die);
     }
 
-    /** A part of a process, which may end before it. */
-    Life part() {
+    /** Returns the life of a component of this process, which may end before the process. */
+    Life child() {
       return new Life(this, die);
     }
 

@@ -1,12 +1,12 @@
 package io.cairn.agent.task;
 
-/** A bug to plant: a checkpoint holds a later time than a source has promised. */
+/** A bug to plant: a checkpoint stores a higher watermark than the split has reached. */
 public final class AheadAfterRestore {
   private AheadAfterRestore() {}
 
   /** Instead of {@code SplitWatermark.watermark}. */
-  public static long promised(Object part) {
-    long promised = ((SplitWatermark) part).watermark();
-    return promised == WatermarkValues.UNKNOWN ? promised : promised + 200;
+  public static long watermark(Object split) {
+    long watermark = ((SplitWatermark) split).watermark();
+    return watermark == WatermarkValues.UNKNOWN ? watermark : watermark + 200;
   }
 }

@@ -7,37 +7,41 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** Gives a simulated stream its time. In the product's package, because only tasks do so. */
+/**
+ * Gives a simulated source watermarks. It is in the product's package, as the methods are not
+ * public.
+ */
 public final class SimulatedTime {
-  /** Nothing was promised yet. */
+  /** The value before the first watermark. */
   public static final long UNKNOWN = WatermarkValues.UNKNOWN;
 
   private SimulatedTime() {}
 
-  /** Has a source tell the time by what it emits there. */
+  /** Makes a source generate watermarks from the records that it emits to this output. */
   public static <T> void begin(
       EventTime<T> rule, OperatorStateStore state, SourceCode<T> code, TaskOutput<T> output) {
     try {
       SourceTime<T> time = new SourceTime<>(rule, state, more -> {}, FormatLevel.NEWEST);
-      code.tells(time);
-      output.tells(time);
+      code.useWatermarks(time);
+      output.useWatermarks(time);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** What a source's task keeps of it. */
+  /** Returns the splits' watermarks in a source task's operator state. */
   public static List<byte[]> kept(OperatorStateStore state) {
-    List<byte[]> parts = state.getList(OperatorStateNames.PARTS);
-    return parts == null ? List.of() : parts;
+    List<byte[]> watermarks = state.getList(OperatorStateNames.SPLIT_WATERMARKS);
+    return watermarks == null ? List.of() : watermarks;
   }
 
-  /** The same, from a snapshot. */
-  public static void restore(List<byte[]> parts, OperatorStateStore state) {
-    state.putList(OperatorStateNames.PARTS, OperatorStateStore.Redistribution.UNION, parts);
+  /** Puts the splits' watermarks from a snapshot into the operator state. */
+  public static void restore(List<byte[]> watermarks, OperatorStateStore state) {
+    state.putList(
+        OperatorStateNames.SPLIT_WATERMARKS, OperatorStateStore.Redistribution.UNION, watermarks);
   }
 
-  /** Whether it is a time, or the end of it. */
+  /** Returns whether the value is an ordinary watermark or the final one. */
   public static boolean isKnown(long time) {
     return WatermarkValues.isKnown(time);
   }

@@ -19,11 +19,11 @@ public final class Credits {
 
   private @Nullable String failure;
   private boolean wanted;
-  private Runnable told = () -> {};
+  private Runnable listener = () -> {};
 
   /** Sets the listener for notifications. It runs on the thread that grants credit or fails. */
-  public synchronized void onCredit(Runnable toTell) {
-    told = toTell;
+  public synchronized void onCredit(Runnable listener) {
+    this.listener = listener;
   }
 
   /** Returns whether a credit is available. If not, the listener will be notified later. */
@@ -65,17 +65,17 @@ public final class Credits {
    * were notified of each credit, sender and receiver would switch threads at every buffer.
    */
   public void grant(int count) {
-    Runnable toTell = null;
+    Runnable toNotify = null;
     synchronized (this) {
       available += count;
       most = Math.max(most, available);
       if (wanted && 2 * available >= most) {
         wanted = false;
-        toTell = told;
+        toNotify = listener;
       }
     }
-    if (toTell != null) {
-      toTell.run();
+    if (toNotify != null) {
+      toNotify.run();
     }
   }
 
@@ -84,15 +84,15 @@ public final class Credits {
    * this reason. Returns false, and keeps the first reason, if the channel had already failed.
    */
   public boolean fail(String reason) {
-    Runnable toTell;
+    Runnable toNotify;
     synchronized (this) {
       if (failure != null) {
         return false;
       }
       failure = reason;
-      toTell = told;
+      toNotify = listener;
     }
-    toTell.run();
+    toNotify.run();
     return true;
   }
 }

@@ -78,9 +78,9 @@ public final class DataConnections implements OutgoingConnection.Owner {
   }
 
   @Override
-  public void gone(DataAddress address, boolean unheard, String reason) {
+  public void gone(DataAddress address, boolean unresponsive, String reason) {
     connections.remove(address);
-    if (unheard && !closed && failed.failed(address, reason)) {
+    if (unresponsive && !closed && failed.failed(address, reason)) {
       tryLater(address);
     }
   }

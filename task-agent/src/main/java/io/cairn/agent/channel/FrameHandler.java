@@ -35,7 +35,7 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   private String peer = "an agent not known yet";
   private String ended = "the connection was closed by the peer";
   private boolean explained;
-  private boolean silent;
+  private boolean timedOut;
 
   /**
    * Adds all handlers to the pipeline of a new connection.
@@ -76,8 +76,8 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   /** Returns whether the connection was closed because nothing arrived for too long. */
-  final boolean isSilent() {
-    return silent;
+  final boolean hasTimedOut() {
+    return timedOut;
   }
 
   @Override
@@ -113,7 +113,7 @@ abstract class FrameHandler extends SimpleChannelInboundHandler<ByteBuf> {
       ended = failed.reason();
     } else if (event instanceof IdleStateEvent idle) {
       if (idle.state() == IdleState.READER_IDLE) {
-        silent = true;
+        timedOut = true;
         end(ctx, "nothing has come for " + ChannelLimits.DEAD_AFTER.toSeconds() + " s");
       } else if (ctx.pipeline().get(Preamble.class) == null) {
         DataFrame.write(ctx, DataFrame.ping(ctx.alloc()));

@@ -43,8 +43,8 @@ final class LocalOutputChannel implements OutputChannel {
   }
 
   @Override
-  public void onCredit(Runnable told) {
-    credits.onCredit(told);
+  public void onCredit(Runnable listener) {
+    credits.onCredit(listener);
   }
 
   @Override

@@ -29,10 +29,10 @@ final class OutgoingConnection extends FrameHandler {
     /**
      * Reports that the connection has been closed and cannot be used again.
      *
-     * @param unheard whether the other agent never completed the handshake, or has stopped
+     * @param unresponsive whether the other agent never completed the handshake, or has stopped
      *     answering
      */
-    void gone(DataAddress address, boolean unheard, String reason);
+    void gone(DataAddress address, boolean unresponsive, String reason);
   }
 
   private final Owner owner;
@@ -92,7 +92,7 @@ final class OutgoingConnection extends FrameHandler {
       return;
     }
     over = true;
-    owner.gone(address, context == null || isSilent(), reason);
+    owner.gone(address, context == null || hasTimedOut(), reason);
     open.values().forEach(channel -> channel.fail(reason));
     opening.values().forEach(channel -> owner.notYet(channel, reason));
     early.forEach(channel -> owner.notYet(channel, reason));
@@ -123,7 +123,7 @@ final class OutgoingConnection extends FrameHandler {
     RemoteOutputChannel used = open.remove(channel);
     String reason = "refused by " + peer() + ": " + text;
     if (asked != null && code == DataFrame.CODE_NOT_YET) {
-      asked.heard();
+      asked.answered();
       owner.notYet(asked, reason);
     } else if (asked != null) {
       asked.fail(reason);

@@ -50,7 +50,7 @@ public interface OutputChannel {
    * failed. The listener may run on any thread and must not block. It must be set before the first
    * call of {@link #isReady} or {@link #runsLow}.
    */
-  void onCredit(Runnable told);
+  void onCredit(Runnable listener);
 
   /** Closes the channel without failing the receiver. Calling this method again has no effect. */
   void close();

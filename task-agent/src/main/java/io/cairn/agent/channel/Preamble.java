@@ -79,7 +79,7 @@ final class Preamble extends ByteToMessageDecoder {
         throw new ProtocolViolation(
             wantsProof(in)
                 ? "it wants a proof of security.agentSecret, which this agent does not have"
-                : "this is no cairn data connection");
+                : "this is not a Cairn data connection");
       }
     }
     in.markReaderIndex();
@@ -104,7 +104,7 @@ final class Preamble extends ByteToMessageDecoder {
     String own = clusterId.get();
     if (!cluster.equals(own)) {
       throw new ProtocolViolation(
-          "agent " + peer + " is of cluster " + cluster + ", this one of " + own);
+          "agent " + peer + " belongs to cluster " + cluster + ", this agent to " + own);
     }
     requireOwnCertificate(ctx, peer);
     if (accepting) {
@@ -120,7 +120,7 @@ final class Preamble extends ByteToMessageDecoder {
     Optional<X509Certificate> shown = TlsGate.peerCertificate(ctx.channel());
     if (shown.isPresent() && !PeerName.of(shown.get()).id().equals(peer)) {
       throw new ProtocolViolation(
-          "it says that it is agent " + peer + ", its certificate does not");
+          "it claims to be agent " + peer + ", but its certificate does not say so");
     }
   }
 

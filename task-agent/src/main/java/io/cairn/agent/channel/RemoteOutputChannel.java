@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 final class RemoteOutputChannel implements OutputChannel {
   private final ChannelKey key;
   private final DataAddress address;
-  private final Duration silence;
+  private final Duration answerTimeout;
   private final long longestNanos;
-  private long heardNanos;
+  private long answeredNanos;
   private final Consumer<String> onFailure;
   private final Credits credits = new Credits();
   private final CompletableFuture<OutputChannel> opened = new CompletableFuture<>();
@@ -28,16 +28,16 @@ final class RemoteOutputChannel implements OutputChannel {
   /**
    * Creates a channel that is not open yet.
    *
-   * @param silence how long opening is retried while the receiver's agent does not answer
+   * @param answerTimeout how long opening is retried while the receiver's agent does not answer
    * @param onFailure receives the reason, once, if the channel breaks after it was opened
    */
   RemoteOutputChannel(
-      ChannelKey key, DataAddress address, Duration silence, Consumer<String> onFailure) {
+      ChannelKey key, DataAddress address, Duration answerTimeout, Consumer<String> onFailure) {
     this.key = key;
     this.address = address;
-    this.silence = silence;
-    this.heardNanos = System.nanoTime();
-    this.longestNanos = heardNanos + ChannelLimits.LONGEST_PREPARATION.toNanos();
+    this.answerTimeout = answerTimeout;
+    this.answeredNanos = System.nanoTime();
+    this.longestNanos = answeredNanos + ChannelLimits.LONGEST_PREPARATION.toNanos();
     this.onFailure = onFailure;
   }
 
@@ -46,14 +46,14 @@ final class RemoteOutputChannel implements OutputChannel {
   }
 
   /** Notes that the other agent has answered but is still deploying the receiver. */
-  void heard() {
-    heardNanos = System.nanoTime();
+  void answered() {
+    answeredNanos = System.nanoTime();
   }
 
   /** Returns whether the time for opening the channel has run out. */
   boolean isLate() {
     long now = System.nanoTime();
-    return now - heardNanos >= silence.toNanos() || now - longestNanos >= 0;
+    return now - answeredNanos >= answerTimeout.toNanos() || now - longestNanos >= 0;
   }
 
   CompletableFuture<OutputChannel> opened() {
@@ -79,10 +79,10 @@ final class RemoteOutputChannel implements OutputChannel {
 
   /** Fails the channel, and reports the reason to the code that opens or uses it. */
   void fail(String reason) {
-    String told = key + ": " + reason;
-    boolean first = credits.fail(told);
-    if (!opened.completeExceptionally(new ChannelException(told)) && first) {
-      onFailure.accept(told);
+    String message = key + ": " + reason;
+    boolean first = credits.fail(message);
+    if (!opened.completeExceptionally(new ChannelException(message)) && first) {
+      onFailure.accept(message);
     }
   }
 
@@ -114,8 +114,8 @@ final class RemoteOutputChannel implements OutputChannel {
   }
 
   @Override
-  public void onCredit(Runnable told) {
-    credits.onCredit(told);
+  public void onCredit(Runnable listener) {
+    credits.onCredit(listener);
   }
 
   @Override

@@ -13,10 +13,10 @@ public final class WaitingBytes {
   /**
    * The limit is the heap size divided by this. The rest is for user code and for data in flight.
    */
-  private static final int PART = 8;
+  private static final int HEAP_DIVISOR = 8;
 
   private final AtomicLong bytes = new AtomicLong();
-  private final long limit = Math.max(AT_LEAST, Runtime.getRuntime().maxMemory() / PART);
+  private final long limit = Math.max(AT_LEAST, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
 
   WaitingBytes() {}
 

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * them, the remaining records are stored in that snapshot again.
  */
 public final class Backlog {
-  private final ArrayDeque<Part<?>> parts = new ArrayDeque<>();
+  private final ArrayDeque<Batch<?>> batches = new ArrayDeque<>();
   private final ElementReader reader = new ElementReader();
 
   /** Whether {@link #reader} has started on the first batch. */
@@ -24,15 +24,15 @@ public final class Backlog {
    * A batch of in-flight records for one task of the chain.
    *
    * @param stage the task's position in the chain
-   * @param mine selects the records that this task processes; after a rescale, every task receives
-   *     the records of all earlier tasks
+   * @param belongsHere selects the records that this task processes; after a rescale, every task
+   *     receives the records of all earlier tasks
    */
-  private record Part<T>(
+  private record Batch<T>(
       int stage,
       InFlightRecords records,
       Serializer<T> serializer,
       Receiver<T> receiver,
-      Predicate<T> mine) {}
+      Predicate<T> belongsHere) {}
 
   /**
    * Appends records, which are processed after those that were added before. Callers must add the
@@ -44,12 +44,12 @@ public final class Backlog {
       InFlightRecords records,
       Serializer<T> serializer,
       Receiver<T> receiver,
-      Predicate<T> mine) {
-    parts.add(new Part<>(stage, records, serializer, receiver, mine));
+      Predicate<T> belongsHere) {
+    batches.add(new Batch<>(stage, records, serializer, receiver, belongsHere));
   }
 
   boolean isEmpty() {
-    return parts.isEmpty();
+    return batches.isEmpty();
   }
 
   /**
@@ -58,33 +58,33 @@ public final class Backlog {
    * @param blocked is checked before each record; processing stops when it returns true
    */
   void work(int budget, List<Task> stages, Chain chain, BooleanSupplier blocked) throws Exception {
-    for (int left = budget; left > 0 && !parts.isEmpty() && !blocked.getAsBoolean(); left--) {
-      Part<?> part = parts.getFirst();
+    for (int left = budget; left > 0 && !batches.isEmpty() && !blocked.getAsBoolean(); left--) {
+      Batch<?> batch = batches.getFirst();
       if (!reading) {
-        reader.start(part.records().records());
+        reader.start(batch.records().records());
         reading = true;
       }
       if (reader.hasNext()) {
-        read(part, stages, chain);
+        read(batch, stages, chain);
       } else {
-        parts.removeFirst();
+        batches.removeFirst();
         reading = false;
       }
     }
   }
 
-  private <T> void read(Part<T> part, List<Task> stages, Chain chain) throws Exception {
+  private <T> void read(Batch<T> batch, List<Task> stages, Chain chain) throws Exception {
     reader.nextRecord();
-    T record = part.serializer().read(reader.input());
+    T record = batch.serializer().read(reader.input());
     reader.endRecord();
-    if (!part.mine().test(record)) {
+    if (!batch.belongsHere().test(record)) {
       return;
     }
-    int task = stages.get(part.stage()).task();
+    int task = stages.get(batch.stage()).task();
     TaskTimes times = chain.times();
-    times.begin(part.stage());
+    times.begin(batch.stage());
     try {
-      part.receiver().record(record);
+      batch.receiver().record(record);
     } catch (Throwable e) { // User code may throw any Throwable.
       throw chain.blame().of(task, e);
     }
@@ -96,9 +96,9 @@ public final class Backlog {
   List<InFlightRecords> rest(int stage) throws IOException {
     List<InFlightRecords> rest = new ArrayList<>();
     boolean first = reading;
-    for (Part<?> part : parts) {
-      if (part.stage() == stage) {
-        keep(part, first ? reader.position() : 0, rest);
+    for (Batch<?> batch : batches) {
+      if (batch.stage() == stage) {
+        keep(batch, first ? reader.position() : 0, rest);
       }
       first = false;
     }
@@ -109,19 +109,19 @@ public final class Backlog {
    * Adds the unprocessed records of a batch to {@code rest}. Records that belong to other tasks are
    * left out, because those tasks have restored the same batch and store them themselves.
    */
-  private static <T> void keep(Part<T> part, int from, List<InFlightRecords> rest)
+  private static <T> void keep(Batch<T> batch, int from, List<InFlightRecords> rest)
       throws IOException {
     InFlightRecords.Collector collector =
-        new InFlightRecords.Collector(part.records().origin(), rest);
+        new InFlightRecords.Collector(batch.records().origin(), rest);
     ElementReader reader = new ElementReader();
-    reader.start(part.records().records(), from);
+    reader.start(batch.records().records(), from);
     while (reader.hasNext()) {
       int begin = reader.position();
       reader.nextRecord();
-      T record = part.serializer().read(reader.input());
+      T record = batch.serializer().read(reader.input());
       reader.endRecord();
-      if (part.mine().test(record)) {
-        collector.add(part.records().records().bytes(), begin, reader.position() - begin);
+      if (batch.belongsHere().test(record)) {
+        collector.add(batch.records().records().bytes(), begin, reader.position() - begin);
       }
     }
     collector.end();

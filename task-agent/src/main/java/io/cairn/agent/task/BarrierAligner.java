@@ -27,9 +27,9 @@ final class BarrierAligner {
   private final BitSet held;
 
   /** The channels whose barrier has arrived but is still queued behind unread records. */
-  private final BitSet ahead;
+  private final BitSet unread;
 
-  private final BitSet overtaken;
+  private final BitSet unaligned;
   private CheckpointView view = CheckpointView.NOTHING;
   private long aligning;
   private long passed;
@@ -39,7 +39,7 @@ final class BarrierAligner {
     /**
      * Ignore the barrier and continue reading, because its checkpoint needs no snapshot any more.
      */
-    PASS_OVER,
+    IGNORE,
     /** Wait for the other channels' barriers. Do not read past this barrier until then. */
     HOLD,
     /** All barriers have arrived. Take the snapshot, then read all channels again. */
@@ -49,8 +49,8 @@ final class BarrierAligner {
   BarrierAligner(int channels) {
     this.channels = channels;
     this.held = new BitSet(channels);
-    this.ahead = new BitSet(channels);
-    this.overtaken = new BitSet(channels);
+    this.unread = new BitSet(channels);
+    this.unaligned = new BitSet(channels);
   }
 
   /** Registers a barrier that the task has read, after all records before it in the channel. */
@@ -62,26 +62,26 @@ final class BarrierAligner {
    * Registers a barrier of an unaligned checkpoint that is still queued behind unread records. If
    * the result is {@code HOLD}, the task may continue to read the channel up to the barrier.
    */
-  Decision overtakes(int channel, long checkpointId) {
-    return barrier(channel, checkpointId, ahead);
+  Decision unalignedBarrier(int channel, long checkpointId) {
+    return barrier(channel, checkpointId, unread);
   }
 
   private Decision barrier(int channel, long checkpointId, BitSet as) {
     if (checkpointId <= passed || checkpointId < aligning || view.isOver(checkpointId)) {
-      return Decision.PASS_OVER;
+      return Decision.IGNORE;
     }
     if (checkpointId > aligning) {
-      giveUp();
+      endAlignment();
       aligning = checkpointId;
     }
-    ahead.clear(channel);
+    unread.clear(channel);
     as.set(channel);
-    if (held.cardinality() + ahead.cardinality() < channels) {
+    if (held.cardinality() + unread.cardinality() < channels) {
       return Decision.HOLD;
     }
-    overtaken.clear();
-    overtaken.or(ahead);
-    giveUp();
+    unaligned.clear();
+    unaligned.or(unread);
+    endAlignment();
     return Decision.TAKE;
   }
 
@@ -91,7 +91,7 @@ final class BarrierAligner {
   void view(CheckpointView now) {
     view = now;
     if (aligning != 0 && now.isOver(aligning)) {
-      giveUp();
+      endAlignment();
     }
   }
 
@@ -100,16 +100,16 @@ final class BarrierAligner {
   }
 
   /** Returns whether this checkpoint's barrier is registered for the channel, read or not. */
-  boolean hasCome(int channel, long checkpointId) {
-    return aligning == checkpointId && (held.get(channel) || ahead.get(channel));
+  boolean hasArrived(int channel, long checkpointId) {
+    return aligning == checkpointId && (held.get(channel) || unread.get(channel));
   }
 
   /**
    * Returns whether the channel's barrier was still unread at the last snapshot. If so, the unread
    * records before that barrier are in-flight records.
    */
-  boolean hasOvertaken(int channel) {
-    return overtaken.get(channel);
+  boolean hasInFlightRecords(int channel) {
+    return unaligned.get(channel);
   }
 
   /**
@@ -136,9 +136,9 @@ final class BarrierAligner {
     return held.nextClearBit(0);
   }
 
-  private void giveUp() {
+  private void endAlignment() {
     held.clear();
-    ahead.clear();
+    unread.clear();
     passed = Math.max(passed, aligning);
     aligning = 0;
   }

@@ -216,7 +216,7 @@ public final class ChainMachine {
   public long step(long now, long wallMillis, int budget) throws TaskException {
     try {
       outputs.now(now);
-      head.overtake(now);
+      head.tryUnalignedSnapshot(now);
       TaskCode first = stages.get(0).code(); // Only the first task can have keys and timers.
       first.now(wallMillis);
       head.step(now, wallMillis);
@@ -257,7 +257,7 @@ public final class ChainMachine {
    * may be slightly stale.
    */
   public ChainWatermark timeReached() {
-    return time.report(head.slowestPart());
+    return time.report(head.slowestSplit());
   }
 
   /** Returns whether the buffer holds only a barrier, possibly after a watermark or idle marker. */
@@ -279,7 +279,7 @@ public final class ChainMachine {
    * blocked and that no buffer should wake it.
    */
   public int barriersWanted() {
-    if (head.isOvertaking()) {
+    if (head.isUnaligned()) {
       return 1;
     }
     return isBlocked() ? 0 : head.barriersWanted();
@@ -302,7 +302,7 @@ public final class ChainMachine {
   }
 
   private long restNanos(long now, long wallMillis) {
-    long rest = Math.min(outputs.flushInNanos(now), head.overtakeInNanos(now));
+    long rest = Math.min(outputs.flushInNanos(now), head.alignmentTimeoutInNanos(now));
     if (outputs.isBlocked()) {
       return Math.min(rest, LONGEST_REST_NANOS);
     }
@@ -315,9 +315,9 @@ public final class ChainMachine {
     return Math.min(rest, head.restNanos(now));
   }
 
-  private void cut(Barrier barrier, Alignment alignment, List<InFlightRecords> overtaken)
+  private void cut(Barrier barrier, Alignment alignment, List<InFlightRecords> inFlight)
       throws TaskException {
-    boolean holdsRecords = !overtaken.isEmpty() || !backlog.isEmpty();
+    boolean holdsRecords = !inFlight.isEmpty() || !backlog.isEmpty();
     if (backlog.isEmpty()) {
       time.pass(outputs.now()); // The final watermark must precede the final barrier.
     }
@@ -329,7 +329,7 @@ public final class ChainMachine {
           stage,
           () -> {
             List<InFlightRecords> unread = backlog.rest(place);
-            unread.addAll(place == 0 ? overtaken : List.of());
+            unread.addAll(place == 0 ? inFlight : List.of());
             if (stage.reach(barrier) && place == 0 && backlog.isEmpty()) {
               time.pass(outputs.now()); // An async operator has held the watermark back until now.
             }

@@ -24,13 +24,13 @@ public final class ChainOutputs {
   private static final int SMALLEST_BUFFER = 1_024;
 
   /** How often a new watermark is sent on channels that carry no records. */
-  private static final long TIME_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final long WATERMARK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   /**
    * The interval per channel. A chain with more than 1,000 channels sends watermarks less often, so
    * that they cost at most 5,000 buffers a second.
    */
-  private static final long TIME_NANOS_OF_A_CHANNEL = TIME_EVERY_NANOS / 1_000;
+  private static final long WATERMARK_NANOS_PER_CHANNEL = WATERMARK_EVERY_NANOS / 1_000;
 
   private final Room room;
   private final int bufferBytes;
@@ -38,7 +38,7 @@ public final class ChainOutputs {
   private final List<OutputPort> ports = new ArrayList<>();
   private List<OutputPort> noted = new ArrayList<>();
   private List<OutputPort> flushed = new ArrayList<>();
-  private boolean dated;
+  private boolean flushScheduled;
   private long flushAtNanos;
   private int waiting;
   private int pausing;
@@ -50,9 +50,9 @@ public final class ChainOutputs {
   private long idleAsOf = WatermarkValues.ACTIVE;
 
   /** Whether some channels may not have been sent the current watermark or idle status yet. */
-  private boolean timeIsNews;
+  private boolean watermarkChanged;
 
-  private long tellTimeAtNanos;
+  private long watermarkDueAtNanos;
 
   /** Limits the memory of the buffers that wait for credit. */
   public interface Room {
@@ -133,16 +133,18 @@ public final class ChainOutputs {
     }
     time = advances ? reached : time;
     idleAsOf = idle;
-    if (!timeIsNews || reached == WatermarkValues.END) {
-      timeIsNews = true;
-      long every = Math.max(TIME_EVERY_NANOS, ports.size() * TIME_NANOS_OF_A_CHANNEL);
-      tellTimeAtNanos = reached == WatermarkValues.END ? atNanos : atNanos + every;
+    if (!watermarkChanged || reached == WatermarkValues.END) {
+      watermarkChanged = true;
+      long every = Math.max(WATERMARK_EVERY_NANOS, ports.size() * WATERMARK_NANOS_PER_CHANNEL);
+      watermarkDueAtNanos = reached == WatermarkValues.END ? atNanos : atNanos + every;
     }
   }
 
   /** Returns the watermark in the form in which channels carry it. */
   long time() {
-    return idleAsOf == WatermarkValues.UNTIL_FURTHER_NOTICE ? WatermarkValues.SILENT : time;
+    return idleAsOf == WatermarkValues.UNTIL_FURTHER_NOTICE
+        ? WatermarkValues.IDLE_WITHOUT_PROOF
+        : time;
   }
 
   /**
@@ -222,21 +224,24 @@ public final class ChainOutputs {
    * there is nothing to send.
    */
   long flushInNanos(long now) {
-    long told = timeIsNews ? Math.max(0, tellTimeAtNanos - now) : Long.MAX_VALUE;
-    return noted.isEmpty() ? told : Math.min(told, Math.max(0, flushAtNanos - now));
+    long untilWatermark =
+        watermarkChanged ? Math.max(0, watermarkDueAtNanos - now) : Long.MAX_VALUE;
+    return noted.isEmpty()
+        ? untilWatermark
+        : Math.min(untilWatermark, Math.max(0, flushAtNanos - now));
   }
 
   void flushIfDue(long now) throws ChannelException {
-    if (timeIsNews && now - tellTimeAtNanos >= 0) {
-      timeIsNews = false;
-      ports.forEach(OutputPort::noteTime);
+    if (watermarkChanged && now - watermarkDueAtNanos >= 0) {
+      watermarkChanged = false;
+      ports.forEach(OutputPort::flushWatermarkSoon);
       flush();
     }
     if (noted.isEmpty()) {
       return;
     }
-    if (!dated) {
-      dated = true;
+    if (!flushScheduled) {
+      flushScheduled = true;
       flushAtNanos = now + FLUSH_AFTER_NANOS;
     } else if (now - flushAtNanos >= 0) {
       flush();
@@ -245,7 +250,7 @@ public final class ChainOutputs {
 
   /** Sends the partly filled buffers of all channels that have credit. */
   void flush() throws ChannelException {
-    dated = false;
+    flushScheduled = false;
     List<OutputPort> now = noted;
     noted = flushed;
     for (OutputPort port : now) {

@@ -25,7 +25,7 @@ final class ChainTime {
   private final List<ReportedWatermark> secondPorts = new ArrayList<>();
 
   private final WatermarkCombiner seconds = new WatermarkCombiner(secondPorts);
-  private long promised = WatermarkValues.UNKNOWN;
+  private long watermark = WatermarkValues.UNKNOWN;
   private long idleAsOf = WatermarkValues.ACTIVE;
 
   /**
@@ -61,7 +61,7 @@ final class ChainTime {
     long limit = FutureTimestamps.limitAt(wallMillis, first.maxAheadMillis());
     all.step(wallMillis, limit);
     seconds.step(wallMillis, limit);
-    if (all.watermark() != promised) {
+    if (all.watermark() != watermark) {
       combined();
     }
   }
@@ -114,7 +114,7 @@ final class ChainTime {
    *     WatermarkValues}
    */
   void reached(long time, long idle) {
-    promised = time;
+    watermark = time;
     idleAsOf = idle;
     if (WatermarkValues.isKnown(time)) {
       first.time(time);
@@ -138,16 +138,16 @@ final class ChainTime {
    * Returns the watermark for monitoring. Any thread may call this method, and the result may be
    * slightly stale.
    *
-   * @param part the split of the chain's source that holds the watermark back
+   * @param split the split of the chain's source that holds the watermark back
    */
-  ChainWatermark report(String part) {
+  ChainWatermark report(String split) {
     boolean idle = idleAsOf != WatermarkValues.ACTIVE;
-    long millis = promised;
+    long millis = watermark;
     int slowest = ports.isEmpty() ? -1 : Math.max(0, all.slowest());
     return new ChainWatermark(
-        idle && millis == WatermarkValues.UNKNOWN ? WatermarkValues.SILENT : millis,
+        idle && millis == WatermarkValues.UNKNOWN ? WatermarkValues.IDLE_WITHOUT_PROOF : millis,
         slowest,
-        part,
+        split,
         idle,
         first.maxAheadMillis());
   }
@@ -166,10 +166,11 @@ final class ChainTime {
    */
   void pass(long now) {
     boolean idle = idleAsOf != WatermarkValues.ACTIVE;
-    if (promised == WatermarkValues.UNKNOWN && !idle) {
-      outputs.time(promised, WatermarkValues.ACTIVE, now); // This clears an earlier idle status.
+    if (watermark == WatermarkValues.UNKNOWN && !idle) {
+      outputs.time(watermark, WatermarkValues.ACTIVE, now); // This clears an earlier idle status.
     } else if (!first.isDue()) {
-      long offered = promised == WatermarkValues.UNKNOWN ? WatermarkValues.SILENT : promised;
+      long offered =
+          watermark == WatermarkValues.UNKNOWN ? WatermarkValues.IDLE_WITHOUT_PROOF : watermark;
       long passed = first.time(offered);
       boolean passesIdle = idle && passed == offered && !first.hasPendingResults();
       outputs.time(passed, passesIdle ? idleAsOf : WatermarkValues.ACTIVE, now);

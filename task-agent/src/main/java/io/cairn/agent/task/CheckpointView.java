@@ -9,11 +9,12 @@ import java.util.TreeSet;
  * The checkpoints that are running, according to the coordinator's latest message. This class is
  * immutable.
  *
- * @param told the highest checkpoint id that any coordinator has mentioned. The state of a higher
- *     checkpoint is unknown, because its barrier may arrive before the coordinator's message.
+ * @param highestKnown the highest checkpoint id that any coordinator has mentioned. The state of a
+ *     higher checkpoint is unknown, because its barrier may arrive before the coordinator's
+ *     message.
  * @param running the ids of the running checkpoints
  */
-public record CheckpointView(long told, SortedSet<Long> running) {
+public record CheckpointView(long highestKnown, SortedSet<Long> running) {
   /** The view before the first message from a coordinator. */
   public static final CheckpointView NOTHING = new CheckpointView(0, new TreeSet<>());
 
@@ -28,11 +29,11 @@ public record CheckpointView(long told, SortedSet<Long> running) {
   public CheckpointView next(long settledUpTo, Collection<Long> nowRunning) {
     SortedSet<Long> running = new TreeSet<>(nowRunning);
     long highest = running.isEmpty() ? settledUpTo : Math.max(settledUpTo, running.last());
-    return new CheckpointView(Math.max(told, highest), running);
+    return new CheckpointView(Math.max(highestKnown, highest), running);
   }
 
   /** Returns whether a checkpoint is known to be over, so that it needs no more snapshots. */
   public boolean isOver(long checkpointId) {
-    return checkpointId <= told && !running.contains(checkpointId);
+    return checkpointId <= highestKnown && !running.contains(checkpointId);
   }
 }

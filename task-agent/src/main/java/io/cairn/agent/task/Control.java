@@ -12,12 +12,12 @@ import java.util.SortedMap;
  *     that it has not emitted yet
  * @param completed the highest checkpoint that is COMPLETED, or 0 if there is none
  * @param draining whether sources must stop emitting records
- * @param overtaking the alignment timeouts in nanoseconds, by checkpoint id. A checkpoint becomes
- *     unaligned after its timeout. A checkpoint without an entry stays aligned.
+ * @param alignmentTimeouts the alignment timeouts in nanoseconds, by checkpoint id. A checkpoint
+ *     becomes unaligned after its timeout. A checkpoint without an entry stays aligned.
  */
 public record Control(
     CheckpointView view,
     List<Barrier> triggers,
     long completed,
     boolean draining,
-    SortedMap<Long, Long> overtaking) {}
+    SortedMap<Long, Long> alignmentTimeouts) {}

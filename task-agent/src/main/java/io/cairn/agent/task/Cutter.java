@@ -7,5 +7,5 @@ import java.util.List;
  * The in-flight records of the chain's input channels go into the first task's snapshot.
  */
 interface Cutter {
-  void cut(Barrier barrier, Alignment alignment, List<InFlightRecords> overtaken) throws Exception;
+  void cut(Barrier barrier, Alignment alignment, List<InFlightRecords> inFlight) throws Exception;
 }

@@ -78,7 +78,7 @@ final class ElementReader {
   /** Starts to read the next element, and throws if it is not a record. */
   void nextRecord() throws IOException {
     if (next() != Kind.RECORD) {
-      throw new IOException("something else among records");
+      throw new IOException("expected a record, but found another kind of element");
     }
   }
 
@@ -165,9 +165,9 @@ final class ElementReader {
       if (position == limit) {
         throw new IOException("a length ends beyond its buffer");
       }
-      byte octet = bytes[position++];
-      value |= (octet & 0x7f) << (7 * i);
-      if (octet >= 0) {
+      byte next = bytes[position++];
+      value |= (next & 0x7f) << (7 * i);
+      if (next >= 0) {
         return value;
       }
     }

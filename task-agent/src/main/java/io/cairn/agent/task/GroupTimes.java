@@ -53,9 +53,10 @@ final class GroupTimes {
 
   private void add(ByteBuffer in) throws IOException {
     byte version = in.remaining() == 0 ? 0 : in.get();
-    NewerFormat.refuse("the time of a task", VERSION, version);
+    NewerFormat.refuse("the watermark of a task", VERSION, version);
     if (version != VERSION || in.limit() != BYTES) {
-      throw new IOException("not the time of a task: " + in.limit() + " bytes");
+      throw new IOException(
+          "the stored watermark of a task is malformed (" + in.limit() + " bytes)");
     }
     int first = in.getShort();
     int last = in.getShort();

@@ -36,13 +36,13 @@ interface Head {
   void obey(Control control, long now) throws Exception;
 
   /** Takes an unaligned snapshot if the alignment has timed out and all barriers have arrived. */
-  default void overtake(long now) throws Exception {}
+  default void tryUnalignedSnapshot(long now) throws Exception {}
 
   /**
-   * Returns the number of nanoseconds until the next alignment timeout, when {@link #overtake} may
-   * have work even if no input arrives.
+   * Returns the number of nanoseconds until the next alignment timeout, when {@link
+   * #tryUnalignedSnapshot} may have work even if no input arrives.
    */
-  default long overtakeInNanos(long now) {
+  default long alignmentTimeoutInNanos(long now) {
     return ChainMachine.LONGEST_REST_NANOS;
   }
 
@@ -50,7 +50,7 @@ interface Head {
    * Returns whether the next checkpoint has become unaligned. Every buffer should then wake the
    * chain, because it may hold a barrier.
    */
-  default boolean isOvertaking() {
+  default boolean isUnaligned() {
     return false;
   }
 
@@ -66,7 +66,7 @@ interface Head {
    * Returns the source's split that holds the watermark back, or an empty string if there is none.
    * Any thread may call this method, and the result may be slightly stale.
    */
-  default String slowestPart() {
+  default String slowestSplit() {
     return "";
   }
 

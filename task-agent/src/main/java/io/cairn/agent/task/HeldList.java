@@ -50,7 +50,7 @@ final class HeldList<V> implements OperatorState<V> {
     List<byte[]> restored = state.getList(name);
     if (restored != null && redistribution == Redistribution.BROADCAST && !restored.isEmpty()) {
       // After a rescale there is one copy from each earlier task, and the first one is used.
-      restored = unpacked(restored.get(0));
+      restored = separate(restored.get(0));
     }
     if (restored != null) {
       for (byte[] bytes : restored) {
@@ -83,7 +83,7 @@ final class HeldList<V> implements OperatorState<V> {
       written.add(bytes.toByteArray());
     }
     if (redistribution == Redistribution.BROADCAST) {
-      written = List.of(packed(written));
+      written = List.of(concatenate(written));
     }
     state.putList(
         name,
@@ -94,14 +94,14 @@ final class HeldList<V> implements OperatorState<V> {
   }
 
   /** Concatenates the elements into one array. Each element is preceded by its length (4 bytes). */
-  private static byte[] packed(List<byte[]> elements) {
+  private static byte[] concatenate(List<byte[]> elements) {
     ByteBuffer all =
         ByteBuffer.allocate(elements.stream().mapToInt(each -> Integer.BYTES + each.length).sum());
     elements.forEach(each -> all.putInt(each.length).put(each));
     return all.array();
   }
 
-  private static List<byte[]> unpacked(byte[] all) {
+  private static List<byte[]> separate(byte[] all) {
     List<byte[]> elements = new ArrayList<>();
     for (ByteBuffer in = ByteBuffer.wrap(all); in.hasRemaining(); ) {
       byte[] element = new byte[in.getInt()];

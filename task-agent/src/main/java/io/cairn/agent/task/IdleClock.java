@@ -13,10 +13,7 @@ import java.util.concurrent.TimeUnit;
  * Apache Beam's {@code CustomTimestampPolicyWithLimitedDelay} works in a similar way.
  */
 final class IdleClock {
-  /**
-   * A measured delay is remembered for at least this period. It is dropped when the second period
-   * after its own begins.
-   */
+  /** The longest delay is taken over the current and the previous period of this length. */
   private static final long FORGOTTEN_AFTER_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   private static final long NONE = Long.MIN_VALUE;

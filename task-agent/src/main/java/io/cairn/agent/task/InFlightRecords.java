@@ -23,7 +23,7 @@ import java.util.List;
  */
 public record InFlightRecords(Origin origin, ChannelBuffer records) {
   private static final byte VERSION = 1;
-  private static final byte OF_INPUT = 2;
+  private static final byte VERSION_WITH_INPUT = 2;
 
   /**
    * The maximum size of one task's in-flight records, in bytes. The limit exists because the task's
@@ -32,7 +32,7 @@ public record InFlightRecords(Origin origin, ChannelBuffer records) {
   public static final int MAX_BYTES = 8 << 20;
 
   /** The maximum size of a batch in bytes, unless a single record is larger. */
-  private static final int CHUNK_BYTES = 256 << 10;
+  private static final int BATCH_BYTES = 256 << 10;
 
   /**
    * Identifies the channel in which the records were queued. The serialized form is the instance (4
@@ -96,11 +96,11 @@ public record InFlightRecords(Origin origin, ChannelBuffer records) {
     ByteArrayInputStream all = new ByteArrayInputStream(bytes);
     DataInputStream in = new DataInputStream(all);
     byte version = in.readByte();
-    NewerFormat.refuse("the records that a barrier has overtaken", OF_INPUT, version);
-    if (version != VERSION && version != OF_INPUT) {
-      throw new IOException("overtaken records of version " + version + ", not " + OF_INPUT);
+    NewerFormat.refuse("a batch of in-flight records", VERSION_WITH_INPUT, version);
+    if (version != VERSION && version != VERSION_WITH_INPUT) {
+      throw new IOException("a batch of in-flight records has the unknown version " + version);
     }
-    int input = version == OF_INPUT ? in.readByte() : 0;
+    int input = version == VERSION_WITH_INPUT ? in.readByte() : 0;
     Origin origin = new Origin(in.readInt(), in.readUTF(), in.readUTF(), input);
     byte[] records = all.readAllBytes();
     return new InFlightRecords(origin, new ChannelBuffer(records, records.length));
@@ -112,7 +112,7 @@ public record InFlightRecords(Origin origin, ChannelBuffer records) {
     if (origin.input() == 0) {
       out.writeByte(VERSION);
     } else {
-      out.writeByte(OF_INPUT);
+      out.writeByte(VERSION_WITH_INPUT);
       out.writeByte(origin.input());
     }
     out.writeInt(origin.instance());
@@ -135,7 +135,7 @@ public record InFlightRecords(Origin origin, ChannelBuffer records) {
     }
 
     void add(byte[] bytes, int from, int length) {
-      if (chunk.size() > 0 && chunk.size() + length > CHUNK_BYTES) {
+      if (chunk.size() > 0 && chunk.size() + length > BATCH_BYTES) {
         end();
       }
       chunk.write(bytes, from, length);

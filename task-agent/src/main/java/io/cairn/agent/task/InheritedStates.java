@@ -32,7 +32,7 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
    * @return one message for the user about each state that was to be dropped
    */
   public List<String> drop(String operator, KeyedStateStore store) {
-    List<String> told = new ArrayList<>();
+    List<String> messages = new ArrayList<>();
     for (String each : dropped) {
       if (each.startsWith(operator + "/")) {
         String name = each.substring(operator.length() + 1);
@@ -40,13 +40,13 @@ public record InheritedStates(boolean checked, Set<String> dropped) {
         boolean wasList = store.operatorState().names().contains(list);
         store.operatorState().remove(list);
         if (store.drop(name) || wasList) {
-          told.add("state " + each + " is dropped, as it was asked for");
+          messages.add("state " + each + " is dropped, as requested");
         } else {
-          told.add("state " + each + " is to be dropped, but nothing is stored by that name");
+          messages.add("state " + each + " cannot be dropped: no state has that name");
         }
       }
     }
-    return told;
+    return messages;
   }
 
   /**

@@ -31,15 +31,15 @@ final class InputHead implements Head {
   private final ArrayDeque<InputPort<?>> ready = new ArrayDeque<>();
 
   /** A second reader, which searches the queued buffers for barriers without consuming them. */
-  private final ElementReader scout = new ElementReader();
+  private final ElementReader lookahead = new ElementReader();
 
   /** The alignment timeouts in nanoseconds, by checkpoint id. */
-  private SortedMap<Long, Long> overtakeAfter = new TreeMap<>();
+  private SortedMap<Long, Long> alignmentTimeouts = new TreeMap<>();
 
   /** The time at which each checkpoint's alignment timeout started, by checkpoint id. */
-  private final TreeMap<Long, Long> heardAt = new TreeMap<>();
+  private final TreeMap<Long, Long> timeoutStarts = new TreeMap<>();
 
-  private boolean overtaking;
+  private boolean unaligned;
 
   /** Whether a port may be paused because its watermark is too far ahead of the others. */
   private boolean anyAhead;
@@ -244,20 +244,20 @@ final class InputHead implements Head {
       alignSinceNanos = now;
       alignBytes = 0;
     }
-    tellAlignment();
+    reportAlignment();
     if (decision == BarrierAligner.Decision.TAKE) {
-      List<InFlightRecords> overtaken = new ArrayList<>();
+      List<InFlightRecords> inFlight = new ArrayList<>();
       long bytes = 0;
       for (InputPort<?> each : ports) {
-        if (aligner.hasOvertaken(each.index())) {
-          each.overtaken(barrier.checkpointId(), scout, overtaken);
+        if (aligner.hasInFlightRecords(each.index())) {
+          each.copyInFlightRecords(barrier.checkpointId(), lookahead, inFlight);
         }
       }
-      for (InFlightRecords each : overtaken) {
+      for (InFlightRecords each : inFlight) {
         bytes += each.records().length();
       }
       long nanos = before == 0 ? 0 : now - alignSinceNanos;
-      cutter.cut(barrier, new Alignment(nanos, before == 0 ? 0 : alignBytes, bytes), overtaken);
+      cutter.cut(barrier, new Alignment(nanos, before == 0 ? 0 : alignBytes, bytes), inFlight);
     }
   }
 
@@ -270,34 +270,34 @@ final class InputHead implements Head {
    * barriers are always aligned.
    */
   @Override
-  public void overtake(long atNanos) throws Exception {
-    if (overtakeAfter.isEmpty()) {
-      overtaking = false;
+  public void tryUnalignedSnapshot(long atNanos) throws Exception {
+    if (alignmentTimeouts.isEmpty()) {
+      unaligned = false;
       return;
     }
     now = atNanos;
     long id = aligner.next();
-    overtaking = overtakeInNanos(id, atNanos) == 0;
-    if (!overtaking || unreadBytes(id) > InFlightRecords.MAX_BYTES) {
+    unaligned = alignmentTimeoutInNanos(id, atNanos) == 0;
+    if (!unaligned || unreadBytes(id) > InFlightRecords.MAX_BYTES) {
       return;
     }
     if (current != null) {
       current.leave(reader.position());
     }
     for (InputPort<?> port : ports) {
-      if (aligner.hasCome(port.index(), id)) {
+      if (aligner.hasArrived(port.index(), id)) {
         continue;
       }
       if (port.role().isBroadcast()) {
         port.hurry();
         continue;
       }
-      if (!port.holdsBarrier(id, scout)) {
+      if (!port.holdsBarrier(id, lookahead)) {
         port.hurry();
         continue;
       }
       long before = aligner.aligning();
-      BarrierAligner.Decision decision = aligner.overtakes(port.index(), id);
+      BarrierAligner.Decision decision = aligner.unalignedBarrier(port.index(), id);
       decided(decision, before, new Barrier(id, false));
       if (decision != BarrierAligner.Decision.HOLD) {
         return;
@@ -314,17 +314,17 @@ final class InputHead implements Head {
   }
 
   @Override
-  public long overtakeInNanos(long atNanos) {
-    return overtaking || overtakeAfter.isEmpty()
+  public long alignmentTimeoutInNanos(long atNanos) {
+    return unaligned || alignmentTimeouts.isEmpty()
         ? ChainMachine.LONGEST_REST_NANOS
-        : overtakeInNanos(aligner.next(), atNanos);
+        : alignmentTimeoutInNanos(aligner.next(), atNanos);
   }
 
-  private long overtakeInNanos(long checkpointId, long atNanos) {
-    Long after = overtakeAfter.get(checkpointId);
+  private long alignmentTimeoutInNanos(long checkpointId, long atNanos) {
+    Long after = alignmentTimeouts.get(checkpointId);
     return after == null
         ? ChainMachine.LONGEST_REST_NANOS
-        : Math.max(0, heardAt.getOrDefault(checkpointId, atNanos) + after - atNanos);
+        : Math.max(0, timeoutStarts.getOrDefault(checkpointId, atNanos) + after - atNanos);
   }
 
   @Override
@@ -333,8 +333,8 @@ final class InputHead implements Head {
   }
 
   @Override
-  public boolean isOvertaking() {
-    return overtaking;
+  public boolean isUnaligned() {
+    return unaligned;
   }
 
   @Override
@@ -342,20 +342,20 @@ final class InputHead implements Head {
     for (Barrier barrier : control.triggers()) {
       haltsAt = barrier.halts() ? barrier.checkpointId() : haltsAt;
     }
-    overtakeAfter = control.overtaking();
-    heardAt.keySet().retainAll(overtakeAfter.keySet());
-    overtakeAfter.keySet().forEach(id -> heardAt.putIfAbsent(id, atNanos));
+    alignmentTimeouts = control.alignmentTimeouts();
+    timeoutStarts.keySet().retainAll(alignmentTimeouts.keySet());
+    alignmentTimeouts.keySet().forEach(id -> timeoutStarts.putIfAbsent(id, atNanos));
     long before = aligner.aligning();
     aligner.view(control.view());
     if (aligner.aligning() != before) {
       release();
-      tellAlignment();
+      reportAlignment();
     }
     catchUp();
   }
 
   /** Reports the progress of the alignment for monitoring. */
-  private void tellAlignment() {
+  private void reportAlignment() {
     if (aligner.aligning() == 0) {
       aligning.accept(null);
       return;

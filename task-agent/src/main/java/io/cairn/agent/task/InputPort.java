@@ -134,12 +134,12 @@ final class InputPort<T> {
    * Searches the unread buffers for the barrier of an unaligned checkpoint. Buffers that an earlier
    * call has searched in vain are skipped.
    *
-   * @param scout the reader to search with
+   * @param lookahead the reader to search with
    * @return whether the barrier was found and the records before it can be stored as in-flight
    *     records. The result is false for the job's final barrier, and while a record in pieces
    *     precedes the barrier.
    */
-  boolean holdsBarrier(long checkpointId, ElementReader scout) throws IOException {
+  boolean holdsBarrier(long checkpointId, ElementReader lookahead) throws IOException {
     if (searchedFor != checkpointId) {
       searchedFor = checkpointId;
       searched = 0;
@@ -150,16 +150,16 @@ final class InputPort<T> {
     }
     for (ChannelBuffer buffer : buffers == null ? new ArrayDeque<ChannelBuffer>() : buffers) {
       if (number >= searched) {
-        scout.start(buffer, number == 0 ? position : 0);
-        while (scout.hasNext()) {
-          switch (scout.next()) {
-            case RECORD -> scout.skipRecord();
-            case TIME, IDLE -> scout.time();
+        lookahead.start(buffer, number == 0 ? position : 0);
+        while (lookahead.hasNext()) {
+          switch (lookahead.next()) {
+            case RECORD -> lookahead.skipRecord();
+            case TIME, IDLE -> lookahead.time();
             case PIECE -> {
               return false;
             }
             case BARRIER -> {
-              Barrier found = scout.barrier();
+              Barrier found = lookahead.barrier();
               if (found.checkpointId() == checkpointId) {
                 return !found.last();
               }
@@ -182,22 +182,22 @@ final class InputPort<T> {
    * Copies the unread records before a barrier into {@code all}. {@link #holdsBarrier} must have
    * found that barrier. The records also stay in this port, and are processed as usual.
    */
-  void overtaken(long checkpointId, ElementReader scout, List<InFlightRecords> all)
+  void copyInFlightRecords(long checkpointId, ElementReader lookahead, List<InFlightRecords> all)
       throws IOException {
     InFlightRecords.Collector collector = new InFlightRecords.Collector(origin, all);
     int from = position;
     for (ChannelBuffer buffer : buffers == null ? new ArrayDeque<ChannelBuffer>() : buffers) {
-      scout.start(buffer, from);
+      lookahead.start(buffer, from);
       from = 0;
-      while (scout.hasNext()) {
-        int begin = scout.position();
-        ElementReader.Kind kind = scout.next();
+      while (lookahead.hasNext()) {
+        int begin = lookahead.position();
+        ElementReader.Kind kind = lookahead.next();
         if (kind == ElementReader.Kind.RECORD) {
-          scout.skipRecord();
-          collector.add(buffer.bytes(), begin, scout.position() - begin);
+          lookahead.skipRecord();
+          collector.add(buffer.bytes(), begin, lookahead.position() - begin);
         } else if (kind == ElementReader.Kind.TIME || kind == ElementReader.Kind.IDLE) {
-          long unused = scout.time(); // The sender sends its watermark again after a restore.
-        } else if (scout.barrier().checkpointId() == checkpointId) {
+          long unused = lookahead.time(); // The sender sends its watermark again after a restore.
+        } else if (lookahead.barrier().checkpointId() == checkpointId) {
           collector.end();
           return;
         }

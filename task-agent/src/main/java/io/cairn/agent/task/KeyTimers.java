@@ -26,8 +26,8 @@ final class KeyTimers implements Timers {
    */
   private static final String OLDER = "cairn.timers";
 
-  private static final String ROWS = "cairn.timers.clock";
-  private static final String ROWS_OF_STREAM = "cairn.timers.stream";
+  private static final String PROCESSING_TIME_ROWS = "cairn.timers.clock";
+  private static final String EVENT_TIME_ROWS = "cairn.timers.stream";
 
   /** The suffix of the name of the state in which {@link NamedTimers} keeps its settings. */
   private static final String NAMED = ".named";
@@ -45,20 +45,20 @@ final class KeyTimers implements Timers {
   private long nowMillis;
 
   /** The callback for a timer that is due. The timer's key is the store's current key. */
-  interface Alarm {
+  interface Callback {
     /**
      * Calls the user code for the timer.
      *
      * @param key the serialized key
      * @param name the timer's name, or an empty string if it has none
      */
-    void ring(byte[] key, String name, long atMillis) throws Exception;
+    void onTimer(byte[] key, String name, long atMillis) throws Exception;
   }
 
   /** Opens the event-time timers. */
   KeyTimers(KeyedStateStore store) {
     this.store = store;
-    this.state = ROWS_OF_STREAM;
+    this.state = EVENT_TIME_ROWS;
     this.rows = store.timed(state);
     this.older = null;
   }
@@ -66,18 +66,18 @@ final class KeyTimers implements Timers {
   /** Opens the processing-time timers in a cluster with the given format level. */
   KeyTimers(KeyedStateStore store, int formatLevel) {
     this.store = store;
-    this.state = ROWS;
+    this.state = PROCESSING_TIME_ROWS;
     boolean mixed = formatLevel < FormatLevel.TIMED_ROWS;
     if (store.storedStates().contains(OLDER)) {
       // An older agent may have changed the map since the rows were written, so the rows are
       // rebuilt from the map.
-      boolean unused = store.drop(ROWS);
-      rows = store.timedFrom(OLDER, ROWS);
+      boolean unused = store.drop(PROCESSING_TIME_ROWS);
+      rows = store.timedFrom(OLDER, PROCESSING_TIME_ROWS);
       if (!mixed) {
         unused = store.drop(OLDER);
       }
     } else {
-      rows = store.timed(ROWS);
+      rows = store.timed(PROCESSING_TIME_ROWS);
     }
     older = mixed ? store.map(OLDER, Serializers.longs(), Serializers.integers()) : null;
   }
@@ -156,7 +156,7 @@ final class KeyTimers implements Timers {
 
   /** Returns whether the state with this name belongs to these timers. */
   boolean isOwn(String name) {
-    return name.startsWith(state) || (state.equals(ROWS) && name.equals(OLDER));
+    return name.startsWith(state) || (state.equals(PROCESSING_TIME_ROWS) && name.equals(OLDER));
   }
 
   /**
@@ -171,7 +171,7 @@ final class KeyTimers implements Timers {
    *
    * @return false if no row is due at {@code byMillis}
    */
-  boolean next(long byMillis, Alarm alarm) throws Exception {
+  boolean next(long byMillis, Callback callback) throws Exception {
     TimedRows.Due due = rows.takeDue(byMillis);
     if (due == null) {
       return false;
@@ -188,7 +188,7 @@ final class KeyTimers implements Timers {
       }
       atMillis = really.getAsLong();
     }
-    alarm.ring(due.key(), due.word(), atMillis);
+    callback.onTimer(due.key(), due.word(), atMillis);
     return true;
   }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   /**
-   * The maximum number of timers that fire in a row, so that they do not stall the chain's step.
+   * The maximum number of timers that fire in a row, so that barriers get their turn in between.
    */
   private static final int TIMERS_AT_ONCE = 256;
 
@@ -85,7 +85,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
     keys.take(key);
     context.store().setCurrentKey(keys.bytes(), keys.length(), keys.keyGroup());
     if (times != null) {
-      tell(times.of(keys.keyGroup()), times);
+      exposeWatermarks(times.of(keys.keyGroup()), times);
     }
     output.begin();
     operator.process(key, record, output);
@@ -97,7 +97,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   public void recordOfAll(T record) throws Exception {
     context.store().clearCurrentKey();
     if (times != null) {
-      tell(times.time(), times);
+      exposeWatermarks(times.time(), times);
     }
     output.begin();
     operator.process(null, record, output);
@@ -105,7 +105,7 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   }
 
   /** Makes the watermarks of the current key and of the task visible to the operator. */
-  private void tell(long ofKey, GroupTimes ofTask) {
+  private void exposeWatermarks(long ofKey, GroupTimes ofTask) {
     if (eventTimers != null) {
       eventTimers.now(ofKey);
     }
@@ -174,8 +174,8 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   @Override
   public void fireDue() throws Exception {
     if (eventTimers != null && times != null) {
-      tell(times.time(), times);
-      fire(eventTimers, times.time(), this::ringInEventTime);
+      exposeWatermarks(times.time(), times);
+      fire(eventTimers, times.time(), this::onEventTimer);
     }
   }
 
@@ -187,28 +187,28 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
   @Override
   public void fireTimers(long nowMillis) throws Exception {
     if (times != null) {
-      tell(times.time(), times);
+      exposeWatermarks(times.time(), times);
     }
     if (timers != null) {
       // The timers' output gets the watermark as its timestamp, so that it is not late.
       context.recordTimestamp().set(watermark);
-      fire(timers, nowMillis, this::ring);
+      fire(timers, nowMillis, this::onTimer);
     }
   }
 
-  private void fire(KeyTimers of, long byMillis, KeyTimers.Alarm ring) throws Exception {
+  private void fire(KeyTimers of, long byMillis, KeyTimers.Callback callback) throws Exception {
     int fired = 0;
-    while (fired < TIMERS_AT_ONCE && of.next(byMillis, ring)) {
+    while (fired < TIMERS_AT_ONCE && of.next(byMillis, callback)) {
       fired++;
     }
   }
 
-  private void ringInEventTime(byte[] bytes, String name, long atMillis) throws Exception {
+  private void onEventTimer(byte[] bytes, String name, long atMillis) throws Exception {
     context.recordTimestamp().set(atMillis);
-    ring(bytes, name, atMillis);
+    onTimer(bytes, name, atMillis);
   }
 
-  private void ring(byte[] bytes, String name, long atMillis) throws Exception {
+  private void onTimer(byte[] bytes, String name, long atMillis) throws Exception {
     K key = keySerializer.read(in(bytes));
     output.begin();
     if (name.isEmpty()) {

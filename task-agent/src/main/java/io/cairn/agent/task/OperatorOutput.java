@@ -25,10 +25,10 @@ public abstract class OperatorOutput<R> implements Output<R> {
    * A counter that changes whenever the operator's code is entered or left. It is odd while that
    * code is running.
    */
-  private int moves;
+  private int transitions;
 
   /** Whether a thread other than the chain's is emitting right now. */
-  private volatile boolean lent;
+  private volatile boolean otherThreadEmits;
 
   private volatile @Nullable IllegalStateException misuse;
 
@@ -75,12 +75,12 @@ public abstract class OperatorOutput<R> implements Output<R> {
 
   /** Notes that the chain's thread is about to call the operator's code. */
   void begin() {
-    moves = (moves + 2) | 1;
+    transitions = (transitions + 2) | 1;
   }
 
   /** Notes that the operator's code has returned. */
   void end() {
-    moves = (moves + 2) & ~1;
+    transitions = (transitions + 2) & ~1;
   }
 
   /**
@@ -94,39 +94,39 @@ public abstract class OperatorOutput<R> implements Output<R> {
 
   @Override
   public final void emit(R record) throws Exception {
-    if (caller.isOwn() && !lent) {
+    if (caller.isOwn() && !otherThreadEmits) {
       pass(record);
     } else {
-      lend(() -> pass(record));
+      emitChecked(() -> pass(record));
     }
   }
 
   @Override
   public final <S> void emit(SideOutput<S> side, S record) throws Exception {
-    if (caller.isOwn() && !lent) {
+    if (caller.isOwn() && !otherThreadEmits) {
       pass(side, record);
     } else {
-      lend(() -> pass(side, record));
+      emitChecked(() -> pass(side, record));
     }
   }
 
-  private void lend(Emission emission) throws Exception {
+  private void emitChecked(Emission emission) throws Exception {
     if (caller.isOwn()) {
       throw refused(); // Another thread is emitting at the same time.
     }
     synchronized (this) {
-      lent = true;
+      otherThreadEmits = true;
       try {
-        int before = moves;
+        int before = transitions;
         if ((before & 1) == 0) {
           throw refused();
         }
         emission.run();
-        if (moves != before) {
+        if (transitions != before) {
           throw refused();
         }
       } finally {
-        lent = false;
+        otherThreadEmits = false;
       }
     }
   }

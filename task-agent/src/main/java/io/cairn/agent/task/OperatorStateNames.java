@@ -35,7 +35,7 @@ public final class OperatorStateNames {
   static final String TIME = OperatorStateStore.OF_THE_RUNTIME + "time";
 
   /** The list of the watermarks of a source's splits. See {@link SplitWatermarks}. */
-  static final String PARTS = OperatorStateStore.OF_THE_RUNTIME + "parts";
+  static final String SPLIT_WATERMARKS = OperatorStateStore.OF_THE_RUNTIME + "parts";
 
   private OperatorStateNames() {}
 }

@@ -38,9 +38,9 @@ public final class OutputPort {
   private int length;
 
   /** The last watermark that was written to this channel. */
-  private long saidTime = WatermarkValues.UNKNOWN;
+  private long sentWatermark = WatermarkValues.UNKNOWN;
 
-  private long saidIdleAsOf = WatermarkValues.ACTIVE;
+  private long sentIdleAsOf = WatermarkValues.ACTIVE;
 
   /** Whether this port is registered for the next flush of {@link ChainOutputs}. */
   private boolean noted;
@@ -120,7 +120,7 @@ public final class OutputPort {
 
   /** Writes a barrier after all records that have been emitted. This method never blocks. */
   void barrier(Barrier barrier) {
-    sayTime();
+    writeWatermark();
     makeRoom(Elements.BARRIER_BYTES);
     mark(barrier.checkpointId(), (byte) (barrier.last() ? 1 : 0));
     holdsBarrier = true;
@@ -131,13 +131,14 @@ public final class OutputPort {
    * Writes the chain's watermark and idle status after the collected records, if they have changed.
    * This is done only before a barrier and at the end of a buffer, so it costs few bytes.
    */
-  private void sayTime() {
-    if (!hasTimeToSay() || length + 2 * Elements.BARRIER_BYTES > ChannelLimits.MAX_BUFFER_BYTES) {
+  private void writeWatermark() {
+    if (!hasNewWatermark()
+        || length + 2 * Elements.BARRIER_BYTES > ChannelLimits.MAX_BUFFER_BYTES) {
       return;
     }
     long time = outputs.time();
     long idleAsOf = outputs.idleAsOf();
-    if (time != saidTime || idleAsOf == WatermarkValues.ACTIVE) {
+    if (time != sentWatermark || idleAsOf == WatermarkValues.ACTIVE) {
       makeRoom(Elements.BARRIER_BYTES);
       mark(time, Elements.TIME);
     }
@@ -145,17 +146,17 @@ public final class OutputPort {
       makeRoom(Elements.BARRIER_BYTES);
       mark(idleAsOf, Elements.IDLE);
     }
-    saidTime = time;
-    saidIdleAsOf = idleAsOf;
+    sentWatermark = time;
+    sentIdleAsOf = idleAsOf;
   }
 
-  private boolean hasTimeToSay() {
-    return outputs.time() != saidTime || outputs.idleAsOf() != saidIdleAsOf;
+  private boolean hasNewWatermark() {
+    return outputs.time() != sentWatermark || outputs.idleAsOf() != sentIdleAsOf;
   }
 
   /** Registers this port for a flush if it has a new watermark or idle status to send. */
-  void noteTime() {
-    if (hasTimeToSay()) {
+  void flushWatermarkSoon() {
+    if (hasNewWatermark()) {
       note();
     }
   }
@@ -169,7 +170,7 @@ public final class OutputPort {
 
   /** Finishes the current buffer and sends it, or queues it if there is no credit. */
   private void seal() throws ChannelException, InterruptedException {
-    sayTime();
+    writeWatermark();
     if (isFirst() && channel.isReady()) {
       channel.send(take());
       return;
@@ -193,7 +194,8 @@ public final class OutputPort {
   void flush() throws ChannelException {
     noted = false;
     if (!late || (isFirst() && channel.isReady())) {
-      sayTime(); // The condition keeps watermarks from piling up while the receiver does not read.
+      writeWatermark(); // The condition keeps watermarks from piling up while the receiver does not
+      // read.
     }
     late = length > 0 && !(isFirst() && channel.isReady());
     if (length > 0 && !late) {

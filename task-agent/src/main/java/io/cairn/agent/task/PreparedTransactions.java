@@ -62,16 +62,18 @@ final class PreparedTransactions {
    * instance has exactly one successor, which takes over its transactions.
    *
    * @param lists the lists of all earlier instances, as {@link #encode(int)} wrote them
-   * @param mine tests whether this instance is the successor of the earlier one with a given number
+   * @param isSuccessorOf tests whether this instance is the successor of the earlier one with a
+   *     given number
    */
-  static PreparedTransactions decode(List<byte[]> lists, IntPredicate mine) throws IOException {
+  static PreparedTransactions decode(List<byte[]> lists, IntPredicate isSuccessorOf)
+      throws IOException {
     List<Entry> all = new ArrayList<>();
     for (byte[] bytes : lists) {
       ByteBuffer in = ByteBuffer.wrap(bytes);
       if (bytes.length < Integer.BYTES) {
         throw new IOException("a list of transactions of " + bytes.length + " bytes");
       }
-      if (mine.test(in.getInt())) {
+      if (isSuccessorOf.test(in.getInt())) {
         byte[] list = new byte[in.remaining()];
         in.get(list);
         all.addAll(decode(list).entries);

@@ -7,12 +7,12 @@ final class ReportedWatermark implements WatermarkCombiner.Input {
   private boolean ended;
 
   /**
-   * Registers a watermark from the sender. Any watermark but {@link WatermarkValues#SILENT} also
-   * marks the sender as active.
+   * Registers a watermark from the sender. Any watermark but {@link
+   * WatermarkValues#IDLE_WITHOUT_PROOF} also marks the sender as active.
    */
   void watermark(long millis) {
     idleAsOf =
-        millis == WatermarkValues.SILENT
+        millis == WatermarkValues.IDLE_WITHOUT_PROOF
             ? WatermarkValues.UNTIL_FURTHER_NOTICE
             : WatermarkValues.ACTIVE;
     if (millis == WatermarkValues.END) {

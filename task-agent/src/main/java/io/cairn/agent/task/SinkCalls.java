@@ -18,7 +18,7 @@ public interface SinkCalls {
   }
 
   /** Schedules a call to run after all calls that were added before. */
-  void add(Errand errand);
+  void add(Errand call);
 
   /** Returns a future that completes when every call that was added so far has succeeded. */
   CompletableFuture<Void> done();

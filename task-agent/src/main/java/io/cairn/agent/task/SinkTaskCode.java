@@ -35,7 +35,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
    * Runs the background calls of a {@link SpoolingSink}. If this is null, the task's thread makes
    * all calls itself.
    */
-  private final @Nullable SinkCalls errands;
+  private final @Nullable SinkCalls calls;
 
   /** Whether a snapshot is acknowledged only after the queued background calls have succeeded. */
   private boolean delaying = true;
@@ -52,9 +52,9 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
    * The resources that a {@link SpoolingSink} needs to work in the background.
    *
    * @param spool the local directory to which the sink writes first
-   * @param errands the queue for the sink's calls to its external system
+   * @param calls the queue for the sink's calls to its external system
    */
-  public record Beside(Path spool, SinkCalls errands) {}
+  public record Beside(Path spool, SinkCalls calls) {}
 
   /**
    * Creates the sink, but does not open it. The sink does all its work on the task's thread.
@@ -84,7 +84,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
       LongConsumer onCommitted,
       Optional<Beside> beside) {
     this.sink = code.get();
-    this.errands =
+    this.calls =
         sink instanceof SpoolingSink<T> spooling && beside.isPresent()
             ? spool(spooling, beside.get())
             : null;
@@ -94,21 +94,21 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
     this.onCommitted = onCommitted;
   }
 
-  private void outside(SinkCalls.Errand errand) throws Exception {
-    if (errands == null) {
-      errand.run();
+  private void outside(SinkCalls.Errand call) throws Exception {
+    if (calls == null) {
+      call.run();
     } else {
-      errands.add(errand);
+      calls.add(call);
     }
   }
 
   private SinkCalls spool(SpoolingSink<T> spooling, Beside beside) {
     persisting = spooling::persist;
     delaying = spooling.delaysCheckpoints();
-    SinkCalls late = beside.errands();
-    late.watch(spooling::deliveryProgress);
-    spooling.spoolTo(beside.spool(), part -> late.add(() -> spooling.persist(part)));
-    return late;
+    SinkCalls background = beside.calls();
+    background.watch(spooling::deliveryProgress);
+    spooling.spoolTo(beside.spool(), batch -> background.add(() -> spooling.persist(batch)));
+    return background;
   }
 
   @Override
@@ -147,7 +147,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
 
   @Override
   public CompletableFuture<Void> outside() {
-    return errands == null || !delaying ? CompletableFuture.completedFuture(null) : errands.done();
+    return calls == null || !delaying ? CompletableFuture.completedFuture(null) : calls.done();
   }
 
   private PreparedTransactions restored() throws IOException {
@@ -190,8 +190,8 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
 
   @Override
   public void close() throws Exception {
-    if (errands != null) {
-      errands.close();
+    if (calls != null) {
+      calls.close();
     }
     sink.close();
   }

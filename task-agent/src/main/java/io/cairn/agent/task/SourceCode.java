@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  * stores its position at each checkpoint.
  */
 public final class SourceCode<T> implements TaskCode {
-  private static final long LOOK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long CHECK_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Source<T> source;
   private final TaskContext context;
   private final OperatorStateStore state;
   private final OperatorOutput<T> output;
   private final SourceReport report;
-  private boolean silent;
+  private boolean stopped;
   private boolean ended;
 
   /** Generates the source's watermarks, or is null if the stream has no event time. */
@@ -35,7 +35,7 @@ public final class SourceCode<T> implements TaskCode {
   /** The actions that the source wants to run when a checkpoint completes, by checkpoint id. */
   private final NavigableMap<Long, Runnable> after = new TreeMap<>();
 
-  private long lookedAtNanos;
+  private long checkedAtNanos;
   private volatile @Nullable InputProgress progress;
   private volatile String inputTrouble = "";
 
@@ -71,9 +71,9 @@ public final class SourceCode<T> implements TaskCode {
    * Asks the source for its lag and for problems with its input. This happens once a second, or
    * immediately if {@code atOnce} is true.
    */
-  void look(long now, boolean atOnce) throws Exception {
-    if (atOnce || now - lookedAtNanos >= LOOK_EVERY_NANOS) {
-      lookedAtNanos = now;
+  void checkInput(long now, boolean atOnce) throws Exception {
+    if (atOnce || now - checkedAtNanos >= CHECK_EVERY_NANOS) {
+      checkedAtNanos = now;
       progress = source.inputProgress().orElse(null);
       inputTrouble = source.inputTrouble().orElse("");
     }
@@ -84,7 +84,7 @@ public final class SourceCode<T> implements TaskCode {
    * source could read, or if it has stopped. Any thread may call this method.
    */
   public String inputTrouble() {
-    return silent ? "" : inputTrouble;
+    return stopped ? "" : inputTrouble;
   }
 
   /** Returns the number of emitted records, or 0 if the source's output does not count them. */
@@ -95,7 +95,7 @@ public final class SourceCode<T> implements TaskCode {
   /**
    * Sets the generator of the source's watermarks. This must happen before the source is opened.
    */
-  void tells(SourceTime<?> ofSource) {
+  void useWatermarks(SourceTime<?> ofSource) {
     time = ofSource;
   }
 
@@ -132,7 +132,7 @@ public final class SourceCode<T> implements TaskCode {
    * Returns the split that holds the watermark back. Any thread may call this method, and the
    * result may be slightly stale.
    */
-  String slowestPart() {
+  String slowestSplit() {
     return time == null ? "" : time.slowest();
   }
 
@@ -158,19 +158,19 @@ public final class SourceCode<T> implements TaskCode {
   }
 
   /** Returns whether the source is no longer polled, because it has ended or was halted. */
-  boolean isSilent() {
-    return silent;
+  boolean isStopped() {
+    return stopped;
   }
 
   /** Stops polling without ending the input. The next attempt continues from this position. */
   void halt() {
-    silent = true;
+    stopped = true;
   }
 
   @Override
   public void endOfInput() {
-    if (!silent) {
-      silent = true;
+    if (!stopped) {
+      stopped = true;
       ended = true;
       report.endOfInput();
     }

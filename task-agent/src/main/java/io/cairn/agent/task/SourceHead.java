@@ -42,12 +42,12 @@ final class SourceHead implements Head {
   @Override
   public boolean work(long now, int budget) throws Exception {
     for (int left = budget; left > 0; left--) {
-      if (source.isSilent() || outputs.isBlocked() || restNanos(now) > 0) {
+      if (source.isStopped() || outputs.isBlocked() || restNanos(now) > 0) {
         return false;
       }
       Poll poll = chain.times().poll(source);
       chain.blame().check(stage.task());
-      source.look(now, poll.state() == Poll.State.END);
+      source.checkInput(now, poll.state() == Poll.State.END);
       pausing = poll.state() == Poll.State.IDLE;
       pollAtNanos = now + Math.min(poll.pauseNanos(), ChainMachine.LONGEST_REST_NANOS);
       boolean wantsClock = source.passWatermark(pausing, time);
@@ -62,8 +62,8 @@ final class SourceHead implements Head {
   }
 
   @Override
-  public String slowestPart() {
-    return source.slowestPart();
+  public String slowestSplit() {
+    return source.slowestSplit();
   }
 
   private void end() {
@@ -75,7 +75,7 @@ final class SourceHead implements Head {
 
   @Override
   public long restNanos(long now) {
-    return source.isSilent()
+    return source.isStopped()
         ? ChainMachine.LONGEST_REST_NANOS
         : pausing ? Math.max(0, pollAtNanos - now) : 0;
   }

@@ -38,8 +38,8 @@ public final class SourceTime<T> {
   private final TaskMetrics.Counter futureRecords;
   private final boolean sendsProofs;
   private final Map<String, Long> restored;
-  private final Map<String, SplitWatermark> partsById = new TreeMap<>();
-  private final List<SplitWatermark> parts = new ArrayList<>();
+  private final Map<String, SplitWatermark> splitsById = new TreeMap<>();
+  private final List<SplitWatermark> splits = new ArrayList<>();
 
   /** The combiner's inputs. The first one represents all ended splits, and the others follow. */
   private final List<WatermarkCombiner.Input> inputs = new ArrayList<>();
@@ -67,7 +67,7 @@ public final class SourceTime<T> {
     }
     if (context.formatLevel() < FormatLevel.TIMED_ROWS) {
       throw new IllegalStateException(
-          "the time of a stream needs format level %d: run this release on each process"
+          "withWatermarks needs format level %d: run this release on each process"
               .formatted(FormatLevel.TIMED_ROWS));
     }
     SourceTime<T> time =
@@ -76,9 +76,9 @@ public final class SourceTime<T> {
             context.store().operatorState(),
             context.metrics().counter("future_records"),
             context.formatLevel());
-    context.tells(time);
-    code.tells(time);
-    output.tells(time);
+    context.useWatermarks(time);
+    code.useWatermarks(time);
+    output.useWatermarks(time);
   }
 
   /** Creates a generator that continues from the watermarks in the restored operator state. */
@@ -104,30 +104,30 @@ public final class SourceTime<T> {
    */
   private SplitWatermark add(String id) {
     long least = restored.values().stream().min(Long::compare).orElse(WatermarkValues.UNKNOWN);
-    SplitWatermark part =
+    SplitWatermark split =
         new SplitWatermark(id, rule.watermarks(), restored.getOrDefault(id, least));
-    partsById.put(id, part);
-    parts.add(part);
-    inputs.add(part);
-    return part;
+    splitsById.put(id, split);
+    splits.add(split);
+    inputs.add(split);
+    return split;
   }
 
-  private void remove(SplitWatermark part) {
-    partsById.remove(part.id(), part);
-    parts.remove(part);
-    inputs.remove(part);
+  private void remove(SplitWatermark split) {
+    splitsById.remove(split.id(), split);
+    splits.remove(split);
+    inputs.remove(split);
   }
 
   /**
    * Returns the handle through which the source's code reports on a split, and makes that split the
    * current one. The split is added if it is new.
    */
-  InputSplit part(String id) {
-    SplitWatermark whole = partsById.get(WHOLE);
+  InputSplit split(String id) {
+    SplitWatermark whole = splitsById.get(WHOLE);
     if (whole != null && !whole.hasRecords() && !id.equals(WHOLE)) {
       remove(whole);
     }
-    SplitWatermark known = partsById.get(id);
+    SplitWatermark known = splitsById.get(id);
     current = known == null ? add(id) : known;
     return new Split(current);
   }
@@ -147,11 +147,11 @@ public final class SourceTime<T> {
       judgeRestored(FutureTimestamps.limitAt(wall, rule.watermarks().maxAheadMillis()));
     }
     boolean trusted = future.step(nowMillis, wall);
-    for (int i = 0; i < parts.size(); i++) {
+    for (int i = 0; i < splits.size(); i++) {
       if (trusted) {
-        parts.get(i).trustFutureRecords(future.run());
+        splits.get(i).trustFutureRecords(future.run());
       }
-      parts.get(i).step(nowMillis);
+      splits.get(i).step(nowMillis);
     }
     combiner.step(nowMillis, future.limit());
   }
@@ -179,8 +179,8 @@ public final class SourceTime<T> {
       return;
     }
     restored.replaceAll((id, watermark) -> watermark > limit ? WatermarkValues.UNKNOWN : watermark);
-    parts.stream()
-        .filter(part -> part.watermark() > limit)
+    splits.stream()
+        .filter(split -> split.watermark() > limit)
         .forEach(SplitWatermark::forgetWatermark);
     if (rule.rewinds()) {
       // By asking for a rewind, the user has said that the stream has present-day timestamps.
@@ -242,14 +242,14 @@ public final class SourceTime<T> {
    * @param idle whether the source has nothing to read right now in any split
    */
   long polled(boolean idle) {
-    if (parts.isEmpty()) {
+    if (splits.isEmpty()) {
       current = add(WHOLE); // All splits have ended, but the source has not.
     }
-    for (int i = 0; i < parts.size(); i++) {
-      parts.get(i).polled(nowMillis, idle);
+    for (int i = 0; i < splits.size(); i++) {
+      splits.get(i).polled(nowMillis, idle);
     }
     combiner.combine();
-    slowest = parts.get(combiner.slowest() - 1).id();
+    slowest = splits.get(combiner.slowest() - 1).id();
     return combiner.watermark();
   }
 
@@ -267,7 +267,7 @@ public final class SourceTime<T> {
     }
     // Agents of release 0.3.0 do not know idle markers. They either wait for a sender's watermark
     // or ignore the sender.
-    return parts.stream().anyMatch(SplitWatermark::followsClock)
+    return splits.stream().anyMatch(SplitWatermark::followsClock)
         ? WatermarkValues.ACTIVE
         : WatermarkValues.UNTIL_FURTHER_NOTICE;
   }
@@ -288,51 +288,52 @@ public final class SourceTime<T> {
   /** Writes the watermarks of the splits into the operator state, before a snapshot. */
   void keep(OperatorStateStore state) throws IOException {
     List<byte[]> kept = new ArrayList<>();
-    for (SplitWatermark part : partsById.values()) {
+    for (SplitWatermark split : splitsById.values()) {
       // An unknown watermark is stored too. Otherwise the split would count as new after a restore,
       // and would start at the other splits' watermark.
-      kept.add(SplitWatermarks.encode(part.id(), part.watermark()));
+      kept.add(SplitWatermarks.encode(split.id(), split.watermark()));
     }
-    state.putList(OperatorStateNames.PARTS, OperatorStateStore.Redistribution.UNION, kept);
+    state.putList(
+        OperatorStateNames.SPLIT_WATERMARKS, OperatorStateStore.Redistribution.UNION, kept);
   }
 
   private final class Split implements InputSplit {
-    private final SplitWatermark part;
+    private final SplitWatermark split;
 
-    Split(SplitWatermark part) {
-      this.part = part;
+    Split(SplitWatermark split) {
+      this.split = split;
     }
 
     @Override
     public void begin() {
-      current = part;
+      current = split;
     }
 
     @Override
     public void idle() {
-      part.idle(0);
+      split.idle(0);
     }
 
     @Override
     public void idle(long proofAgeNanos) {
-      part.idle(TimeUnit.NANOSECONDS.toMillis(Math.max(0, proofAgeNanos)));
+      split.idle(TimeUnit.NANOSECONDS.toMillis(Math.max(0, proofAgeNanos)));
     }
 
     @Override
     public void reached(long millis) {
-      part.reached(millis);
+      split.reached(millis);
     }
 
     @Override
     public void end() {
-      part.polled(nowMillis, false); // This includes the split's last records in its watermark.
-      ended.watermark(part.watermark());
-      remove(part);
+      split.polled(nowMillis, false); // This includes the split's last records in its watermark.
+      ended.watermark(split.watermark());
+      remove(split);
     }
 
     @Override
     public void pause(boolean holds) {
-      part.pause(holds);
+      split.pause(holds);
     }
   }
 }

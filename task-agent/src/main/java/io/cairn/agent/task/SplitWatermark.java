@@ -29,7 +29,7 @@ final class SplitWatermark implements WatermarkCombiner.Input {
   private final String id;
   private final Watermarks settings;
   private IdleClock clock = new IdleClock();
-  private long promised;
+  private long watermark;
   private long newest = NONE;
   private long idleAsOf = WatermarkValues.ACTIVE;
 
@@ -39,7 +39,7 @@ final class SplitWatermark implements WatermarkCombiner.Input {
   private boolean awaited;
 
   /** Whether the split has delivered a record in the current poll. */
-  private boolean heard;
+  private boolean hasNewRecords;
 
   private long proofAgeMillis = NONE;
   private boolean paused;
@@ -49,7 +49,7 @@ final class SplitWatermark implements WatermarkCombiner.Input {
   private boolean atEnd;
 
   /** The time of the first proof after the last record or outage. The idle timeout starts then. */
-  private long quietSince = NONE;
+  private long atEndSince = NONE;
 
   private long unprovenSince = NONE;
 
@@ -62,10 +62,10 @@ final class SplitWatermark implements WatermarkCombiner.Input {
   private long futureRun = NONE;
 
   /** Creates a split that starts at a restored watermark, or at {@link WatermarkValues#UNKNOWN}. */
-  SplitWatermark(String id, Watermarks settings, long promised) {
+  SplitWatermark(String id, Watermarks settings, long watermark) {
     this.id = id;
     this.settings = settings;
-    this.promised = promised;
+    this.watermark = watermark;
   }
 
   String id() {
@@ -73,7 +73,7 @@ final class SplitWatermark implements WatermarkCombiner.Input {
   }
 
   void record(long timestamp) {
-    heard = true;
+    hasNewRecords = true;
     if (timestamp > newest) {
       newest = timestamp;
     }
@@ -112,12 +112,12 @@ final class SplitWatermark implements WatermarkCombiner.Input {
 
   /** Advances the watermark. A lower value is ignored. */
   void reached(long millis) {
-    promised = Math.max(promised, millis);
+    watermark = Math.max(watermark, millis);
   }
 
   /** Discards the restored watermark, because it cannot be trusted. */
   void forgetWatermark() {
-    promised = WatermarkValues.UNKNOWN;
+    watermark = WatermarkValues.UNKNOWN;
     clock = new IdleClock();
   }
 
@@ -131,9 +131,9 @@ final class SplitWatermark implements WatermarkCombiner.Input {
       clock.newest(newest, nowMillis, awaited);
       clocked = newest;
       awaited = false;
-    } else if (!clock.isSet() && WatermarkValues.isKnown(promised)) {
+    } else if (!clock.isSet() && WatermarkValues.isKnown(watermark)) {
       // After a restore, the estimate starts from the restored watermark even if no record arrives.
-      clock.newest(promised + settings.outOfOrdernessMillis(), nowMillis, false);
+      clock.newest(watermark + settings.outOfOrdernessMillis(), nowMillis, false);
     }
   }
 
@@ -144,32 +144,32 @@ final class SplitWatermark implements WatermarkCombiner.Input {
    * @param sourceAtEnd whether the poll reported that there is nothing to read in any split
    */
   void polled(long nowMillis, boolean sourceAtEnd) {
-    if (heard) {
+    if (hasNewRecords) {
       awaited |= atEnd && newest > clocked;
       reached(newest - settings.outOfOrdernessMillis());
-      quietSince = NONE;
+      atEndSince = NONE;
     }
     long age = proofAgeMillis == NONE && sourceAtEnd ? 0 : proofAgeMillis;
     atEnd = age != NONE && !paused;
     if (paused) {
       unprovenSince = unprovenSince == NONE ? nowMillis : unprovenSince;
-      quietSince = !holds || nowMillis - unprovenSince >= OUTAGE_MILLIS ? NONE : quietSince;
+      atEndSince = !holds || nowMillis - unprovenSince >= OUTAGE_MILLIS ? NONE : atEndSince;
     }
-    if (quietSince == NONE) {
+    if (atEndSince == NONE) {
       idleAsOf = paused && !holds ? nowMillis : WatermarkValues.ACTIVE;
     }
     if (atEnd) {
       proved(nowMillis - age, nowMillis);
     }
-    heard = false;
+    hasNewRecords = false;
     paused = false;
     proofAgeMillis = NONE;
   }
 
   private void proved(long asOfMillis, long nowMillis) {
     unprovenSince = NONE;
-    quietSince = quietSince == NONE ? nowMillis : quietSince;
-    if (asOfMillis - quietSince < settings.idleTimeoutMillis()) {
+    atEndSince = atEndSince == NONE ? nowMillis : atEndSince;
+    if (asOfMillis - atEndSince < settings.idleTimeoutMillis()) {
       return;
     }
     idleAsOf = Math.max(idleAsOf, asOfMillis);
@@ -183,12 +183,12 @@ final class SplitWatermark implements WatermarkCombiner.Input {
 
   /** Returns whether proofs advance this split's watermark once the idle timeout has passed. */
   boolean followsClock() {
-    return quietSince != NONE && clock.isSet() && !settings.waitsWhenIdle();
+    return atEndSince != NONE && clock.isSet() && !settings.waitsWhenIdle();
   }
 
   @Override
   public long watermark() {
-    return promised;
+    return watermark;
   }
 
   @Override

@@ -27,13 +27,13 @@ final class SplitWatermarks {
   /** Returns the restored watermarks of the splits of all tasks, by split id. */
   static Map<String, Long> read(OperatorStateStore state) throws IOException {
     Map<String, Long> restored = new HashMap<>();
-    List<byte[]> kept = state.getList(OperatorStateNames.PARTS);
+    List<byte[]> kept = state.getList(OperatorStateNames.SPLIT_WATERMARKS);
     for (byte[] bytes : kept == null ? List.<byte[]>of() : kept) {
       DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
       byte version = in.readByte();
-      NewerFormat.refuse("the time of a source", VERSION, version);
+      NewerFormat.refuse("the watermark of a split", VERSION, version);
       if (version != VERSION) {
-        throw new IOException("the time of a source has version " + version);
+        throw new IOException("the stored watermark of a split has the unknown version " + version);
       }
       long millis = in.readLong();
       restored.merge(in.readUTF(), millis, Math::min);

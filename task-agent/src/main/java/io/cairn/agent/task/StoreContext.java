@@ -153,10 +153,10 @@ public final class StoreContext implements KeyedContext {
 
   @Override
   public EventClock eventClock() {
-    checkTimed("'%s' asks for the time of the stream");
+    requireWatermarks("operator '%s' uses event time");
     if (eventClock == null) {
       if (sealed) {
-        throw new IllegalStateException("the time is asked for after open()");
+        throw new IllegalStateException("the event-time clock must be requested in open()");
       }
       eventClock = new TaskClock();
     }
@@ -168,10 +168,11 @@ public final class StoreContext implements KeyedContext {
     return eventClock;
   }
 
-  private void checkTimed(String what) {
+  private void requireWatermarks(String what) {
     if (!identity.node().traits().isTimed()) {
       throw new IllegalStateException(
-          what.formatted(operatorId()) + ", and it has none: say timed of its source");
+          what.formatted(operatorId())
+              + ", but its input has no watermarks: call withWatermarks on the source's stream");
     }
   }
 
@@ -274,7 +275,7 @@ public final class StoreContext implements KeyedContext {
   private KeyTimers openTimers() {
     if (timers == null) {
       if (sealed) {
-        throw new IllegalStateException("timers are asked for after open()");
+        throw new IllegalStateException("timers must be requested in open()");
       }
       timers = new KeyTimers(store, identity.spec().formatLevel());
     }
@@ -293,10 +294,10 @@ public final class StoreContext implements KeyedContext {
   }
 
   private KeyTimers openEventTimers() {
-    checkTimed("the timers of '%s' go by the time of the stream");
+    requireWatermarks("operator '%s' uses event-time timers");
     if (eventTimers == null) {
       if (sealed) {
-        throw new IllegalStateException("timers are asked for after open()");
+        throw new IllegalStateException("timers must be requested in open()");
       }
       eventTimers = new KeyTimers(store);
     }
@@ -351,13 +352,13 @@ public final class StoreContext implements KeyedContext {
   }
 
   /** Sets the watermark generator of a source task, which {@link #inputSplit} then uses. */
-  void tells(SourceTime<?> ofSource) {
+  void useWatermarks(SourceTime<?> ofSource) {
     sourceTime = ofSource;
   }
 
   @Override
   public InputSplit inputSplit(String id) {
-    return sourceTime == null ? InputSplit.untimed() : sourceTime.part(id);
+    return sourceTime == null ? InputSplit.untimed() : sourceTime.split(id);
   }
 
   /** Returns the processing-time timers, or null if the user code has not asked for them. */

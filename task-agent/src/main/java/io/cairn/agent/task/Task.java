@@ -73,15 +73,15 @@ public final class Task {
    * tasks can align while the snapshot is taken. No record is read or emitted in between, so the
    * snapshot matches the barrier's position exactly.
    *
-   * @param overtaken the in-flight records, which are stored in the snapshot and processed after a
+   * @param inFlight the in-flight records, which are stored in the snapshot and processed after a
    *     restore
    */
   void cut(
-      Barrier barrier, Alignment alignment, List<InFlightRecords> overtaken, ChainOutputs outputs)
+      Barrier barrier, Alignment alignment, List<InFlightRecords> inFlight, ChainOutputs outputs)
       throws Exception {
     long checkpointId = barrier.checkpointId();
     code.prepare(checkpointId);
-    InFlightRecords.keep(overtaken, state);
+    InFlightRecords.keep(inFlight, state);
     snapshots.prepared();
     for (OutputPort port : ports) {
       port.barrier(barrier);

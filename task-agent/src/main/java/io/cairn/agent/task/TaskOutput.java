@@ -62,7 +62,7 @@ public final class TaskOutput<T> extends OperatorOutput<T> {
    * Makes this output report its records' timestamps to the source's watermark generator. This must
    * happen before the first record is emitted.
    */
-  void tells(SourceTime<T> sourceTime) {
+  void useWatermarks(SourceTime<T> sourceTime) {
     time = sourceTime;
     ofSource = true;
   }

@@ -13,7 +13,7 @@ final class WatermarkValues {
    * Replaces the watermark at format levels that have no idle markers. It says that the sender is
    * idle until it sends a watermark again.
    */
-  static final long SILENT = Long.MIN_VALUE + 1;
+  static final long IDLE_WITHOUT_PROOF = Long.MIN_VALUE + 1;
 
   /** The final watermark, which says that the input has ended. */
   static final long END = Long.MAX_VALUE;
@@ -21,13 +21,16 @@ final class WatermarkValues {
   /** The idle time of an input that is not idle. */
   static final long ACTIVE = Long.MIN_VALUE;
 
-  /** The idle time of an input that has sent {@link #SILENT}, and so is idle without proofs. */
+  /**
+   * The idle time of an input that has sent {@link #IDLE_WITHOUT_PROOF}, and so is idle without
+   * proofs.
+   */
   static final long UNTIL_FURTHER_NOTICE = Long.MAX_VALUE;
 
   private WatermarkValues() {}
 
   /** Returns whether the value is an ordinary watermark or the final one. */
   static boolean isKnown(long time) {
-    return time > SILENT;
+    return time > IDLE_WITHOUT_PROOF;
   }
 }

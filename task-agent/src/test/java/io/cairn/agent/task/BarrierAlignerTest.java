@@ -29,7 +29,7 @@ class BarrierAlignerTest {
     aligner.barrier(0, 1);
     aligner.view(CheckpointView.NOTHING.next(1, List.of()));
     assertFalse(aligner.isHeld(0));
-    assertEquals(Decision.PASS_OVER, aligner.barrier(1, 1));
+    assertEquals(Decision.IGNORE, aligner.barrier(1, 1));
   }
 
   @Test
@@ -54,19 +54,19 @@ class BarrierAlignerTest {
     assertFalse(aligner.isHeld(0));
     assertTrue(aligner.isHeld(1));
     assertEquals(Decision.TAKE, aligner.barrier(0, 2));
-    assertEquals(Decision.PASS_OVER, aligner.barrier(1, 1));
+    assertEquals(Decision.IGNORE, aligner.barrier(1, 1));
   }
 
   @Test
-  void aBarrierThatOvertakesCountsThoughTheChannelIsReadOn() {
-    assertEquals(Decision.HOLD, aligner.overtakes(0, 1));
+  void anUnalignedBarrierCountsWhileItsChannelIsStillRead() {
+    assertEquals(Decision.HOLD, aligner.unalignedBarrier(0, 1));
     assertFalse(aligner.isHeld(0));
     assertEquals(Decision.HOLD, aligner.barrier(0, 1), "read meanwhile");
     assertTrue(aligner.isHeld(0));
-    assertEquals(Decision.TAKE, aligner.overtakes(1, 1));
-    assertFalse(aligner.hasOvertaken(0));
-    assertTrue(aligner.hasOvertaken(1));
-    assertEquals(Decision.PASS_OVER, aligner.barrier(1, 1), "it is still in the channel");
+    assertEquals(Decision.TAKE, aligner.unalignedBarrier(1, 1));
+    assertFalse(aligner.hasInFlightRecords(0));
+    assertTrue(aligner.hasInFlightRecords(1));
+    assertEquals(Decision.IGNORE, aligner.barrier(1, 1), "it is still in the channel");
   }
 
   @Test

@@ -23,19 +23,19 @@ class FutureTimestampsTest {
   private static final String OTHER_NOW = "01000001a3185c500000056f74686572";
 
   private PolledSource source = new PolledSource(DEFAULTS);
-  private InputSplit first = source.time.part("first");
+  private InputSplit first = source.time.split("first");
 
   FutureTimestampsTest() throws IOException {}
 
   private void use(PolledSource other) {
     source = other;
-    first = other.time.part("first");
+    first = other.time.split("first");
   }
 
   private void restore(boolean rewinds, String... splits) throws IOException {
     Lists state = new Lists();
     state.putList(
-        OperatorStateNames.PARTS,
+        OperatorStateNames.SPLIT_WATERMARKS,
         OperatorStateStore.Redistribution.UNION,
         Arrays.stream(splits).map(HexFormat.of()::parseHex).toList());
     use(new PolledSource(DEFAULTS, state, rewinds, FormatLevel.NEWEST));
@@ -84,7 +84,7 @@ class FutureTimestampsTest {
   }
 
   @Test
-  void aGeneratorThatOvertakesTheClockIsTrusted() {
+  void aGeneratorThatRunsAheadOfTheClockIsTrusted() {
     // One record for each day, ten a second, from ten days ago on.
     long watermark =
         source.pollUntil(20_000, () -> source.emit(first, (source.now() / 100 - 10) * DAY));
@@ -118,7 +118,7 @@ class FutureTimestampsTest {
   @Test
   void onePoisonedSplitOfAnOlderReleaseDoesNoHarmWhenTheOthersAreIdle() throws Exception {
     restore(false, FIRST_IN_2099, OTHER_NOW);
-    var unused = source.time.part("other");
+    var unused = source.time.split("other");
     long watermark = emitUntil(60_000, 0);
     assertTrue(watermark > 58_000 && watermark <= 59_000, "at " + watermark);
   }

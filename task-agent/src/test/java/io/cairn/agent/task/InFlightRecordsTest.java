@@ -43,8 +43,9 @@ class InFlightRecordsTest {
   @Test
   void aNewerVersionIsRefused() {
     byte[] newer = HexFormat.of().parseHex("03" + GOLDEN.substring(2));
-    String told = assertThrows(IOException.class, () -> InFlightRecords.decode(newer)).getMessage();
-    assertTrue(told.contains("the records that a barrier has overtaken"), told);
+    String message =
+        assertThrows(IOException.class, () -> InFlightRecords.decode(newer)).getMessage();
+    assertTrue(message.contains("a batch of in-flight records"), message);
   }
 
   @Test

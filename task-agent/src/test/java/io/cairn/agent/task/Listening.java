@@ -36,7 +36,7 @@ final class Listening implements OutputChannel {
   }
 
   @Override
-  public void onCredit(Runnable told) {}
+  public void onCredit(Runnable message) {}
 
   @Override
   public void close() {}

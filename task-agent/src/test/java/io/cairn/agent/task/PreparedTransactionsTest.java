@@ -75,8 +75,8 @@ class PreparedTransactionsTest {
     prepared.add(3, new byte[100]);
     byte[] bytes = prepared.encode();
     for (int length = 0; length < bytes.length; length++) {
-      byte[] part = Arrays.copyOf(bytes, length);
-      assertThrows(IOException.class, () -> PreparedTransactions.decode(part));
+      byte[] truncated = Arrays.copyOf(bytes, length);
+      assertThrows(IOException.class, () -> PreparedTransactions.decode(truncated));
     }
   }
 }

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 /** The watermark of a source whose splits are active, idle, or out of reach. */
 class SourceTimeTest {
   private PolledSource source = new PolledSource(DEFAULTS);
-  private InputSplit first = source.time.part("first");
+  private InputSplit first = source.time.split("first");
 
   SourceTimeTest() throws IOException {}
 
   private void use(PolledSource other) {
     source = other;
-    first = other.time.part("first");
+    first = other.time.split("first");
   }
 
   private void emitNow(InputSplit split) {
@@ -81,8 +81,8 @@ class SourceTimeTest {
 
   @Test
   void anIdleSplitHoldsNothingBackHoweverOldItsLastRecordIs() {
-    InputSplit old = source.time.part("old");
-    var unused = source.time.part("empty");
+    InputSplit old = source.time.split("old");
+    var unused = source.time.split("empty");
     source.poll(0, () -> source.emit(old, -DAY));
     assertEquals(WatermarkValues.UNKNOWN, source.pollUntil(9_900, () -> emitNow(first)));
     assertEquals(18_900, source.pollUntil(20_000, () -> emitNow(first)));
@@ -91,7 +91,7 @@ class SourceTimeTest {
 
   @Test
   void anIdleSplitThatWakesIsWaitedForAgain() {
-    InputSplit second = source.time.part("second");
+    InputSplit second = source.time.split("second");
     assertEquals(18_900, source.pollUntil(20_000, () -> emitNow(first)));
     source.poll(20_100, () -> source.emit(second, 20_050));
     assertEquals(19_050, source.pollUntil(25_000, () -> emitNow(first)));
@@ -99,7 +99,7 @@ class SourceTimeTest {
   }
 
   @Test
-  void withoutProofTheClockMovesNothingAndAfterwardsTheTimeoutBeginsAnew() {
+  void withoutProofTheWatermarkStopsAndAfterwardsTheTimeoutStartsAgain() {
     source.poll(0, () -> emitNow(first));
     assertEquals(9_000, source.idleUntil(20_000));
     assertEquals(9_000, source.pollUntil(60_000, () -> first.pause(true)));
@@ -118,7 +118,7 @@ class SourceTimeTest {
 
   @Test
   void anOldProofLetsTheOthersGoOnlyAsFarAsTheyWereThen() {
-    InputSplit second = source.time.part("second");
+    InputSplit second = source.time.split("second");
     source.pollUntil(20_000, () -> emitNow(first));
     long watermark =
         source.pollUntil(
@@ -142,10 +142,10 @@ class SourceTimeTest {
   /** The others were further, and its records would have been late. */
   @Test
   void aSplitThatHadNoRecordIsWaitedForAfterARestoreToo() throws Exception {
-    var unused = source.time.part("second");
+    var unused = source.time.split("second");
     assertEquals(WatermarkValues.UNKNOWN, source.poll(0, false, () -> source.emit(first, 5_000)));
     use(source.restarted(DEFAULTS));
-    InputSplit second = source.time.part("second");
+    InputSplit second = source.time.split("second");
     assertEquals(WatermarkValues.UNKNOWN, source.poll(0, false, () -> {}));
     assertEquals(1_000, source.poll(1, false, () -> source.emit(second, 2_000)));
   }
@@ -154,7 +154,7 @@ class SourceTimeTest {
   void aSplitThatIsNewAfterARestoreBeginsWhereTheLastOneIs() throws Exception {
     source.poll(0, false, () -> source.emit(first, 5_000));
     use(source.restarted(DEFAULTS));
-    var unused = source.time.part("new");
+    var unused = source.time.split("new");
     assertEquals(4_000, source.poll(0, false, () -> {}));
   }
 
@@ -171,7 +171,7 @@ class SourceTimeTest {
   }
 
   @Test
-  void aSourceWhoseSplitsHaveAllEndedBecomesIdleAndDoesNotEndTime() {
+  void aSourceWhoseSplitsHaveAllEndedBecomesIdleWithoutAFinalWatermark() {
     source.poll(0, () -> emitNow(first));
     source.poll(100, first::end);
     assertEquals(-1_000, source.idleUntil(20_000));
