@@ -104,7 +104,10 @@ final class SplitWatermark implements WatermarkCombiner.Input {
     proofAgeMillis = ageMillis;
   }
 
-  /** Notes that the source cannot read the split now. See {@link io.cairn.api.InputSplit#pause}. */
+  /**
+   * Notes that the split has nothing to emit in this poll, but gives no proof. See {@link
+   * io.cairn.api.InputSplit#pause}.
+   */
   void pause(boolean holdsOthers) {
     paused = true;
     holds = holdsOthers;
