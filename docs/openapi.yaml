@@ -2,19 +2,19 @@ openapi: 3.1.0
 info:
   title: Cairn
   version: "1"
-  summary: See and steer checkpoints of distributed, stateful jobs.
+  summary: Monitor and control the jobs and checkpoints of a Cairn cluster.
   description: |
-    Every coordinator serves all of this; ask any of them. Reads are linearizable unless
-    `consistency=stale` is asked for. Commands are executed by the leader; others pass them on, once.
-    Each carries a `requestId`: repeating it repeats the answer, not the action. An answer that needs
-    consensus comes within three seconds. Each command is noted in the audit log of the coordinators
-    that handle it; the header `Cairn-Who` says who asks where the body has no field `who`.
+    Every coordinator serves the whole API. Reads are linearizable, unless a request asks for
+    `consistency=stale`. The leader executes commands, and a follower forwards them to it. Each command
+    has a `requestId`; repeating the request returns the same answer without repeating the action. An
+    answer that needs consensus comes within three seconds. The coordinators that handle a command write
+    it to their audit logs. If the body has no field `who`, the header `Cairn-Who` names the caller.
 
-    Where the cluster asks who you are, send a bearer token, or a client certificate that it knows.
-    `x-role` is the role that an operation needs: an operator may do what a viewer may, an admin
-    everything. Without a token: 401 `unauthenticated`. With too low a role: 403 `forbidden`.
+    If the cluster requires authentication, send a bearer token or a known client certificate. `x-role`
+    is the role that an operation needs. An operator may do everything that a viewer may, and an admin
+    may do everything. The errors are 401 `unauthenticated` and 403 `forbidden`.
 
-    Fields in snake case are those of Flink's REST interface for the same thing.
+    Fields in snake case have the same names as in Flink's REST API.
   license: {name: Apache-2.0, identifier: Apache-2.0}
 servers:
   - {url: /api/v1}
@@ -39,7 +39,7 @@ paths:
       summary: Leader, members and agents
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
-        "200": {description: As this coordinator sees it, content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
+        "200": {description: "The cluster as this coordinator sees it", content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /whoami:
     get:
@@ -48,7 +48,7 @@ paths:
       tags: [cluster]
       summary: Who the sender is, and what they may do
       responses:
-        "200": {description: "`name` is empty where nobody is asked; everybody is an admin then", content: {application/json: {schema: {$ref: "#/components/schemas/WhoAmI"}}}}
+        "200": {description: "The caller. Without authentication, `name` is empty and every caller is an admin", content: {application/json: {schema: {$ref: "#/components/schemas/WhoAmI"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /leaders:
     get:
@@ -58,7 +58,7 @@ paths:
       summary: Who led when, newest first
       parameters: [{$ref: "#/components/parameters/consistency"}, {$ref: "#/components/parameters/limit"}]
       responses:
-        "200": {description: As the log tells, content: {application/json: {schema: {$ref: "#/components/schemas/Leaders"}}}}
+        "200": {description: "The leaders that the log records", content: {application/json: {schema: {$ref: "#/components/schemas/Leaders"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /health:
     get:
@@ -68,7 +68,7 @@ paths:
       summary: A round of consensus, and a comparison of all replicas
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
-        "200": {description: A quorum decides; `verdict` says whether users lose something, content: {application/json: {schema: {$ref: "#/components/schemas/Health"}}}}
+        "200": {description: "A quorum has answered; `verdict` says whether users are affected", content: {application/json: {schema: {$ref: "#/components/schemas/Health"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /replica:
     get:
@@ -77,10 +77,10 @@ paths:
       tags: [cluster]
       summary: What this coordinator knows of itself, without asking another
       parameters:
-        - {name: index, in: query, description: Of which the state's hash is wanted, schema: {type: integer, minimum: 1}}
-        - {name: waitMillis, in: query, description: How long to wait until it is applied, schema: {type: integer, minimum: 1}}
+        - {name: index, in: query, description: "The log index at which the hash of the state is wanted", schema: {type: integer, minimum: 1}}
+        - {name: waitMillis, in: query, description: "How long to wait until that index is applied", schema: {type: integer, minimum: 1}}
       responses:
-        "200": {description: Its log and state, content: {application/json: {schema: {$ref: "#/components/schemas/Replica"}}}}
+        "200": {description: "The position of the replica's log, and its state", content: {application/json: {schema: {$ref: "#/components/schemas/Replica"}}}}
         default: {$ref: "#/components/responses/Problem"}
   /events:
     get:
@@ -88,7 +88,7 @@ paths:
       x-role: viewer
       tags: [cluster]
       summary: What this coordinator applies, as states
-      description: Server-sent events; the first tells all, each later one what is different. Needs no quorum.
+      description: The first event has the whole state, and each later event has the changes. The stream needs no quorum.
       responses:
         "200":
           description: The data of each event is an `Event` as JSON
@@ -111,7 +111,7 @@ paths:
       summary: The coordinators, and those that were removed
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
-        "200": {description: With their health, content: {application/json: {schema: {$ref: "#/components/schemas/Members"}}}}
+        "200": {description: "The members and their health", content: {application/json: {schema: {$ref: "#/components/schemas/Members"}}}}
         default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: addMember
@@ -162,11 +162,11 @@ paths:
               properties:
                 requestId: {$ref: "#/components/schemas/RequestId"}
                 who: {$ref: "#/components/schemas/Who"}
-                from: {type: string, description: "Nothing is done when it does not lead"}
-                to: {type: string, description: "Absent: the one whose log is nearest"}
+                from: {type: string, description: "Nothing is done unless this member is the leader"}
+                to: {type: string, description: "By default, the member whose log is most up to date"}
       responses:
         "200":
-          description: Who leads now
+          description: The current leader
           content: {application/json: {schema: {type: object, required: [leader], properties: {leader: {type: string}}}}}
         default: {$ref: "#/components/responses/Problem"}
   /jars:
@@ -180,7 +180,7 @@ paths:
         content: {application/octet-stream: {schema: {type: string, format: binary}}}
       responses:
         "200":
-          description: Its name, which is the hash of its content
+          description: The name of the stored jar, which is the hash of its content
           content: {application/json: {schema: {type: object, required: [sha256], properties: {sha256: {type: string, pattern: "^[0-9a-f]{64}$"}}}}}
         default: {$ref: "#/components/responses/Problem"}
   /plans:
@@ -189,7 +189,7 @@ paths:
       x-role: operator
       tags: [jobs]
       summary: Which jobs a stored jar holds, or the graph that one defines
-      description: An agent finds out, by running the definition as before a deployment. It may take some seconds.
+      description: An agent runs the job's definition, as it does before a deployment. This may take several seconds.
       requestBody:
         required: true
         content:
@@ -200,11 +200,11 @@ paths:
               properties:
                 requestId: {$ref: "#/components/schemas/RequestId"}
                 jarSha256: {type: string, pattern: "^[0-9a-f]{64}$"}
-                entryClass: {type: string, description: "Without it the answer is which there are"}
+                entryClass: {type: string, description: "Without it, the answer lists the job classes in the jar"}
                 arguments: {type: object, additionalProperties: {type: string}}
       responses:
         "200":
-          description: The one or the other
+          description: The job classes, or the graph
           content:
             application/json:
               schema:
@@ -222,7 +222,7 @@ paths:
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
         "200":
-          description: Without their placement
+          description: The jobs, without the placement of their tasks
           content: {application/json: {schema: {type: object, required: [jobs], properties: {jobs: {type: array, items: {$ref: "#/components/schemas/Job"}}}}}}
         default: {$ref: "#/components/responses/Problem"}
     post:
@@ -235,7 +235,7 @@ paths:
         content: {application/json: {schema: {$ref: "#/components/schemas/Submission"}}}
       responses:
         "200":
-          description: Its number
+          description: The job's number
           content: {application/json: {schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}}}}}
         default: {$ref: "#/components/responses/Problem"}
   /jobs/{job}:
@@ -265,7 +265,7 @@ paths:
               required: [requestId, mode]
               properties:
                 requestId: {$ref: "#/components/schemas/RequestId"}
-                mode: {type: string, enum: [cancel, drain, savepoint, continue], description: "`continue` takes a stop with a savepoint back"}
+                mode: {type: string, enum: [cancel, drain, savepoint, continue], description: "The mode `continue` withdraws a stop with a savepoint"}
                 who: {$ref: "#/components/schemas/Who"}
                 savepoint: {$ref: "#/components/schemas/SavepointName"}
       responses:
@@ -288,7 +288,7 @@ paths:
               properties:
                 requestId: {$ref: "#/components/schemas/RequestId"}
                 who: {$ref: "#/components/schemas/Who"}
-                parallelism: {type: integer, minimum: 1, description: Of each operator that is not named}
+                parallelism: {type: integer, minimum: 1, description: "The parallelism of each operator that is not named"}
                 operators: {type: object, additionalProperties: {type: integer, minimum: 1}}
       responses:
         "200": {$ref: "#/components/responses/Done"}
@@ -310,7 +310,7 @@ paths:
               properties:
                 requestId: {$ref: "#/components/schemas/RequestId"}
                 who: {$ref: "#/components/schemas/Who"}
-                from: {type: integer, format: int64, minimum: 0, description: "Of a HELD job: an older checkpoint, above which all are given up; 0 or absent: the newest"}
+                from: {type: integer, format: int64, minimum: 0, description: "For a HELD job, an older checkpoint to restore. All newer ones are given up. 0 or absent means the newest"}
       responses:
         "200": {$ref: "#/components/responses/Done"}
         default: {$ref: "#/components/responses/Problem"}
@@ -324,7 +324,7 @@ paths:
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
         "200":
-          description: By operator; the job's code decides for the others
+          description: The overrides for each operator. The other operators use the policy in the job's code
           content:
             application/json:
               schema:
@@ -358,8 +358,8 @@ paths:
                 requestId: {$ref: "#/components/schemas/RequestId"}
                 who: {$ref: "#/components/schemas/Who"}
                 operator: {type: string}
-                action: {type: string, enum: [FAIL, SKIP, DEAD_LETTER, DEFAULT], description: "DEFAULT lets the job's code decide again"}
-                limit: {type: integer, format: int64, minimum: 0, description: "Bad records in a row that it may go past; 0 or absent: 100"}
+                action: {type: string, enum: [FAIL, SKIP, DEAD_LETTER, DEFAULT], description: "DEFAULT returns to the policy in the job's code"}
+                limit: {type: integer, format: int64, minimum: 0, description: "How many bad records in a row are tolerated. 0 or absent means 100"}
       responses:
         "200": {$ref: "#/components/responses/Done"}
         default: {$ref: "#/components/responses/Problem"}
@@ -380,10 +380,10 @@ paths:
                 requestId: {$ref: "#/components/schemas/RequestId"}
                 from: {type: string, description: "URI of the directory of a job, a checkpoint or a savepoint"}
                 name: {type: string}
-                older: {type: boolean, description: Whether it may be another than the newest}
+                older: {type: boolean, description: "Whether the checkpoint may be older than the newest one"}
       responses:
         "200":
-          description: Its number in this cluster
+          description: The job's number in this cluster
           content:
             application/json:
               schema: {type: object, required: [jobId], properties: {jobId: {$ref: "#/components/schemas/Id"}}}
@@ -397,7 +397,7 @@ paths:
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
         "200":
-          description: As in cluster
+          description: The agents, as in the answer about the cluster
           content:
             application/json:
               schema:
@@ -475,7 +475,7 @@ paths:
       summary: A job's checkpoints, newest first
       parameters: [{$ref: "#/components/parameters/consistency"}, {$ref: "#/components/parameters/limit"}]
       responses:
-        "200": {description: With counts and statistics, content: {application/json: {schema: {$ref: "#/components/schemas/Checkpoints"}}}}
+        "200": {description: "The checkpoints, with counts and statistics", content: {application/json: {schema: {$ref: "#/components/schemas/Checkpoints"}}}}
         default: {$ref: "#/components/responses/Problem"}
     post:
       operationId: triggerCheckpoint
@@ -559,7 +559,7 @@ paths:
       parameters: [{$ref: "#/components/parameters/consistency"}, {$ref: "#/components/parameters/limit"}]
       responses:
         "200":
-          description: The newest lines, the oldest of them first
+          description: The newest lines, in chronological order. A follower gets them from the leader
           content: {application/json: {schema: {type: object, required: [lines], properties: {lines: {type: array, items: {$ref: "#/components/schemas/JobLine"}}}}}}
         default: {$ref: "#/components/responses/Problem"}
   /movement:
@@ -569,10 +569,10 @@ paths:
       tags: [jobs]
       summary: How fast each job is that has not ended
       parameters:
-        - {name: recent, in: query, description: "With the last ten minutes of each, for curves", schema: {type: boolean}}
+        - {name: recent, in: query, description: "Whether to include the last ten minutes of each job, for charts", schema: {type: boolean}}
       responses:
         "200":
-          description: The leader's knowledge of the last seconds
+          description: What the leader has learned from recent heartbeats
           content:
             application/json:
               schema:
@@ -601,7 +601,7 @@ paths:
       summary: Settings in force, and who changed what
       parameters: [{$ref: "#/components/parameters/consistency"}, {$ref: "#/components/parameters/limit"}]
       responses:
-        "200": {description: Changes newest first, content: {application/json: {schema: {$ref: "#/components/schemas/SettingsAnswer"}}}}
+        "200": {description: "The settings, and their changes with the newest first", content: {application/json: {schema: {$ref: "#/components/schemas/SettingsAnswer"}}}}
         default: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: changeSettings
@@ -631,7 +631,7 @@ paths:
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
         "200":
-          description: In progress and kept
+          description: The savepoints that are in progress or completed
           content: {application/json: {schema: {type: object, required: [savepoints], properties: {savepoints: {type: array, items: {$ref: "#/components/schemas/Savepoint"}}}}}}
         default: {$ref: "#/components/responses/Problem"}
     post:
@@ -683,7 +683,7 @@ paths:
       summary: What in the blob store is an orphan; deletes nothing
       responses:
         "200":
-          description: Lists are cut at 1,000 rows, `count` is not
+          description: The plan. Each list has at most 1,000 rows, and `count` gives the full number
           content:
             application/json:
               schema:
@@ -724,21 +724,21 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
 components:
   securitySchemes:
-    bearer: {type: http, scheme: bearer, description: "`cairn token create` makes one"}
+    bearer: {type: http, scheme: bearer, description: "The command `cairn token create` creates a token"}
     certificate: {type: mutualTLS, description: A client certificate whose subject is in `security.certificates`}
   parameters:
     operator:
       name: operator
       in: query
-      description: "Only the tasks of this operator; -: of none"
+      description: Returns only the tasks of this operator. With a dash, no tasks are returned
       schema: {type: string}
     consistency:
       name: consistency
       in: query
-      description: "`stale`: what this coordinator knows, at once and possibly behind"
+      description: With `stale`, the coordinator answers at once from its own state, which may be outdated
       schema: {type: string, enum: [linearizable, stale], default: linearizable}
-    limit: {name: limit, in: query, description: Rows; more than 1000 count as 1000, schema: {type: integer, minimum: 1, default: 20}}
-    job: {name: job, in: path, required: true, description: "Number, `job-` and number, or name; without doubt `id:7` and `name:7`", schema: {type: string}}
+    limit: {name: limit, in: query, description: "The greatest number of rows. A value above 1000 counts as 1000", schema: {type: integer, minimum: 1, default: 20}}
+    job: {name: job, in: path, required: true, description: "The job's number, `job-` and its number, or its name. The forms `id:7` and `name:7` are never ambiguous", schema: {type: string}}
     checkpoint: {name: id, in: path, required: true, schema: {type: integer, minimum: 1}}
     member: {name: id, in: path, required: true, schema: {type: string}}
     savepoint: {name: name, in: path, required: true, schema: {$ref: "#/components/schemas/SavepointName"}}
@@ -789,19 +789,19 @@ components:
               settings: {$ref: "#/components/schemas/Policy"}
   responses:
     Problem:
-      description: What went wrong, as in RFC 9457
+      description: An error, in the format of RFC 9457
       content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
     Done:
-      description: It is in the log
+      description: The command is committed to the log
       content: {application/json: {schema: {type: object}}}
     Change:
-      description: "200: done. 202: it goes on; ask again with the same body"
+      description: 200 means that the change is done. 202 means that it is in progress, so repeat the request with the same body
       content: {application/json: {schema: {type: object, required: [state], properties: {state: {type: string, enum: [DONE, IN_PROGRESS]}}}}}
     CheckpointId:
-      description: Which checkpoint it is
+      description: The id of the checkpoint
       content: {application/json: {schema: {type: object, required: [checkpointId], properties: {checkpointId: {$ref: "#/components/schemas/Id"}}}}}
     ChangeId:
-      description: "The change's number; 0: all had these values already"
+      description: The number of the change, or 0 if all settings already had these values
       content: {application/json: {schema: {type: object, required: [changeId], properties: {changeId: {$ref: "#/components/schemas/Count"}}}}}
   schemas:
     Id: {type: integer, minimum: 1}
@@ -811,13 +811,13 @@ components:
     Timestamp: {type: integer, minimum: 0, description: "Milliseconds since 1970, by a leader's clock"}
     Hash: {type: string, pattern: "^[0-9a-f]{16}$"}
     Address: {type: string, description: "host:port"}
-    RequestId: {type: string, minLength: 1, maxLength: 255, description: Of the caller's choice; the last 1000 are remembered}
-    Who: {type: string, minLength: 1, maxLength: 255, description: "As the caller says. With authentication it may be left out, and is not believed: the name of the token or certificate is kept instead"}
+    RequestId: {type: string, minLength: 1, maxLength: 255, description: "An id that the caller chooses. The cluster remembers the last 1000"}
+    Who: {type: string, minLength: 1, maxLength: 255, description: "The name that the caller gives. With authentication it is optional, and the name from the token or certificate is recorded instead"}
     WhoAmI:
       type: object
       required: [authenticated, name, role]
       properties:
-        authenticated: {type: boolean, description: Whether it was proved}
+        authenticated: {type: boolean, description: "Whether the name was authenticated"}
         name: {type: string}
         role: {type: string, enum: [viewer, operator, admin]}
     SavepointName: {type: string, pattern: "^[a-z0-9][a-z0-9-]{0,63}$"}
@@ -828,11 +828,11 @@ components:
         type: {type: string, const: about:blank}
         title: {type: string}
         status: {type: integer, minimum: 400, maximum: 599}
-        detail: {type: string, description: One line for a person}
+        detail: {type: string, description: "A one-line explanation for people"}
         code: {$ref: "#/components/schemas/ProblemCode"}
     ProblemCode:
       type: string
-      description: For programs; keeps its meaning
+      description: A stable code for programs
       enum:
         - malformed
         - unauthenticated
@@ -881,7 +881,7 @@ components:
       required: [clusterId, id, leader, term, appliedIndex, stateHash, formatLevel, newestFormatLevel, members, agents]
       properties:
         clusterId: {type: string}
-        id: {type: string, description: Of the coordinator that answers}
+        id: {type: string, description: "The id of the coordinator that answers"}
         leader:
           type: [object, "null"]
           required: [id, term, admin]
@@ -893,7 +893,7 @@ components:
         appliedIndex: {$ref: "#/components/schemas/Count"}
         stateHash: {$ref: "#/components/schemas/Hash"}
         formatLevel: {$ref: "#/components/schemas/FormatLevel"}
-        newestFormatLevel: {type: integer, minimum: 1, description: What the coordinator that answers can read}
+        newestFormatLevel: {type: integer, minimum: 1, description: "The highest format level that the answering coordinator can read"}
         churn: {$ref: "#/components/schemas/Churn"}
         blobStore: {type: string, description: The root of the blob store; absent if its URI holds a password}
         members:
@@ -923,7 +923,7 @@ components:
         since: {type: integer, format: int64, description: "When this run registered or, if it is LOST, when it was lost, in milliseconds since 1970; absent when not known"}
         drain:
           type: object
-          description: There when somebody wants it to have no tasks
+          description: Present if a user has asked to drain the agent
           required: [who, since]
           properties:
             who: {type: string}
@@ -943,19 +943,19 @@ components:
               term: {$ref: "#/components/schemas/Id"}
               id: {type: string}
               startedAt: {$ref: "#/components/schemas/Timestamp"}
-              endedAt: {type: [integer, "null"], description: When the next one began}
+              endedAt: {type: [integer, "null"], description: "When the next leader took over"}
     FormatLevel:
       type: integer
       minimum: 1
-      description: What every member and agent can read; nothing newer is written
+      description: The format level that every member and agent can read. The cluster writes nothing newer
     Churn:
       type: object
-      description: Only where leaders follow each other faster than machines die
+      description: Present only if the leader changes unusually often
       required: [leaders, latestMillis, what]
       properties:
-        leaders: {type: integer, description: That began in the last minute}
-        latestMillis: {type: integer, description: Longest that the coordinator that answers has heard another late}
-        what: {type: string, description: "What is wrong, why, and the way out, for a person"}
+        leaders: {type: integer, description: "The number of new leaders in the last minute"}
+        latestMillis: {type: integer, description: "The longest delay of a message from another coordinator to the answering one"}
+        what: {type: string, description: "The problem, its cause and its remedy, for people"}
     MemberHealth:
       type: object
       required: [id, raft, session, admin, role, verdict, term, appliedIndex, lastLogIndex, lag, stateHash, detail]
@@ -980,24 +980,24 @@ components:
         kind:
           type: string
           enum: [no-leader, diverged, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, link, agent-lost, future-timestamps, late-records, bad-records, agent-drains, paused]
-        subject: {type: string, description: "A job, agent or coordinator, or how many: `212 jobs`"}
+        subject: {type: string, description: "A job, an agent or a coordinator, or their number, as in `212 jobs`"}
         subjects: {type: array, maxItems: 100, items: {type: string}}
-        count: {type: integer, minimum: 1, description: Of all subjects}
+        count: {type: integer, minimum: 1, description: "The names of all subjects"}
         what: {type: string}
-        why: {type: string, description: In about ten words; empty when it is not known}
-        detail: {type: string, description: All that is known of the cause; empty when it is in `why`}
+        why: {type: string, description: "The cause in about ten words, or empty if it is unknown"}
+        detail: {type: string, description: "The full cause, or empty if `why` has all of it"}
         since: {type: [integer, "null"], description: Milliseconds since 1970}
         next: {type: string, description: The command or the step that helps}
     Health:
       type: object
       required: [status, verdict, alarms, moreAlarms, id, leader, term, index, stateHash, members]
       properties:
-        status: {type: string, enum: [ok, degraded, diverged], description: Of the coordinators alone}
-        verdict: {type: string, enum: [ok, warning, critical], description: Critical when users lose something}
-        alarms: {type: array, maxItems: 100, description: The worst first, items: {$ref: "#/components/schemas/Alarm"}}
-        moreAlarms: {type: integer, minimum: 0, description: How many more there are}
+        status: {type: string, enum: [ok, degraded, diverged], description: "The status of the coordinators, without jobs and agents"}
+        verdict: {type: string, enum: [ok, warning, critical], description: "It is critical if users are affected"}
+        alarms: {type: array, maxItems: 100, description: "The alarms, the most severe first", items: {$ref: "#/components/schemas/Alarm"}}
+        moreAlarms: {type: integer, minimum: 0, description: "The number of further alarms that are not listed"}
         id: {type: string}
-        leader: {type: string, description: Empty when none is known}
+        leader: {type: string, description: "Empty if no leader is known"}
         term: {$ref: "#/components/schemas/Count"}
         index: {$ref: "#/components/schemas/Count"}
         stateHash: {$ref: "#/components/schemas/Hash"}
@@ -1016,7 +1016,7 @@ components:
           items: {type: object, required: [id, raft], properties: {id: {type: string}, raft: {$ref: "#/components/schemas/Address"}}}
         changes:
           type: array
-          description: Who changed the members, oldest first
+          description: The membership changes and their authors, oldest first
           items:
             type: object
             required: [what, id, raft, who, atMillis]
@@ -1039,30 +1039,30 @@ components:
         appliedIndex: {$ref: "#/components/schemas/Count"}
         lastLogIndex: {$ref: "#/components/schemas/Count"}
         stateHash: {$ref: "#/components/schemas/Hash"}
-        formatLevel: {type: integer, minimum: 1, description: The highest that it lets the cluster use}
-        waitsLongerMillis: {type: integer, minimum: 0, description: "How much longer than usual an answer may take now, as the processors are busy"}
-        wallMillis: {type: integer, format: int64, description: Its clock, in milliseconds since 1970}
+        formatLevel: {type: integer, minimum: 1, description: "The highest format level that this coordinator allows"}
+        waitsLongerMillis: {type: integer, minimum: 0, description: "How much longer than usual an answer may currently take, because the processors are busy"}
+        wallMillis: {type: integer, format: int64, description: "The clock of this coordinator", in milliseconds since 1970}
         storeTrouble:
           type: [object, "null"]
-          description: Null while it reaches the blob store
+          description: Null if the coordinator can reach the blob store
           required: [forMillis, why]
           properties: {forMillis: {$ref: "#/components/schemas/Count"}, why: {type: string}}
         diskTrouble:
           type: [object, "null"]
-          description: Null while it can write to its disk
+          description: Null if the coordinator can write to its disk
           required: [forMillis, why]
           properties: {forMillis: {$ref: "#/components/schemas/Count"}, why: {type: string}}
         standstills:
           type: array
-          description: Jobs that have something to do and do nothing; of the leader
+          description: Jobs that have input but make no progress. Only the leader reports them
           items:
             type: object
             required: [job, forMillis, why]
             properties: {job: {type: string}, forMillis: {$ref: "#/components/schemas/Count"}, why: {type: string}}
-        jobTroubles: {type: array, description: What keeps the output of jobs from arriving; of the leader, items: {$ref: "#/components/schemas/JobTrouble"}}
+        jobTroubles: {type: array, description: "Problems that keep the output of jobs from arriving. Only the leader reports them", items: {$ref: "#/components/schemas/JobTrouble"}}
         failedLinks:
           type: array
-          description: Agents that cannot connect to another; of the leader
+          description: Agents that cannot connect to another agent. Only the leader reports them
           items:
             type: object
             required: [from, to, address, forMillis, why]
@@ -1074,21 +1074,21 @@ components:
               why: {type: string}
         refusedAgents:
           type: array
-          description: Agents that are not here because the leader refused them
+          description: Agents whose registration the leader has refused
           items:
             type: object
             required: [agent, forMillis, why]
             properties: {agent: {type: string}, forMillis: {$ref: "#/components/schemas/Count"}, why: {type: string}}
         uploadTroubles:
           type: array
-          description: Why the store does not take what a job's tasks upload, as the leader hears
+          description: The errors of failing uploads, as the agents have reported them to the leader
           items:
             type: object
             required: [job, why]
             properties: {job: {type: string}, why: {type: string}}
         expiredPeers:
           type: array
-          description: Who came in the last seconds with a certificate that had ended
+          description: Peers that have presented an expired certificate in the last seconds
           items:
             type: object
             required: [kind, id, end]
@@ -1140,7 +1140,7 @@ components:
         slots: {type: integer, minimum: 1, description: "The slots that the job needs: one for each operator chain"}
         runningTasks: {$ref: "#/components/schemas/Count"}
         restarts: {$ref: "#/components/schemas/Count"}
-        reason: {type: string, description: "Why it last failed, restarted or ended. It stays when the job runs again"}
+        reason: {type: string, description: "Why the job last failed, restarted or ended. The reason stays when the job runs again"}
         reasonAt: {type: integer, format: int64, description: "When the reason arose, in milliseconds since 1970; absent without a reason, and for a reason that an older release recorded"}
         lastCompleted: {$ref: "#/components/schemas/Count"}
         running: {type: array, items: {$ref: "#/components/schemas/Id"}}
@@ -1148,36 +1148,36 @@ components:
         checkpointing: {$ref: "#/components/schemas/Checkpointing"}
         pace:
           type: object
-          description: How often checkpoints are taken, and what follows from it; absent while none are
+          description: The checkpoint interval and its consequences. It is absent while the job takes no periodic checkpoints
           required: [everyMillis, reason]
           properties:
             everyMillis: {$ref: "#/components/schemas/Millis"}
-            replayMillis: {type: integer, minimum: 0, description: "So much input at most is processed again after a failure; absent, as the next one, until a checkpoint was completed"}
-            costPercent: {type: number, minimum: 0, description: "Of the job's time"}
-            reason: {type: string, description: All of it in a line}
+            replayMillis: {type: integer, minimum: 0, description: "The most input that would be processed again after a failure. This and the next field are absent until a checkpoint has completed"}
+            costPercent: {type: number, minimum: 0, description: "The share of the job's time that checkpoints cost"}
+            reason: {type: string, description: "A one-line summary"}
         origin:
           type: object
-          description: The cut that it was submitted from
+          description: The checkpoint or savepoint from which the job was submitted
           required: [jobId, checkpointId, dropped]
           properties:
             jobId: {$ref: "#/components/schemas/Id"}
             checkpointId: {$ref: "#/components/schemas/Id"}
             dropped: {type: array, items: {type: string}}
-            store: {type: string, description: "Of another cluster: the root of its blob store"}
+            store: {type: string, description: "The root of the other cluster's blob store, if the job was restored from one"}
         since: {type: integer, format: int64, description: "When its state last changed, in milliseconds since 1970; absent when not known"}
-        waitsFor: {type: string, description: "What its next attempt waits for, and what to do; absent when for nothing"}
+        waitsFor: {type: string, description: "What the next attempt waits for, and the remedy. It is absent if the attempt is not waiting"}
         rescale:
           type: object
-          description: There while it gets another parallelism
+          description: Present while the job is being rescaled
           required: [phase, operators, who]
           properties:
             phase: {type: string}
             operators: {type: object, additionalProperties: {type: integer}}
             who: {type: string}
-        lastCompletedAt: {type: integer, format: int64, description: "When that was, in milliseconds since 1970; absent when none is"}
+        lastCompletedAt: {type: integer, format: int64, description: "The time of that event, in milliseconds since 1970. It is absent if there was none"}
         edges:
           type: array
-          description: In the answer about one job
+          description: Present only in the answer about a single job
           items:
             type: object
             required: [from, to, partitioning]
@@ -1197,7 +1197,7 @@ components:
               id: {type: string}
               kind: {type: string}
               parallelism: {type: integer, minimum: 1}
-              fixed: {type: boolean, description: Whether a rescale leaves it as it is; absent when not}
+              fixed: {type: boolean, description: "Whether the operator is excluded from rescaling. It is absent if not"}
         placement:
           type: array
           description: In the answer about one job
@@ -1210,10 +1210,10 @@ components:
               instance: {$ref: "#/components/schemas/Count"}
               agent: {type: string}
               phase: {type: string, enum: [DEPLOYING, RUNNING, END_OF_INPUT]}
-    Checkpointing: {type: string, enum: ["ON", "OFF", PAUSED], description: "OFF: the interval is 0, and there is no goal"}
+    Checkpointing: {type: string, enum: ["ON", "OFF", PAUSED], description: "OFF means that the interval is 0 and there is no goal"}
     Counts:
       type: object
-      description: Since the job was submitted; the last four as in Flink
+      description: Counts since the job was submitted. The last four are as in Flink
       required: [completed, aborted, inProgress, failed, in_progress, total, restored]
       properties:
         completed: {$ref: "#/components/schemas/Count"}
@@ -1253,7 +1253,7 @@ components:
               id: {type: string}
               kind: {type: string, enum: [source, transform, sink, SOURCE, TRANSFORM, SINK]}
               parallelism: {type: integer, minimum: 1}
-              fixed: {type: boolean, default: false, description: Whether a rescale leaves it as it is}
+              fixed: {type: boolean, default: false, description: "Whether the operator is excluded from rescaling"}
         edges:
           type: array
           items:
@@ -1278,14 +1278,14 @@ components:
         policy: {$ref: "#/components/schemas/Policy"}
         restore:
           type: object
-          description: "Where it begins; without a savepoint where the last job of its name was"
+          description: The state from which the job starts. Without a savepoint, it continues from the last job with its name
           properties:
-            fresh: {type: boolean, description: "Begin empty; goes with neither of the others"}
+            fresh: {type: boolean, description: "Start with empty state. It cannot be combined with the other two fields"}
             savepoint: {type: string, description: JOB/NAME or the path of a savepoint}
-            dropState: {type: array, items: {type: string}, description: 'What is left behind: operators, or single states as OPERATOR/STATE'}
+            dropState: {type: array, items: {type: string}, description: "The state to discard, as operator ids or as OPERATOR/STATE"}
     CheckpointState:
       type: string
-      description: An ABORTED one stays so when its files are gone; a SUBSUMED one is DISCARDED then
+      description: An ABORTED checkpoint stays ABORTED when its files are deleted. A SUBSUMED checkpoint becomes DISCARDED then
       enum: [REQUESTING, EXECUTING, COMMITTING, COMPLETED, ABORTED, SUBSUMED, DISCARDED]
     Checkpoints:
       type: object
@@ -1294,7 +1294,7 @@ components:
         counts: {$ref: "#/components/schemas/Counts"}
         summary:
           type: object
-          description: Over the COMPLETED ones that are remembered, with Flink's names
+          description: Statistics over the COMPLETED checkpoints in the history, with Flink's names
           required: [end_to_end_duration, checkpointed_size, state_size, alignment]
           properties:
             end_to_end_duration: {$ref: "#/components/schemas/Statistics"}
@@ -1325,22 +1325,22 @@ components:
         kind: {type: string, enum: [PERIODIC, MANUAL, FINAL, SAVEPOINT, FINAL_SAVEPOINT, RELOCATION, RESCALE]}
         state: {$ref: "#/components/schemas/CheckpointState"}
         attempt: {$ref: "#/components/schemas/Id"}
-        base: {type: integer, minimum: 0, description: "The checkpoint it builds on; 0: it is full"}
+        base: {type: integer, minimum: 0, description: "The checkpoint that this one builds on, or 0 for a full checkpoint"}
         requestedAt: {$ref: "#/components/schemas/Timestamp"}
-        durationMillis: {type: integer, minimum: 0, description: "To its end, or to now"}
+        durationMillis: {type: integer, minimum: 0, description: "The time until the checkpoint ended, or until now"}
         acks: {$ref: "#/components/schemas/Count"}
         local: {$ref: "#/components/schemas/Count"}
         taskCount: {$ref: "#/components/schemas/Count"}
         uploadedBytes: {$ref: "#/components/schemas/Bytes"}
         stateBytes: {$ref: "#/components/schemas/Bytes"}
-        maxAlignMillis: {type: integer, minimum: 0, description: Longest alignment of a task that has acknowledged}
-        maxLocalMillis: {type: integer, minimum: 0, description: "Longest local stage, from the barrier on"}
-        maxUploadMillis: {type: integer, minimum: 0, description: "Longest upload, beside the processing"}
-        overtakenBytes: {type: integer, minimum: 0, description: "Of records that barriers have overtaken; part of the state"}
-        reason: {type: string, description: "Of an abort, else empty"}
+        maxAlignMillis: {type: integer, minimum: 0, description: "The longest alignment among the tasks that have acknowledged"}
+        maxLocalMillis: {type: integer, minimum: 0, description: "The longest time from a task's barrier to its local snapshot"}
+        maxUploadMillis: {type: integer, minimum: 0, description: "The longest upload. Tasks keep processing during the upload"}
+        overtakenBytes: {type: integer, minimum: 0, description: "The size of the in-flight records of an unaligned checkpoint, which count as state"}
+        reason: {type: string, description: "The reason of the abort, or empty"}
         cause:
           type: object
-          description: Of an abort
+          description: The cause of the abort
           required: [reason, detail, task, operator, instance, who]
           properties:
             reason: {type: string, enum: [TIMEOUT, DECLINED, NEWER_ATTEMPT, NEWER_COMPLETION, METADATA_FAILED, TASK_LOST, JOB_ENDED, PERSON, FILES_GONE]}
@@ -1349,19 +1349,19 @@ components:
             operator: {type: [string, "null"]}
             instance: {type: [integer, "null"]}
             who: {type: string}
-        savepoint: {type: string, description: "Its name, of savepoints"}
+        savepoint: {type: string, description: "The name, if this is a savepoint"}
         slowest:
           type: object
-          description: "The task that it waits for or, when it has all acks, waited for longest; absent when not known"
+          description: The task that the checkpoint waits for. Once all acks have arrived, it is the task that took longest. It is absent if unknown
           required: [task, operator, instance, agent, part, millis]
           properties:
             task: {$ref: "#/components/schemas/Count"}
             operator: {type: string}
             instance: {$ref: "#/components/schemas/Count"}
-            agent: {type: string, description: "Empty: the placement of an older attempt is not kept"}
-            part: {type: string, enum: [BARRIER, ALIGNMENT, LOCAL, UPLOAD], description: "What the task does now, or what took it longest; BARRIER: one has not come"}
-            millis: {type: integer, minimum: 0, description: "So long that took; 0 while it goes on"}
-        salvage: {type: string, description: "Why its attempt was over before all of its acks were in, if it was"}
+            agent: {type: string, description: "Empty for an older attempt, whose placement is not kept"}
+            part: {type: string, enum: [BARRIER, ALIGNMENT, LOCAL, UPLOAD], description: "The task's current phase, or the phase that took longest. BARRIER means that a barrier has not arrived"}
+            millis: {type: integer, minimum: 0, description: "The duration of that phase, or 0 while it lasts"}
+        salvage: {type: string, description: "Why the attempt ended before all acks had arrived, if it did"}
         status: {type: string, enum: [IN_PROGRESS, COMPLETED, FAILED]}
         checkpoint_type: {type: string, enum: [CHECKPOINT, SAVEPOINT]}
         is_savepoint: {type: boolean}
@@ -1375,8 +1375,8 @@ components:
         failure_message: {type: string}
         tasks:
           oneOf:
-            - {type: integer, minimum: 0, description: "In a list: how many"}
-            - {type: array, description: "Of one checkpoint; of history the rows that are remembered", items: {$ref: "#/components/schemas/CheckpointTask"}}
+            - {type: integer, minimum: 0, description: "In a list of checkpoints, the number of tasks"}
+            - {type: array, description: "For a single checkpoint, the rows of its tasks, as far as the history still has them", items: {$ref: "#/components/schemas/CheckpointTask"}}
     CheckpointTask:
       type: object
       required: [task, operator, instance, agent, phase, since, alignMillis, localMillis, uploadMillis, uploadedBytes, stateBytes]
@@ -1386,20 +1386,20 @@ components:
         instance: {$ref: "#/components/schemas/Count"}
         agent: {type: string, description: "Empty: the placement of an older attempt is not kept"}
         phase: {type: string, enum: [PENDING, STARTED, LOCAL, ACKED]}
-        since: {type: [integer, "null"], description: "It is in this phase; null with ACKED"}
+        since: {type: [integer, "null"], description: "The task's current phase, or null if it is ACKED"}
         alignMillis: {$ref: "#/components/schemas/Millis"}
         localMillis: {$ref: "#/components/schemas/Millis"}
         uploadMillis: {$ref: "#/components/schemas/Millis"}
         uploadedBytes: {$ref: "#/components/schemas/Bytes"}
         stateBytes: {$ref: "#/components/schemas/Bytes"}
         aligning: {$ref: "#/components/schemas/Aligning"}
-        trouble: {type: string, description: "Why its last try to upload failed; it tries again. Absent otherwise"}
+        trouble: {type: string, description: "Why the last upload failed, while the task retries it. Otherwise it is absent"}
     Aligning:
       type: object
-      description: "Of a PENDING task, from the leader: it has some of its barriers. Absent otherwise"
+      description: Present if a PENDING task has some of its barriers. Only the leader reports it
       required: [blockedChannels, inputChannels, awaited]
       properties:
-        blockedChannels: {type: integer, minimum: 1, description: "Input channels whose barrier has come; not read until all have"}
+        blockedChannels: {type: integer, minimum: 1, description: "The input channels whose barrier has arrived. They are not read until all barriers have arrived"}
         inputChannels: {$ref: "#/components/schemas/Count"}
         awaited: {type: string, description: "The first task that has not sent its barrier: OPERATOR/INSTANCE"}
     Savepoint:
@@ -1415,7 +1415,7 @@ components:
         acks: {$ref: "#/components/schemas/Count"}
         tasks: {$ref: "#/components/schemas/Count"}
         stateBytes: {$ref: "#/components/schemas/Bytes"}
-        path: {type: string, description: Below the blob store's root}
+        path: {type: string, description: "The path relative to the root of the blob store"}
         who: {type: string}
     SettingsAnswer:
       type: object
@@ -1449,20 +1449,20 @@ components:
       required: [id, told, fallsBehind]
       properties:
         id: {$ref: "#/components/schemas/Id"}
-        told: {type: string, description: "Why it is not faster, and when it will have caught up, in a line; empty while nothing is known"}
-        recordsPerSecond: {type: number, description: That its sources emit; absent while not known}
-        busiest: {type: string, description: "The task that has the least time left, like count/3; absent while not known, as the next one"}
+        told: {type: string, description: "One line that says what limits the job's speed and when it will have caught up. It is empty while nothing is known"}
+        recordsPerSecond: {type: number, description: "The rate at which the sources emit records. It is absent while unknown"}
+        busiest: {type: string, description: "The busiest task, such as count/3. This and the next field are absent while unknown"}
         busyPercent: {type: integer, minimum: 0, maximum: 100}
-        left: {type: integer, minimum: 0, description: "Of its input, in bytes, records or another unit; absent where its sources do not say it"}
-        caughtUpInMillis: {type: integer, minimum: 0, description: "Until all that is there is read; absent when not known, or never"}
-        fallsBehind: {type: boolean, description: Whether more comes in than it reads}
-        behindMillis: {type: integer, minimum: 0, description: "How far the time of its streams is behind the clock; absent where they have none"}
+        left: {type: integer, minimum: 0, description: "The unread input, in bytes, records or another unit. It is absent if the sources do not report it"}
+        caughtUpInMillis: {type: integer, minimum: 0, description: "The estimated time until all available input is read. It is absent if that is unknown or will never happen"}
+        fallsBehind: {type: boolean, description: "Whether input arrives faster than the job reads it"}
+        behindMillis: {type: integer, minimum: 0, description: "The lag of the watermark behind the clock. It is absent if the job has no watermark"}
         aheadMillis: {type: integer, minimum: 1, description: How far a watermark is ahead of the clock; absent unless one is}
-        delayed: {type: boolean, description: "Whether a store, an input or a stalled watermark delays its output; told then says which"}
+        delayed: {type: boolean, description: "Whether a store, an input or a stalled watermark delays the output. The field `told` then says which"}
         recent: {$ref: "#/components/schemas/RecentPace"}
     RecentPace:
       type: object
-      description: The last ten minutes, as far as the leader remembers them; the oldest point first
+      description: The last ten minutes as far as the leader has them, with the oldest point first
       required: [everyMillis, newestAgoMillis, recordsPerSecond, left, busyPercent]
       properties:
         everyMillis: {type: integer, minimum: 1}
@@ -1472,12 +1472,12 @@ components:
         busyPercent: {type: array, items: {type: integer, minimum: 0, maximum: 100}}
     Flow:
       type: object
-      description: A job as its graph, over the last ten seconds or so
+      description: The rates in the job's graph, over about the last ten seconds
       required: [operators, edges]
       properties:
         operators:
           type: array
-          description: Those of which a task was heard
+          description: The operators for which at least one task has reported
           items:
             type: object
             required: [id, readPerSecond, emittedPerSecond, busyPercent, blockedPercent, queuePercent, busy]
@@ -1485,11 +1485,11 @@ components:
               id: {type: string}
               readPerSecond: {type: number}
               emittedPerSecond: {type: number}
-              busyPercent: {type: integer, minimum: 0, maximum: 100, description: Of its busiest task}
-              blockedPercent: {type: integer, minimum: 0, maximum: 100, description: Of the task that waits longest for its receivers}
-              queuePercent: {type: integer, minimum: 0, maximum: 100, description: "Of the buffers that may wait for its tasks, so many do"}
-              busy: {type: array, description: "busyPercent of each task; of more than 16 the busiest of each run of neighbours", items: {type: integer, minimum: 0, maximum: 100}}
-              timeMillis: {type: integer, description: "How far the time of its streams has come, since 1970; absent where they have none"}
+              busyPercent: {type: integer, minimum: 0, maximum: 100, description: "The value of the operator's busiest task"}
+              blockedPercent: {type: integer, minimum: 0, maximum: 100, description: "The value of the operator's task with the most backpressure"}
+              queuePercent: {type: integer, minimum: 0, maximum: 100, description: "The share of the input buffers of its tasks that are full"}
+              busy: {type: array, description: "The busyPercent of each task. With more than 16 tasks, each value is the maximum of a group of adjacent tasks", items: {type: integer, minimum: 0, maximum: 100}}
+              timeMillis: {type: integer, description: "The operator's watermark, in milliseconds since 1970. It is absent if there is none"}
         edges:
           type: array
           items:
@@ -1498,7 +1498,7 @@ components:
             properties:
               from: {type: string}
               to: {type: string}
-              recordsPerSecond: {type: number, description: Absent where it does not follow from what operators read and emit}
+              recordsPerSecond: {type: number, description: "Absent if it cannot be derived from what the operators read and emit"}
     Movement:
       type: object
       required: [told, flow, recent, tasks]
@@ -1506,13 +1506,13 @@ components:
         recordsPerSecond: {type: number, description: That its sources emit; absent while not known}
         flow: {$ref: "#/components/schemas/Flow"}
         health: {$ref: "#/components/schemas/JobHealth"}
-        troubles: {type: array, description: What keeps its output from arriving or from being complete; each is an alarm, items: {$ref: "#/components/schemas/JobTrouble"}}
+        troubles: {type: array, description: "The problems that delay the output or make it incomplete. Each one is an alarm", items: {$ref: "#/components/schemas/JobTrouble"}}
         recent: {$ref: "#/components/schemas/RecentPace"}
         told: {type: string, description: "Why it is not faster, and when it will have caught up, in a line; empty while nothing is known"}
-        slowest: {type: string, description: "The task that the others wait for, like count/3; absent when the job keeps up"}
+        slowest: {type: string, description: "The task that causes backpressure, such as count/3. It is absent if the job keeps up"}
         input: {$ref: "#/components/schemas/InputRead"}
         caughtUpInMillis: {type: integer, minimum: 0, description: "Until all that is there is read; absent when not known, or never"}
-        time: {type: string, description: "How far the time of the streams has come, and who holds it up, in a line; absent where they have none"}
+        time: {type: string, description: "One line with the watermark and the task that holds it back. It is absent if the job has no watermark"}
         tasks:
           type: array
           items:
@@ -1522,37 +1522,37 @@ components:
               task: {type: integer, minimum: 0}
               operator: {type: string}
               instance: {type: integer, minimum: 0}
-              read: {type: integer, minimum: 0, description: Records since it began; 0 for a source}
+              read: {type: integer, minimum: 0, description: "The records since the task started, or 0 for a source"}
               emitted: {$ref: "#/components/schemas/Count"}
-              readPerSecond: {type: number, description: "Over the last ten seconds or so, as the next ones"}
+              readPerSecond: {type: number, description: "This and the following fields cover about the last ten seconds"}
               emittedPerSecond: {type: number}
               busyPercent: {type: integer, minimum: 0, maximum: 100}
-              blockedPercent: {type: integer, minimum: 0, maximum: 100, description: Waiting until a receiver takes more}
+              blockedPercent: {type: integer, minimum: 0, maximum: 100, description: "The share of time under backpressure"}
               idlePercent: {type: integer, minimum: 0, maximum: 100}
-              stillMillis: {type: integer, minimum: 0, description: For so long its thread has read and emitted nothing}
-              queuePercent: {type: integer, minimum: 0, maximum: 100, description: "Of the buffers that may wait for it, so many do"}
+              stillMillis: {type: integer, minimum: 0, description: "How long the task's thread has neither read nor emitted a record"}
+              queuePercent: {type: integer, minimum: 0, maximum: 100, description: "The share of the task's input buffers that are full"}
               input: {$ref: "#/components/schemas/InputRead"}
-              timeMillis: {type: integer, description: "How far the time of its stream has come, since 1970; absent where it has none"}
+              timeMillis: {type: integer, description: "The task's watermark, in milliseconds since 1970. It is absent if there is none"}
     JobHealth:
       type: object
-      description: What arrives at a job's stores and what does not, by operator. Agents of release 0.3.0 report none of it
+      description: The delivered and the missing output of each operator. Agents of release 0.3.0 do not report it
       required: [sinks, unreachableInputs, lateRecords, futureRecords, badRecords]
       properties:
         sinks:
           type: array
-          description: Those that deliver beside their tasks, such as the sinks for databases, Kafka and files
+          description: The sinks that deliver in the background, such as those for databases, Kafka and files
           items:
             type: object
             required: [operator, store, waitingMillis, pausedMillis, lastError]
             properties:
               operator: {type: string}
-              store: {type: string, description: The server that it writes to; empty if the sink does not say}
+              store: {type: string, description: "The server that the sink writes to, or empty if the sink does not report it"}
               waitingMillis: {type: integer, minimum: 0, description: The age of the oldest output that waits for the store; 0 if none does}
-              pausedMillis: {type: integer, minimum: 0, description: For so long output has waited while the store took none of it}
-              waitingBytes: {type: integer, minimum: 0, description: "The size of the output that waits; absent if the sink does not say, as the next two"}
-              deliveredRecords: {type: integer, minimum: 0, description: What the store has taken since the tasks began}
-              deliveredPerSecond: {type: number, description: Over the last ten seconds or so}
-              lastError: {type: string, description: Of a call to the store that is being tried again; empty if there is none}
+              pausedMillis: {type: integer, minimum: 0, description: "How long output has waited without the store accepting any"}
+              waitingBytes: {type: integer, minimum: 0, description: "The size of the waiting output. This and the next two fields are absent if the sink does not report them"}
+              deliveredRecords: {type: integer, minimum: 0, description: "The records that the store has accepted since the tasks started"}
+              deliveredPerSecond: {type: number, description: "The rate over about the last ten seconds"}
+              lastError: {type: string, description: "The error of a call to the store that is being retried, or empty"}
         unreachableInputs:
           type: array
           description: The sources that cannot read at the moment
@@ -1568,13 +1568,13 @@ components:
         badRecords: {type: array, description: Bad records that were skipped or written as dead letters, items: {$ref: "#/components/schemas/RecordCount"}}
     RecordCount:
       type: object
-      description: Records of one kind at an operator that has had any
+      description: The count of one kind of record at one operator
       required: [operator, total, perSecond, agoMillis]
       properties:
         operator: {type: string}
-        total: {type: integer, minimum: 1, description: Since its tasks began}
+        total: {type: integer, minimum: 1, description: "The count since the operator's tasks started"}
         perSecond: {type: number, description: Over the last ten seconds or so}
-        agoMillis: {type: integer, minimum: 0, description: Since the last one}
+        agoMillis: {type: integer, minimum: 0, description: "The time since the last such record"}
     JobTrouble:
       type: object
       required: [job, kind, operator, severity, what, why, forMillis, next]
@@ -1586,10 +1586,10 @@ components:
         what: {type: string}
         why: {type: string, description: "The cause, or the last error"}
         forMillis: {type: integer, minimum: 0}
-        next: {type: string, description: What a person can do}
+        next: {type: string, description: "The remedy"}
     InputRead:
       type: object
-      description: What sources have read and what is left, in bytes, records or another unit of theirs; absent where they do not say it
+      description: The input that the sources have read and that is still unread, in bytes, records or another unit. It is absent if they do not report it
       required: [read, left]
       properties: {read: {$ref: "#/components/schemas/Count"}, left: {$ref: "#/components/schemas/Count"}}
     JobLine:
@@ -1598,7 +1598,7 @@ components:
       properties:
         atMillis: {type: integer, description: Milliseconds since 1970 by the agent's clock}
         agent: {type: string}
-        task: {type: string, description: "Like count/3; empty: of none"}
+        task: {type: string, description: "A task such as count/3, or empty if the line belongs to no task"}
         level: {type: string, enum: [TRACE, DEBUG, INFO, WARN, ERROR]}
         text: {type: string, description: May hold several lines}
         leftOut: {$ref: "#/components/schemas/Count"}

@@ -52,6 +52,7 @@ class ManualIT {
       Map.ofEntries(
           Map.entry("mvn ", "a build within a build"),
           Map.entry("docker", "no daemon: deploy/walkthrough runs these"),
+          Map.entry("station-totals", "needs Kafka and PostgreSQL: KafkaNewcomerIT"),
           Map.entry("bin/cairn demo", "DemoIT"),
           Map.entry("bin/bench", "hours"),
           Map.entry("bin/chaos", "a run of its own in CI"),

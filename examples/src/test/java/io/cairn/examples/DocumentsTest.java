@@ -16,24 +16,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the documents say about files, headings and code is so. */
+/** Checks the links, the Java snippets and the list of failpoints in the documentation. */
 class DocumentsTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
   private static final Pattern FENCE = Pattern.compile("(?ms)^```.*?^```$");
   private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} +(.+)$");
   private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\n(.*?)\\n```");
-  private static final List<String> PAGES_WITH_JAVA =
-      List.of(
-          "README.md",
-          "docs/writing-jobs.md",
-          "docs/event-time.md",
-          "docs/delivery.md",
-          "docs/testing-jobs.md");
 
   @Test
   void everyRelativeLinkLeadsToAFileAndItsHeading() throws IOException {
@@ -56,32 +48,34 @@ class DocumentsTest {
     assertTrue(links > 50, "only " + links + " links were found: is the pattern right?");
   }
 
+  /** The tutorial is left out, because {@code TutorialTest} compiles its code directly. */
   @Test
-  void theJavaOfTheManualStandsInSourcesThatAreCompiled() throws IOException {
+  void everyJavaSnippetIsCopiedFromASourceThatIsCompiled() throws IOException {
     List<String> sources = new ArrayList<>();
-    for (String part : List.of("examples/src", "build/distribution/src/test/resources")) {
-      try (Stream<Path> files = Files.walk(ROOT.resolve(part))) {
+    for (String directory : List.of("examples/src", "build/distribution/src/test/java")) {
+      try (Stream<Path> files = Files.walk(ROOT.resolve(directory))) {
         for (Path file : files.filter(name -> name.toString().endsWith(".java")).toList()) {
-          sources.add(withoutIndentation(Files.readString(file)));
+          sources.add(withoutWhitespace(Files.readString(file)));
         }
       }
     }
     int blocks = 0;
-    for (String page : PAGES_WITH_JAVA) {
-      for (MatchResult block :
-          JAVA_BLOCK.matcher(Files.readString(ROOT.resolve(page))).results().toList()) {
+    for (Path page : documents().stream().filter(file -> !file.endsWith("tutorial.md")).toList()) {
+      for (MatchResult block : JAVA_BLOCK.matcher(Files.readString(page)).results().toList()) {
         blocks++;
-        String code = withoutIndentation(block.group(1));
+        String code = withoutWhitespace(block.group(1));
         assertTrue(
             sources.stream().anyMatch(source -> source.contains(code)),
-            page + " has code that is in no example:\n" + block.group(1));
+            page
+                + " has code that is neither in an example nor in ManualSnippets:\n"
+                + block.group(1));
       }
     }
-    assertTrue(blocks > 4, blocks + " pieces of code");
+    assertTrue(blocks > 20, "only " + blocks + " snippets were found");
   }
 
-  private static String withoutIndentation(String code) {
-    return code.lines().map(String::strip).collect(Collectors.joining("\n", "\n", "\n"));
+  private static String withoutWhitespace(String code) {
+    return code.replaceAll("\\s+", "");
   }
 
   @Test
@@ -96,7 +90,7 @@ class DocumentsTest {
             .toList());
   }
 
-  /** Not what builds leave, which may change under our feet, nor hidden directories. */
+  /** Returns all Markdown files, except those in hidden directories and in the output of builds. */
   private static List<Path> documents() throws IOException {
     List<Path> documents = new ArrayList<>();
     Files.walkFileTree(

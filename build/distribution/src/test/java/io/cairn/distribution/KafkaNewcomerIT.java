@@ -7,10 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.cairn.servers.KafkaServer;
 import io.cairn.servers.PostgresServer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -31,31 +29,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * From {@code cairn job new} to a job that reads Kafka and writes PostgreSQL, as the manual says.
- */
+/** Follows docs/tutorial.md, from {@code cairn job new} to the kill of an agent. */
 @Tag("full")
 class KafkaNewcomerIT {
   private static final int TRIPS = 3_000;
   private static final int STATIONS = 7;
-
-  /** What the manual tells to put into the project's pom.xml. */
-  private static final String DEPENDENCIES =
-      """
-          <dependency>
-            <groupId>io.cairn</groupId>
-            <artifactId>cairn-kafka</artifactId>
-          </dependency>
-          <dependency>
-            <groupId>io.cairn</groupId>
-            <artifactId>cairn-jdbc</artifactId>
-          </dependency>
-          <dependency>
-            <groupId>org.postgresql</groupId>
-            <artifactId>postgresql</artifactId>
-            <version>42.7.8</version>
-          </dependency>
-      """;
 
   @TempDir private static Path scratch;
 
@@ -76,7 +54,7 @@ class KafkaNewcomerIT {
               "submit",
               project.resolve("target/station-totals.jar").toString(),
               "--class",
-              "org.stations.StationTotals",
+              Tutorial.JOB_CLASS,
               "--interval",
               "500",
               "--set",
@@ -104,12 +82,11 @@ class KafkaNewcomerIT {
             "--directory",
             project.toString());
     Path sources = project.resolve("src/main/java/org/stations");
-    try (InputStream job = KafkaNewcomerIT.class.getResourceAsStream("StationTotals.java")) {
-      Files.copy(job, sources.resolve("StationTotals.java"), StandardCopyOption.REPLACE_EXISTING);
-    }
+    Tutorial tutorial = Tutorial.read();
+    Files.writeString(sources.resolve("StationTotals.java"), tutorial.job());
     try (Stream<Path> tests = Files.walk(project.resolve("src/test"))) {
       for (Path test : tests.filter(Files::isRegularFile).toList()) {
-        Files.delete(test); // of the job that was there
+        Files.delete(test); // it tests the job that was replaced
       }
     }
     Path pom = project.resolve("pom.xml");
@@ -117,7 +94,8 @@ class KafkaNewcomerIT {
     String text = Files.readString(pom).replace("cairn-testing", "cairn-task-agent");
     int place = text.lastIndexOf("  </dependencies>\n\n  <build>");
     assertTrue(place > 0, text);
-    Files.writeString(pom, text.substring(0, place) + DEPENDENCIES + text.substring(place));
+    Files.writeString(
+        pom, text.substring(0, place) + tutorial.dependencies() + text.substring(place));
     try (MavenCache cache = MavenCache.open()) {
       cache.build(project);
     }
@@ -130,8 +108,7 @@ class KafkaNewcomerIT {
     }
     try (Connection connection = DriverManager.getConnection(postgres.url());
         Statement statement = connection.createStatement()) {
-      statement.execute(
-          "create table totals (station text primary key, trips bigint, miles float8)");
+      statement.execute(Tutorial.read().createTable());
     }
   }
 

@@ -1,0 +1,123 @@
+package io.cairn.examples;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Checks that a reader who knows Flink or Kafka finds things in the manual by searching for the
+ * usual terms. The changelog is not checked, because it must mention old names.
+ */
+class ManualTermsTest {
+  private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+
+  /** For each page, the terms that a reader expects to find there, separated by commas. */
+  private static final Map<String, String> TERMS_BY_PAGE =
+      Map.ofEntries(
+          Map.entry(
+              "concepts.md",
+              "split, failover region, unaligned checkpoint, in-flight records, operator chain,"
+                  + " forward edge, backpressure"),
+          Map.entry("writing-jobs.md", "null, operator chain, forward edge, progress, metrics"),
+          Map.entry("state.md", "ttl, keyed state, operator state"),
+          Map.entry(
+              "event-time.md",
+              "watermark, event time, processing time, idle, split, tumbling window,"
+                  + " sliding window, session window, allowed lateness"),
+          Map.entry("joins.md", "interval join, window join, temporal join, deduplicate"),
+          Map.entry("dead-letters.md", "dead letter, bad record"),
+          Map.entry("files.md", "header, compressed"),
+          Map.entry("kafka.md", "consumer lag"),
+          Map.entry("kafka-connect.md", "cdc, change data capture"),
+          Map.entry("delivery.md", "batch"),
+          Map.entry("troubleshooting.md", "backpressure"),
+          Map.entry("architecture.md", "heartbeat, report, unaligned checkpoint"),
+          Map.entry("formats.md", "bytes, in-flight records, operator state"),
+          Map.entry("chaos.md", "fault, kill"));
+
+  /** Words for which the field has a standard term. They may occur only in stored names. */
+  private static final Pattern DIALECT =
+      Pattern.compile(
+          "(?i)\\b(octets?|overtak\\w*|time of (the|its) streams?|stream's time|task state"
+              + "|instance by instance|broken lines?|figures?|(holds?|holding|held) up|movement"
+              + "|errands?|blows?|strikes?|packed|titles|quiet|silent|promises?)\\b");
+
+  private static final Pattern DEPRECATED =
+      Pattern.compile(
+          "\\b(timed(Millis)?\\(|every\\(|title\\(|byClock|lateFor|Expiry|[tT]askList|[iI]nputPart"
+              + "|withoutTitles|keyOctets|octets\\(|PackedFile|BrokenLine|onBroken"
+              + "|broken(Messages|Records)To)|\\.first\\(\"");
+
+  /** Code blocks, code spans and the targets of links, all of which may hold stored names. */
+  private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`]*`|\\]\\([^)]*\\)");
+
+  @Test
+  void eachStandardTermIsOnThePageWhereAReaderLooksForIt() throws IOException {
+    List<String> missing = new ArrayList<>();
+    for (Map.Entry<String, String> page : TERMS_BY_PAGE.entrySet()) {
+      // A plain search does not find a term that a line break divides, so line breaks stay.
+      String text = Files.readString(ROOT.resolve("docs").resolve(page.getKey()));
+      for (String term : page.getValue().split(", ", -1)) {
+        if (!text.toLowerCase(Locale.ROOT).contains(term)) {
+          missing.add(page.getKey() + ": " + term);
+        }
+      }
+    }
+    assertEquals(List.of(), missing);
+  }
+
+  @Test
+  void theProseHasNoPrivateWordForAStandardTerm() throws IOException {
+    List<String> found = new ArrayList<>();
+    for (Path page : pages()) {
+      String prose = CODE.matcher(Files.readString(page)).replaceAll("_").replaceAll("\\s+", " ");
+      found.addAll(matches(DIALECT, page, prose));
+    }
+    assertEquals(List.of(), found, "use the words of docs/architecture.md");
+  }
+
+  @Test
+  void noPageUsesADeprecatedName() throws IOException {
+    List<String> found = new ArrayList<>();
+    for (Path page : pages()) {
+      found.addAll(matches(DEPRECATED, page, Files.readString(page)));
+    }
+    assertEquals(List.of(), found, "CHANGELOG.md lists the new names");
+  }
+
+  private static List<String> matches(Pattern pattern, Path page, String text) {
+    return pattern
+        .matcher(text)
+        .results()
+        .map(MatchResult::group)
+        .map(match -> ROOT.relativize(page) + ": " + match)
+        .toList();
+  }
+
+  private static List<Path> pages() throws IOException {
+    List<Path> pages = new ArrayList<>();
+    for (String name : List.of("README.md", "CONTRIBUTING.md", "SECURITY.md", "deploy/README.md")) {
+      pages.add(ROOT.resolve(name));
+    }
+    try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
+      files
+          .filter(file -> file.toString().endsWith(".md"))
+          .filter(file -> !file.endsWith("http-api.md"))
+          .sorted()
+          .forEach(pages::add);
+    }
+    assertTrue(pages.size() > 40, "only " + pages.size() + " pages were found");
+    return pages;
+  }
+}
