@@ -982,7 +982,7 @@ components:
           enum: [no-leader, diverged, store, job-failed, job-held, job-not-running, job-keeps-failing, output-waits, input-unreachable, job-stands-still, watermark-stalled, watermark-ahead, files-missing, no-checkpoint, checkpoint-aborted, checkpoint-late, coordinator, churn, clock, link, agent-lost, future-timestamps, late-records, bad-records, agent-drains, paused]
         subject: {type: string, description: "A job, an agent or a coordinator, or their number, as in `212 jobs`"}
         subjects: {type: array, maxItems: 100, items: {type: string}}
-        count: {type: integer, minimum: 1, description: "The names of all subjects"}
+        count: {type: integer, minimum: 1, description: "The number of subjects"}
         what: {type: string}
         why: {type: string, description: "The cause in about ten words, or empty if it is unknown"}
         detail: {type: string, description: "The full cause, or empty if `why` has all of it"}
@@ -1174,7 +1174,7 @@ components:
             phase: {type: string}
             operators: {type: object, additionalProperties: {type: integer}}
             who: {type: string}
-        lastCompletedAt: {type: integer, format: int64, description: "The time of that event, in milliseconds since 1970. It is absent if there was none"}
+        lastCompletedAt: {type: integer, format: int64, description: "When the last checkpoint completed, in milliseconds since 1970. It is absent if there was none"}
         edges:
           type: array
           description: Present only in the answer about a single job
