@@ -50,7 +50,7 @@ class ManualTermsTest {
   private static final Pattern DIALECT =
       Pattern.compile(
           "(?i)\\b(octets?|overtak\\w*|time of (the|its) streams?|stream's time|task state"
-              + "|instance by instance|broken lines?|figures?|(holds?|holding|held) up|movement"
+              + "|instance by instance|broken lines?|figures?|(holds?|holding|held) up(?! to)|movement"
               + "|errands?|blows?|strikes?|packed|titles|quiet|silent|promises?)\\b");
 
   private static final Pattern DEPRECATED =
