@@ -50,8 +50,8 @@ class ManualTermsTest {
   private static final Pattern DIALECT =
       Pattern.compile(
           "(?i)\\b(octets?|overtak\\w*|time of (the|its) streams?|stream's time|task state"
-              + "|instance by instance|broken lines?|figures?|(holds?|holding|held) up(?! to)|movement"
-              + "|errands?|blows?|strikes?|packed|titles|quiet|silent|promises?)\\b");
+              + "|instance by instance|broken lines?|figures?|(holds?|holding|held) up(?! to)"
+              + "|movement|errands?|blows?|strikes?|packed|titles|quiet|silent|promises?)\\b");
 
   private static final Pattern DEPRECATED =
       Pattern.compile(
