@@ -16,7 +16,7 @@ import io.cairn.coordinator.checkpoint.DrainedInVain;
 import io.cairn.coordinator.checkpoint.FloorsForgotten;
 import io.cairn.coordinator.checkpoint.LastAckAfterTimeout;
 import io.cairn.coordinator.checkpoint.PaceTooSlow;
-import io.cairn.coordinator.checkpoint.PartForgotten;
+import io.cairn.coordinator.checkpoint.RegionForgotten;
 import io.cairn.coordinator.checkpoint.RestoreWhatWasExpected;
 import io.cairn.coordinator.checkpoint.SalvageNothing;
 import io.cairn.coordinator.checkpoint.snapshot.MetadataStamp;
@@ -444,7 +444,7 @@ class PlantedBugsTest {
         MemberSubstitution.relaxed()
             .method(named("failMore"))
             .replaceWith(
-                PartForgotten.class.getMethod(
+                RegionForgotten.class.getMethod(
                     "failMore", ClusterState.class, JobState.class, IntPredicate.class))
             .on(any());
     planted.mustBeFound(

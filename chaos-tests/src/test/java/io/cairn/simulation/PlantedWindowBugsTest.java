@@ -69,7 +69,8 @@ class PlantedWindowBugsTest {
         Walk.WINDOWS,
         "has vanished",
         Map.of(
-            OPERATOR, MemberSubstitution.relaxed().method(named("emit")).stub().on(named("late"))));
+            "io.cairn.api.LateRecords",
+            MemberSubstitution.relaxed().method(named("emit")).stub().on(named("add"))));
   }
 
   @Test

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Jobs that run in the process of a test, as they would in an editor. */
+@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 class LocalJobTest {
   @TempDir Path directory;
 

@@ -9,10 +9,6 @@ import io.cairn.api.BadRecordPolicy.Action;
  * may use it at a time.
  */
 public final class BadRecords {
-  /** Limits the reason in a dead letter, because a parser or a store may quote a huge record. */
-  private static final int MAX_REASON_CHARACTERS = 2_000;
-
-  private static final int REPLACEMENT_CHARACTER = 0xFFFD;
 
   private final BadRecordPolicy policy;
   private final boolean hasDeadLetters;
@@ -42,31 +38,6 @@ public final class BadRecords {
     return hasDeadLetterSink
         ? BadRecordPolicy.deadLetter().upTo(Long.MAX_VALUE)
         : BadRecordPolicy.fail();
-  }
-
-  /**
-   * Returns a dead letter that any store accepts as text. A record is often bad because it is
-   * binary, and PostgreSQL refuses text with a NUL character. So NUL characters and unpaired
-   * surrogates are replaced by U+FFFD, and the reason is cut off after 2,000 characters.
-   */
-  @Internal
-  public static DeadLetter deadLetter(
-      DeadLetter.Kind kind, String operator, String position, String text, String reason) {
-    return new DeadLetter(
-        kind,
-        operator,
-        position,
-        storable(text, DeadLetter.MAX_CHARACTERS),
-        storable(reason, MAX_REASON_CHARACTERS));
-  }
-
-  private static String storable(String text, int maxCharacters) {
-    StringBuilder result = new StringBuilder();
-    text.codePoints()
-        .limit(maxCharacters)
-        .map(c -> c == 0 || Character.getType(c) == Character.SURROGATE ? REPLACEMENT_CHARACTER : c)
-        .forEach(result::appendCodePoint);
-    return result.toString();
   }
 
   /** Returns what is done with bad records in this attempt. */

@@ -15,6 +15,11 @@ public record DeadLetter(Kind kind, String operator, String position, String tex
   /** The greatest length of {@link #text}, so that a huge record cannot block the sink. */
   public static final int MAX_CHARACTERS = 10_000;
 
+  /** Limits the reason, because a parser or a store may quote a huge record. */
+  private static final int MAX_REASON_CHARACTERS = 2_000;
+
+  private static final int REPLACEMENT_CHARACTER = 0xFFFD;
+
   /**
    * The side output that leads to the dead-letter sink. A source of your own can emit to it if
    * {@link TaskContext#hasDeadLetterSink} is true. Operators use {@link Output#reject}.
@@ -34,12 +39,23 @@ public record DeadLetter(Kind kind, String operator, String position, String tex
     REFUSED
   }
 
-  /** Cuts off a text that is too long, without splitting a surrogate pair. */
+  /**
+   * Makes the text and the reason acceptable to any store. A record is often bad because it is
+   * binary, and PostgreSQL refuses text with a NUL character. So NUL characters and unpaired
+   * surrogates are replaced by U+FFFD. The reason is cut off after 2,000 characters.
+   */
   public DeadLetter {
-    if (text.length() > MAX_CHARACTERS) {
-      boolean splitsPair = Character.isHighSurrogate(text.charAt(MAX_CHARACTERS - 1));
-      text = text.substring(0, splitsPair ? MAX_CHARACTERS - 1 : MAX_CHARACTERS);
-    }
+    text = storable(text, MAX_CHARACTERS);
+    reason = storable(reason, MAX_REASON_CHARACTERS);
+  }
+
+  private static String storable(String text, int maxCharacters) {
+    StringBuilder result = new StringBuilder();
+    text.codePoints()
+        .limit(maxCharacters)
+        .map(c -> c == 0 || Character.getType(c) == Character.SURROGATE ? REPLACEMENT_CHARACTER : c)
+        .forEach(result::appendCodePoint);
+    return result.toString();
   }
 
   /** Returns a dead letter for {@link #OUTPUT}. The runtime fills in the operator's id. */

@@ -134,7 +134,9 @@ public final class JobBuilder {
    *   <li>the records that a source cannot parse, or that have no timestamp;
    *   <li>the records that come too late for a window or a join;
    *   <li>the records that fail {@link Stream#validate}, that are given to {@link Output#reject},
-   *       or whose key is null.
+   *       or whose key is null;
+   *   <li>the records that the store of a Kafka, JDBC or Connect sink refuses. For these, the
+   *       dead-letter sink must be a file sink, a JDBC sink or an exactly-once Kafka sink.
    * </ul>
    *
    * <p>A choice that the job makes for one source or window, such as {@link WindowedStream#lateTo},

@@ -82,11 +82,11 @@ class DeadLettersTest {
   }
 
   @Test
-  void aLongTextIsCutOffBetweenTwoCharacters() {
-    String text = "x" + "😀".repeat(DeadLetter.MAX_CHARACTERS);
+  void aTextIsCutOffAndLosesWhatADatabaseWouldRefuse() {
+    String text = "\0" + "😀".repeat(DeadLetter.MAX_CHARACTERS);
 
-    String cut = DeadLetter.of(DeadLetter.Kind.BROKEN, "", text, "why").text();
+    String stored = DeadLetter.of(DeadLetter.Kind.BROKEN, "", text, "why").text();
 
-    assertEquals(text.substring(0, DeadLetter.MAX_CHARACTERS - 1), cut);
+    assertEquals("\uFFFD" + "😀".repeat(DeadLetter.MAX_CHARACTERS - 1), stored);
   }
 }

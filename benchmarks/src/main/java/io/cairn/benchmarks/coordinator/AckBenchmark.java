@@ -42,7 +42,7 @@ final class AckBenchmark {
   static void throughput(BenchPlan plan, BenchReport report)
       throws IOException, InterruptedException, TimeoutException {
     Rounds.Result result = measure(plan, "acks", TASKS, JOBS);
-    report.figure("acksPerSecond", result.perSecond(), Target.atLeast(300_000));
+    report.metric("acksPerSecond", result.perSecond(), Target.atLeast(300_000));
     report.setting("acks: jobs at once", JOBS);
     report.setting("acks: agents", Fleet.AGENTS);
     report.detail(
@@ -74,7 +74,7 @@ final class AckBenchmark {
         row.put("coordinatorCpuMicrosPerAck", result.coordinatorMicros());
         row.put("roundP50Ms", result.p50Millis());
         rows.add(row);
-        report.figure("cpuMicrosPerAck" + point[0] + "Tasks", result.coordinatorMicros(), null);
+        report.metric("cpuMicrosPerAck" + point[0] + "Tasks", result.coordinatorMicros(), null);
       }
     }
     report.detail("costPerAck", rows);

@@ -46,7 +46,7 @@ final class ElectionBenchmark {
       }
       long terms = cluster.leader().term() - first.term();
       benchmark.done = true;
-      report.figure("falseElections", (double) terms, Target.atMost(0));
+      report.metric("falseElections", (double) terms, Target.atMost(0));
       report.setting("elections: seconds", plan.elections().toSeconds());
       report.setting("elections: full collections", collections);
       report.detail("lostSessionsDuringElections", fleet.watch().lostSessions());

@@ -48,8 +48,8 @@ final class FailoverBenchmark {
         fleet.watch().awaitConnected(Fleet.AGENTS, 30_000);
       }
       Numbers numbers = new Numbers(millis);
-      report.figure("failoverP50Ms", numbers.percentile(50), Target.atMost(200));
-      report.figure("failoverMaxMs", numbers.max(), Target.atMost(500));
+      report.metric("failoverP50Ms", numbers.percentile(50), Target.atMost(200));
+      report.metric("failoverMaxMs", numbers.max(), Target.atMost(500));
       report.setting("failovers", plan.failovers());
       report.detail("failoverMs", numbers.summary());
       report.detail("eachFailoverMs", millis);

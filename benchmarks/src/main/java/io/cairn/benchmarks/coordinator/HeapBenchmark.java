@@ -48,10 +48,10 @@ final class HeapBenchmark {
       }
       long probe = fleet.job("probe", 1);
       List<Double> gaps = writesForAWhile(fleet, probe);
-      report.figure("leaderLiveHeapMiB", liveMiB(cluster), Target.atMost(512));
+      report.metric("leaderLiveHeapMiB", liveMiB(cluster), Target.atMost(512));
       List<Double> captured = captures(cluster);
       Numbers pauses = new Numbers(captured);
-      report.figure("snapshotPauseMs", pauses.max(), Target.atMost(20));
+      report.metric("snapshotPauseMs", pauses.max(), Target.atMost(20));
       report.setting("snapshots: taken", captured.size());
       report.detail("snapshotPauseMs", pauses.summary());
       report.detail("checkpoint1TaskWhileSnapshotsAreWrittenMs", new Numbers(gaps).summary());

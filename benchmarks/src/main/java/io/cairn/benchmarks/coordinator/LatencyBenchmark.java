@@ -37,7 +37,7 @@ final class LatencyBenchmark {
       }
     }
     Numbers numbers = new Numbers(millis);
-    report.figure(
+    report.metric(
         "checkpoint" + tasks + "TasksP50Ms", numbers.percentile(50), Target.atMost(target));
     report.detail("checkpoint" + tasks + "TasksMs", numbers.summary());
     fleet.cancel(job);

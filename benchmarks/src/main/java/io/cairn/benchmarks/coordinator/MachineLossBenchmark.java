@@ -50,8 +50,8 @@ final class MachineLossBenchmark {
         fleet.watch().awaitConnected(Fleet.AGENTS, 30_000);
       }
       Numbers numbers = new Numbers(millis);
-      report.figure("machineGoneP50Ms", numbers.percentile(50), Target.atMost(700));
-      report.figure("machineGoneMaxMs", numbers.max(), Target.atMost(1_500));
+      report.metric("machineGoneP50Ms", numbers.percentile(50), Target.atMost(700));
+      report.metric("machineGoneMaxMs", numbers.max(), Target.atMost(1_500));
       report.detail("machineGoneMs", numbers.summary());
     }
   }

@@ -74,7 +74,7 @@ final class OverloadBenchmark {
     String addresses = JSON.readTree(card.toFile()).path("env").path("CAIRN_COORDINATORS").asText();
     AdminClient client = AdminClient.parse(addresses).within(Duration.ofSeconds(30));
     await(begun, () -> get(client, "jobs/1").path("state").asText().equals("RUNNING"), "a job");
-    report.figure("busyUntilRunningS", (System.nanoTime() - begun) / 1e9, Target.atMost(240));
+    report.metric("busyUntilRunningS", (System.nanoTime() - begun) / 1e9, Target.atMost(240));
 
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     body.put("requestId", UUID.randomUUID().toString()).put("who", "bench");
@@ -85,7 +85,7 @@ final class OverloadBenchmark {
     TimeUnit.MILLISECONDS.sleep(WATCHED.toMillis());
 
     long changes = get(client, "leaders").path("changes").asLong() - leaders;
-    report.figure("busyLeaderChanges", (double) changes, Target.atMost(2));
+    report.metric("busyLeaderChanges", (double) changes, Target.atMost(2));
     long completed = 0;
     List<Long> millis = new ArrayList<>();
     for (JsonNode each : get(client, "jobs/1/checkpoints?limit=1000").path("checkpoints")) {
@@ -97,7 +97,7 @@ final class OverloadBenchmark {
       }
     }
     long due = WATCHED.toMillis() / INTERVAL_MILLIS;
-    report.figure("busyCheckpointsOfDue", (double) completed / due, Target.atLeast(0.9));
+    report.metric("busyCheckpointsOfDue", (double) completed / due, Target.atLeast(0.9));
     report.detail("busyCheckpointMs", millis);
   }
 

@@ -72,6 +72,6 @@ final class PageBenchmark {
         report.detail("page " + page.getKey() + " opens within ms", numbers.summary());
       }
     }
-    report.figure("pageOpenP50Ms", slowest, Target.atMost(1000));
+    report.metric("pageOpenP50Ms", slowest, Target.atMost(1000));
   }
 }

@@ -85,7 +85,7 @@ final class ReadBenchmark {
     reads.go(0);
     Numbers unloaded = new Numbers(without);
     Numbers read = new Numbers(with);
-    report.figure(
+    report.metric(
         "checkpointWithReadsOverWithout",
         read.percentile(50) / unloaded.percentile(50),
         Target.atMost(1.2));
@@ -119,7 +119,7 @@ final class ReadBenchmark {
       millis.add((System.nanoTime() - begun) / 1e6);
     }
     Numbers numbers = new Numbers(millis);
-    report.figure("detail10000TasksP50Ms", numbers.percentile(50), Target.atMost(200));
+    report.metric("detail10000TasksP50Ms", numbers.percentile(50), Target.atMost(200));
     report.detail("detail10000TasksMs", numbers.summary());
     fleet.cancel(job);
   }

@@ -100,7 +100,7 @@ public final class FormatsCommand implements Callable<Integer> {
       present.add(i % 2 == 0 ? second : first);
     }
     String name = operation + rows.replace("plain ", "Plain") + "RowOverOlder";
-    report.figure(name, median(ratios), Target.atMost(MOST));
+    report.metric(name, median(ratios), Target.atMost(MOST));
     report.detail(operation + " " + rows + ", nanoseconds a row", median(present));
   }
 

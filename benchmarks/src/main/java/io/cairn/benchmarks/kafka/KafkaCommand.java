@@ -93,10 +93,10 @@ public final class KafkaCommand implements Callable<Integer> {
       plain.remove(topics);
       System.err.printf("read %s%nwritten %s%n", read.get(round), written.get(round));
     }
-    report.figure("sourceOverConsumer", over(read, Turn::plain), Target.atLeast(LEAST_SOURCE));
-    report.figure("sourceOverFlink", over(read, Turn::flink), Target.atLeast(1));
-    report.figure("sinkOverProducer", over(written, Turn::plain), Target.atLeast(LEAST_SINK));
-    report.figure("sinkOverFlink", over(written, Turn::flink), Target.atLeast(1));
+    report.metric("sourceOverConsumer", over(read, Turn::plain), Target.atLeast(LEAST_SOURCE));
+    report.metric("sourceOverFlink", over(read, Turn::flink), Target.atLeast(1));
+    report.metric("sinkOverProducer", over(written, Turn::plain), Target.atLeast(LEAST_SINK));
+    report.metric("sinkOverFlink", over(written, Turn::flink), Target.atLeast(1));
     report.detail("read", read);
     report.detail("written", written);
   }
@@ -118,8 +118,8 @@ public final class KafkaCommand implements Callable<Integer> {
     plain.make("shared", 1);
     ConsumerDelay others = new ConsumerDelay(plain, "shared");
     Map<Long, Long> completed = jobs.writeSlowly("shared", SLOW_RECORDS, SLOW_RATE);
-    report.figure("othersHeldBackMaxMs", others.mostMillis(), Target.atMost(MOST_HELD_BACK_MILLIS));
-    report.figure(
+    report.metric("othersHeldBackMaxMs", others.mostMillis(), Target.atMost(MOST_HELD_BACK_MILLIS));
+    report.metric(
         "readableAfterCompletedMaxMs",
         others.mostMillisAfter(completed),
         Target.atMost(MOST_HELD_BACK_MILLIS));

@@ -94,9 +94,9 @@ public final class NexmarkCommand implements Callable<Integer> {
         double ours = Contender.median(cairn.stream().map(rate).toList());
         double theirs = Contender.median(flink.stream().map(rate).toList());
         String name = "q" + query + (checkpoints ? "Checkpoints" : "");
-        report.figure(name + "PerSecondAndCore", ours, null);
+        report.metric(name + "PerSecondAndCore", ours, null);
         report.limit(name + "PerSecondAndCoreOfFlink", theirs);
-        report.figure(name + "OverFlink", ours / theirs, Target.atLeast(query == 0 ? 1 : 2));
+        report.metric(name + "OverFlink", ours / theirs, Target.atLeast(query == 0 ? 1 : 2));
       }
     }
   }

@@ -56,7 +56,7 @@ public final class FormsCommand implements Callable<Integer> {
       AlternatingPairs measured =
           AlternatingPairs.measure(
               name, new Side(worker, request + " long"), new Side(worker, request), rounds, work);
-      report.figure(name + " shortOverLong", measured.medianRatio(), Target.atLeast(LEAST_RATIO));
+      report.metric(name + " shortOverLong", measured.medianRatio(), Target.atLeast(LEAST_RATIO));
       report.detail(name, measured.pairs());
     }
   }

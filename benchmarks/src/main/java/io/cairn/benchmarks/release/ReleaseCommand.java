@@ -109,7 +109,7 @@ public final class ReleaseCommand implements Callable<Integer> {
             new Side(Contender.cairn(main, work), request),
             rounds,
             work);
-    report.figure(workload + " overOlder", measured.medianRatio(), Target.atLeast(LEAST_RATIO));
+    report.metric(workload + " overOlder", measured.medianRatio(), Target.atLeast(LEAST_RATIO));
     report.detail(workload.name(), measured.pairs());
   }
 }

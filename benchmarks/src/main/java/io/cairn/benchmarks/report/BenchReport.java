@@ -48,7 +48,7 @@ public final class BenchReport {
    * @param key the metric's name, which ends with its unit
    * @param target the value that the metric should reach, or null if there is none
    */
-  public void figure(String key, double value, @Nullable Target target) {
+  public void metric(String key, double value, @Nullable Target target) {
     metrics.put(key, value);
     if (target != null) {
       targets.put(key, target);

@@ -49,7 +49,7 @@ record CountComparison(RuntimeSettings settings, Path older) {
       for (int round = 0; round < settings.rounds(); round++) {
         ratios.add(now.perSecond(settings.seconds()) / before.perSecond(settings.seconds()));
       }
-      report.figure("countOverOlder", Contender.median(ratios), Target.atLeast(0.97));
+      report.metric("countOverOlder", Contender.median(ratios), Target.atLeast(0.97));
       report.detail("countOverOlder", ratios);
     } finally {
       WorkOptions.delete(work);

@@ -25,9 +25,9 @@ record OpenWindows(RuntimeSettings settings) {
   void measure(BenchReport report) throws IOException, InterruptedException {
     Result one = with(1);
     Result many = with(MANY_KEYS);
-    report.figure(
+    report.metric(
         "openWindowsResidentMiB", (double) (many.mostResident() >> 20), Target.atMost(1_024));
-    report.figure(
+    report.metric(
         "openWindowsRestartMoreMs",
         many.restartMillis() - one.restartMillis(),
         Target.atMost(1_000));

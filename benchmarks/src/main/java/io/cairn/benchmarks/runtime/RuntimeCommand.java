@@ -219,9 +219,9 @@ public final class RuntimeCommand implements Callable<Integer> {
     List<Throughput.Window> windows =
         new Throughput(store, settings, Throughput.Compared.CHECKPOINTS).measure();
     double off = Throughput.mean(windows, false);
-    report.figure(key, Throughput.mean(windows, true) / off, Target.atLeast(target));
+    report.metric(key, Throughput.mean(windows, true) / off, Target.atLeast(target));
     if (store == ClusterPlan.Store.FILE) {
-      report.figure("recordsPerSecondOff", off, Target.atLeast(400_000));
+      report.metric("recordsPerSecondOff", off, Target.atLeast(400_000));
     }
     report.detail(key + "ToldPercent", Throughput.reportedCostPercent(windows));
     report.detail(key, windows.stream().map(Throughput.Window::shown).toList());
@@ -231,7 +231,7 @@ public final class RuntimeCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     System.err.println("checkpoints of " + settings.shuffleTasks() + " tasks");
     List<Long> millis = new ShuffleCheckpoints(settings).measure();
-    report.figure(
+    report.metric(
         "checkpoint100TasksShuffleP50Ms", millis.get(millis.size() / 2), Target.atMost(60));
     report.detail("checkpoint100TasksShuffleMs", millis);
   }
@@ -245,14 +245,14 @@ public final class RuntimeCommand implements Callable<Integer> {
         .forEach(
             (rate, millis) -> {
               String key = "checkpointSink" + (rate == 0 ? "All" : rate);
-              report.figure(key + "P50Ms", millis.get(millis.size() / 2), Target.atMost(1_000));
+              report.metric(key + "P50Ms", millis.get(millis.size() / 2), Target.atMost(1_000));
               Long slow = millis.get((millis.size() - 1) * 99 / 100);
-              report.figure(key + "P99Ms", slow, Target.atMost(3_000));
+              report.metric(key + "P99Ms", slow, Target.atMost(3_000));
             });
     result
         .operations()
         .forEach(
-            (what, millis) -> report.figure(what + "Sink200Ms", millis, Target.atMost(30_000)));
+            (what, millis) -> report.metric(what + "Sink200Ms", millis, Target.atMost(30_000)));
     report.detail("checkpointMsBySinkRate", result.checkpoints());
   }
 
@@ -262,7 +262,7 @@ public final class RuntimeCommand implements Callable<Integer> {
     List<Throughput.Window> windows =
         new Throughput(ClusterPlan.Store.FILE, settings, Throughput.Compared.UNALIGNED_CHECKPOINTS)
             .measure();
-    report.figure(
+    report.metric(
         "throughputOvertakingOverNever", Throughput.medianRatio(windows), Target.atLeast(0.97));
     report.detail("overtaking", windows.stream().map(Throughput.Window::shown).toList());
   }
@@ -271,7 +271,7 @@ public final class RuntimeCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     System.err.println("a goal for recovery");
     RecoveryGoal.Result result = new RecoveryGoal(settings).measure();
-    report.figure(
+    report.metric(
         "mostReplayedMs",
         (double) result.replayMillis().stream().mapToLong(Long::longValue).max().orElse(-1),
         Target.atMost(RecoveryGoal.GOAL_MILLIS));
@@ -284,15 +284,15 @@ public final class RuntimeCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     System.err.println("gigabytes of state");
     LargeState.Result result = state.measure();
-    report.figure(
+    report.metric(
         "residentOverAllowed",
         (double) result.mostResident() / (result.allowed() + (150L << 20)),
         Target.atMost(1));
-    report.figure(
+    report.metric(
         "uploadedOverWritten",
         result.uploadedOverWritten().stream().mapToDouble(Double::doubleValue).average().orElse(0),
         Target.atMost(3));
-    report.figure("mostHeldOverState", result.mostHeldOverState(), Target.atMost(2.2));
+    report.metric("mostHeldOverState", result.mostHeldOverState(), Target.atMost(2.2));
     report.detail("residentMiB", result.mostResident() >> 20);
     report.detail("uploadedOverWritten", result.uploadedOverWritten());
   }
@@ -301,7 +301,7 @@ public final class RuntimeCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     System.err.println("random reads, beside an older release");
     RandomReads.Result result = reads.measure();
-    report.figure("readsOverOlder", result.presentOverOlder(), Target.atLeast(0.95));
+    report.metric("readsOverOlder", result.presentOverOlder(), Target.atLeast(0.95));
     report.detail("readsPerSecond", result.present());
     report.detail("readsPerSecondOlder", result.older());
   }
@@ -313,11 +313,11 @@ public final class RuntimeCommand implements Callable<Integer> {
     boolean agent = selected.contains("agent");
     Kills.Result result = new Kills(settings).measure(leader, agent);
     if (agent) {
-      report.figure("agentRestartFirstRecordMs", result.agentRestart(), Target.atMost(3_000));
+      report.metric("agentRestartFirstRecordMs", result.agentRestart(), Target.atMost(3_000));
       report.detail("agentKillFirstRecordMs", result.agentKill());
     }
     if (leader) {
-      report.figure("leaderKillLongestGapMs", result.leaderGap(), Target.atMost(100));
+      report.metric("leaderKillLongestGapMs", result.leaderGap(), Target.atMost(100));
       report.detail("longestGapBeforeTheKillMs", result.calmGap());
     }
   }

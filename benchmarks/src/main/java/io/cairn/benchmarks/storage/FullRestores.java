@@ -54,8 +54,8 @@ final class FullRestores {
       ratios[round] = speeds[round] / one[round];
       ratiosFour[round] = speeds[round] / four[round];
     }
-    bench.report().figure("restoreOverGet", Bench.median(ratios), Target.atLeast(2.5));
-    bench.report().figure("localRestoreMs", Bench.median(local), Target.atMost(500));
+    bench.report().metric("restoreOverGet", Bench.median(ratios), Target.atLeast(2.5));
+    bench.report().metric("localRestoreMs", Bench.median(local), Target.atMost(500));
     bench.report().limit("restoreMibPerSecond", Bench.median(speeds));
     bench.report().limit("restoreOverGet4Streams", Bench.median(ratiosFour));
     bench.report().limit("get1StreamMibPerSecond", Bench.median(one));

@@ -51,8 +51,8 @@ final class FullUploads {
       ratios[round] = speeds[round] / Math.max(one.plain[round], four.plain[round]);
       durableRatios[round] = speeds[round] / Math.max(one.durable[round], four.durable[round]);
     }
-    bench.report().figure("fullUploadOverPut", Bench.median(ratios), Target.atLeast(1.3));
-    bench.report().figure("fullUploadOverDurablePut", Bench.median(durableRatios), null);
+    bench.report().metric("fullUploadOverPut", Bench.median(ratios), Target.atLeast(1.3));
+    bench.report().metric("fullUploadOverDurablePut", Bench.median(durableRatios), null);
     show(bench, "fullUploadMibPerSecond", speeds);
     show(bench, "put1StreamMibPerSecond", one.plain);
     show(bench, "put4StreamsMibPerSecond", four.plain);

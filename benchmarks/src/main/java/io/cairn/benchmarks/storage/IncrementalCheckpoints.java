@@ -62,9 +62,9 @@ final class IncrementalCheckpoints {
       }
     }
     BenchReport report = bench.report();
-    report.figure(
+    report.metric(
         "incrementalBytesOverNewSstBytes", (double) uploaded / written, Target.atMost(1.05));
-    report.figure("incrementalTriggerToAckMs", Bench.median(millis), Target.atMost(600));
+    report.metric("incrementalTriggerToAckMs", Bench.median(millis), Target.atMost(600));
     report.detail("incrementalTriggerToAckMs", millis);
     report.detail("incrementalMibPerCheckpoint", uploaded / 1048576.0 / checkpoints);
     report.limit("stateBytesAfterOverBefore", (double) after / first);
@@ -77,7 +77,7 @@ final class IncrementalCheckpoints {
     double[] stage = each(pauses, BenchTasks.Pause::stage);
     double[] slow = each(pauses, BenchTasks.Pause::slow);
     double[] slowBefore = each(before, Double::doubleValue);
-    report.figure("localStagePauseP99Ms", Bench.quantile(held, 0.99), Target.atMost(50));
+    report.metric("localStagePauseP99Ms", Bench.quantile(held, 0.99), Target.atMost(50));
     report.limit("localStageMs", Bench.median(stage));
     report.limit("localStageP99Ms", Bench.quantile(stage, 0.99));
     report.limit("slowWritesP99Ms", Bench.quantile(slow, 0.99));

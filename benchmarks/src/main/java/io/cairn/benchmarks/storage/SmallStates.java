@@ -66,7 +66,7 @@ final class SmallStates {
     }
     agents.forEach(SegmentUploader::close);
     double most = Bench.quantile(files, 1);
-    bench.report().figure("hdfsFilesPerCheckpoint", most, Target.atMost(6));
+    bench.report().metric("hdfsFilesPerCheckpoint", most, Target.atMost(6));
     bench.report().detail("hdfsFilesPerCheckpoint", files);
   }
 

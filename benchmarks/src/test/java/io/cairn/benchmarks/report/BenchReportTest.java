@@ -18,7 +18,7 @@ class BenchReportTest {
   @Test
   void theFileHoldsMetricsMachineAndSettings(@TempDir Path directory) throws IOException {
     BenchReport report = new BenchReport("sample");
-    report.figure("aPerSecond", 1234.5, Target.atLeast(1000));
+    report.metric("aPerSecond", 1234.5, Target.atLeast(1000));
     report.limit("rawPerSecond", 2000);
     report.setting("replicas", 3);
     Path file = directory.resolve("out.json");
@@ -32,8 +32,8 @@ class BenchReportTest {
   @Test
   void aMissedTargetIsPrintedAsMissed() {
     BenchReport report = new BenchReport("sample");
-    report.figure("aMs", 12, Target.atMost(10));
-    report.figure("bMs", 9, Target.atMost(10));
+    report.metric("aMs", 12, Target.atMost(10));
+    report.metric("bMs", 9, Target.atMost(10));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     report.print(new PrintStream(bytes, true, StandardCharsets.UTF_8));
     String text = bytes.toString(StandardCharsets.UTF_8);

@@ -88,7 +88,7 @@ final class Emitter<T> {
       String text = bad.value().or(bad::key).orElse("");
       out.emit(
           DeadLetter.OUTPUT,
-          BadRecords.deadLetter(DeadLetter.Kind.BROKEN, "", position, text, bad.error()));
+          new DeadLetter(DeadLetter.Kind.BROKEN, "", position, text, bad.error()));
     }
   }
 

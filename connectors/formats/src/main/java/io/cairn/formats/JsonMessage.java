@@ -42,7 +42,7 @@ final class JsonMessage<T extends Record> implements MessageForm<T> {
         throw BrokenMessage.unfit(e, mapping);
       }
     }
-    throw BrokenMessage.because("it is no object of JSON");
+    throw BrokenMessage.because("it is not a JSON object");
   }
 
   @Override

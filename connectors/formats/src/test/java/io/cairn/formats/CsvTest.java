@@ -106,7 +106,7 @@ class CsvTest {
     assertEquals(
         "it has no column 'delayMinutes'; it has city, delay", refusal(csv, "city,delay\nKöln,5"));
     assertEquals(
-        "none of its first lines has the titles of columns, such as 'city', 'delayMinutes';"
+        "none of its first lines is a header with column names such as 'city', 'delayMinutes';"
             + " it begins with 'Köln,5'",
         refusal(csv, "Köln,5\nUlm,-3"));
     assertEquals("it has several columns called 'city'", refusal(csv, "CITY,delayMinutes,City\n"));
@@ -151,7 +151,7 @@ class CsvTest {
         List.of("2: a quote in it is never closed", "Trip[city=Jena, delayMinutes=2]"),
         outcomes(MemoryFiles.of("city,delayMinutes\n\"Ulm,1\nJena,2\n")));
     assertEquals(
-        List.of("2: it is not written in UTF-8; say in which encoding it is"),
+        List.of("2: it is not written in UTF-8; specify its encoding"),
         outcomes(MemoryFiles.of("city,delayMinutes\nKöln,1\n".getBytes(WINDOWS))));
   }
 

@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
  * <p>The error messages of parsers quote their input, so they appear only in dead letters. Failures
  * and logs show the message of a {@link BadRecordException}, or else the exception's class name.
  */
+@SuppressWarnings("deprecation") // supports the former ways to handle bad records
 final class MessageReader<T> {
   private static final Logger log = LoggerFactory.getLogger(MessageReader.class);
 
@@ -141,7 +142,7 @@ final class MessageReader<T> {
                 .formatted(message.topic(), message.partition(), message.offset());
         out.emit(
             DeadLetter.OUTPUT,
-            BadRecords.deadLetter(DeadLetter.Kind.BROKEN, operator, position, text, whole));
+            new DeadLetter(DeadLetter.Kind.BROKEN, operator, position, text, whole));
       }
     } else {
       log.debug("{}: {}; it is skipped", place, reason);

@@ -40,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param side the side output that {@link #brokenMessagesTo} has chosen for bad messages, if any
  * @param <T> the record type
  */
+@SuppressWarnings("deprecation") // supports the former ways to handle bad records
 public record TopicInput<T>(
     Kafka kafka,
     Pattern topics,
@@ -132,7 +133,10 @@ public record TopicInput<T>(
   /**
    * Chooses whether a bad message fails the task or is skipped. Any number of messages may be
    * skipped. Prefer {@link #onBadRecord}, which can also set a limit.
+   *
+   * @deprecated use {@link #onBadRecord}
    */
+  @Deprecated(since = "0.4.0")
   public TopicInput<T> onBrokenMessage(BrokenLines policy) {
     ReadingOptions<T> options = options().onBrokenMessage();
     return new TopicInput<>(kafka, topics, named, options, start, group, ends, policy, side);
@@ -142,7 +146,10 @@ public record TopicInput<T>(
    * Sends bad messages to a side output instead of the job's dead-letter sink. There is no limit on
    * their number unless {@link #onBadRecord} sets one. In each {@link BrokenLine}, the file is the
    * topic and partition, and the position is the offset.
+   *
+   * @deprecated use {@link io.cairn.api.JobBuilder#deadLetters}
    */
+  @Deprecated(since = "0.4.0")
   public TopicInput<T> brokenMessagesTo(SideOutput<BrokenLine> output) {
     return new TopicInput<>(
         kafka, topics, named, form, start, group, ends, BrokenLines.SKIP, Optional.of(output));

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Against a real broker, by what others write and read. */
 @Tag("slow")
+@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 class KafkaIT {
   @TempDir static Path directory;
   private static KafkaServer server;

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 class MessageReaderTest {
   /** No test here connects to it. */
   private static final Kafka KAFKA = Kafka.at("unused");
@@ -71,7 +72,7 @@ class MessageReaderTest {
   @Test
   void aFailureGivesThePositionAndTheWayOutButNoValue() {
     assertRefused(ORDERS, "secret", "it is not valid JSON");
-    assertRefused(ORDERS, "null", "it is no object of JSON");
+    assertRefused(ORDERS, "null", "it is not a JSON object");
     assertRefused(ORDERS, "{\"id\": \"secret\"}", "its field id is missing or does not fit Order");
     var numbers = Messages.of(bytes -> Long.valueOf(new String(bytes, UTF_8)), n -> new byte[0]);
     assertRefused(KAFKA.source("t", numbers), "secret", "its parser threw NumberFormatException");

@@ -1,6 +1,5 @@
 package io.cairn.examples.flights;
 
-import io.cairn.api.files.BrokenLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,7 @@ public record FlightsCsv(long flights, long brokenLines, String firstBroken) {
    * @throws FlightsCsvException if the file is missing or empty, lacks a column, holds no flight,
    *     or has a bad line and the policy is to fail
    */
-  public static FlightsCsv check(Path file, BrokenLines policy) throws FlightsCsvException {
+  public static FlightsCsv check(Path file, BadLinePolicy policy) throws FlightsCsvException {
     if (!Files.exists(file)) {
       throw new FlightsCsvException(file + ": there is no such file");
     }
@@ -38,9 +37,9 @@ public record FlightsCsv(long flights, long brokenLines, String firstBroken) {
     } catch (IOException e) {
       throw new FlightsCsvException(file + ": " + e.getMessage());
     }
-    if (count.broken > 0 && policy == BrokenLines.FAIL) {
+    if (count.broken > 0 && policy == BadLinePolicy.FAIL) {
       throw new FlightsCsvException(
-          file + ":" + count.firstBroken + " (broken lines can be left out with the policy skip)");
+          file + ":" + count.firstBroken + " (bad records can be left out with the policy skip)");
     }
     if (count.flights == 0) {
       throw new FlightsCsvException(
@@ -57,7 +56,7 @@ public record FlightsCsv(long flights, long brokenLines, String firstBroken) {
     void broken(long line, String why) {
       broken++;
       if (firstBroken.isEmpty()) {
-        firstBroken = line + ": broken line: " + why;
+        firstBroken = line + ": bad record: " + why;
       }
     }
   }

@@ -37,7 +37,7 @@ class FlightDelaysOnFilesTest {
   void writeInput() throws Exception {
     List<String> lines = new ArrayList<>(Files.readAllLines(Path.of("data/flights-2001-20k.csv")));
     List<String> some = lines.subList(0, FLIGHTS + 1);
-    some.add(300, "a broken line");
+    some.add(300, "a bad line");
     input = Files.write(directory.resolve("flights.csv"), some);
     Map<String, String> arguments =
         Map.of(

@@ -3,7 +3,6 @@ package io.cairn.examples.flights;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.cairn.api.files.BrokenLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +19,7 @@ class FlightsCsvTest {
 
   @Test
   void theFileThatComesWithTheProjectIsSound() throws Exception {
-    FlightsCsv flights = FlightsCsv.check(Path.of("data/flights-2001-20k.csv"), BrokenLines.FAIL);
+    FlightsCsv flights = FlightsCsv.check(Path.of("data/flights-2001-20k.csv"), BadLinePolicy.FAIL);
 
     assertEquals(new FlightsCsv(20_000, 0, ""), flights);
   }
@@ -29,17 +28,17 @@ class FlightsCsvTest {
   void aMissingFileIsTold() {
     Path file = directory.resolve("none.csv");
 
-    assertEquals(file + ": there is no such file", refusal(file, BrokenLines.SKIP));
+    assertEquals(file + ": there is no such file", refusal(file, BadLinePolicy.SKIP));
     assertEquals(
         directory + ": this is no file but a directory or a device",
-        refusal(directory, BrokenLines.SKIP));
+        refusal(directory, BadLinePolicy.SKIP));
   }
 
   @Test
   void anEmptyFileIsTold() throws IOException {
     Path file = file("");
 
-    assertEquals(file + ": it is empty", refusal(file, BrokenLines.SKIP));
+    assertEquals(file + ": it is empty", refusal(file, BadLinePolicy.SKIP));
   }
 
   @Test
@@ -48,11 +47,11 @@ class FlightsCsvTest {
 
     assertEquals(
         file
-            + ": none of its first lines has the titles of columns, such as 'departureLocal',"
+            + ": none of its first lines is a header with column names such as 'departureLocal',"
             + " 'delayMinutes', 'distanceMiles', 'origin', 'destination'; it begins with '"
             + GOOD.trim()
             + "'",
-        refusal(file, BrokenLines.SKIP));
+        refusal(file, BadLinePolicy.SKIP));
   }
 
   @Test
@@ -63,14 +62,14 @@ class FlightsCsvTest {
             + "Departure Local\r\n\"DTW\";LAS;66;1750;2001-01-01 00:47\r\n";
     Files.write(file, text.getBytes(StandardCharsets.UTF_16LE));
 
-    assertEquals(new FlightsCsv(1, 0, ""), FlightsCsv.check(file, BrokenLines.FAIL));
+    assertEquals(new FlightsCsv(1, 0, ""), FlightsCsv.check(file, BadLinePolicy.FAIL));
   }
 
   @Test
   void aFileWithoutFlightsIsTold() throws IOException {
     Path file = file(TITLES + "\n");
 
-    assertEquals(file + ": it holds no flight", refusal(file, BrokenLines.FAIL));
+    assertEquals(file + ": it holds no flight", refusal(file, BadLinePolicy.FAIL));
   }
 
   @Test
@@ -79,18 +78,18 @@ class FlightsCsvTest {
 
     assertEquals(
         file
-            + ":3: broken line: delay_minutes is 'x', not a whole number (broken lines can be"
+            + ":3: bad record: delay_minutes is 'x', not a whole number (bad records can be"
             + " left out with the policy skip)",
-        refusal(file, BrokenLines.FAIL));
+        refusal(file, BadLinePolicy.FAIL));
   }
 
   @Test
   void brokenLinesAreCountedWhenTheyAreLeftOut() throws Exception {
     Path file = file(TITLES + "\r\n" + GOOD + "\n" + "\u0007broken\n" + GOOD + "again\n");
 
-    FlightsCsv flights = FlightsCsv.check(file, BrokenLines.SKIP);
+    FlightsCsv flights = FlightsCsv.check(file, BadLinePolicy.SKIP);
 
-    assertEquals(new FlightsCsv(2, 2, "4: broken line: it has 1 column instead of 5"), flights);
+    assertEquals(new FlightsCsv(2, 2, "4: bad record: it has 1 column instead of 5"), flights);
   }
 
   @Test
@@ -98,10 +97,10 @@ class FlightsCsvTest {
     Path file = file(TITLES + "\nbroken\n");
 
     assertEquals(
-        file + ": it holds no flight, all lines are broken", refusal(file, BrokenLines.SKIP));
+        file + ": it holds no flight, all lines are broken", refusal(file, BadLinePolicy.SKIP));
   }
 
-  private static String refusal(Path file, BrokenLines policy) {
+  private static String refusal(Path file, BadLinePolicy policy) {
     return assertThrows(FlightsCsvException.class, () -> FlightsCsv.check(file, policy))
         .getMessage();
   }

@@ -83,7 +83,7 @@ class LedgerTest {
         assertThrows(
             LocalJobException.class, () -> run("id,from,to,cents\nt1,ann,bob,5\nt2,ann,ann,5\n"));
     assertTrue(
-        failed.getMessage().contains("3: broken line: a transfer of 5 cents from 'ann' to 'ann'"),
+        failed.getMessage().contains("3: bad record: a transfer of 5 cents from 'ann' to 'ann'"),
         failed.getMessage());
   }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param brokenLines the argument of {@link FileReading#onBrokenRecord}
  * @param side the argument of {@link FileReading#brokenRecordsTo}
  */
+@SuppressWarnings("deprecation") // supports the former ways to handle bad records
 record BadRecordChoice(
     Optional<BadRecordPolicy> policy,
     Optional<BrokenLines> brokenLines,

@@ -8,7 +8,9 @@ package io.cairn.api.files;
  * @param octet the byte offset at which the record begins; {@link #position} returns the same
  * @param text the record as it is in the file, as far as that is known, up to 10,000 characters
  * @param reason what is wrong with the record
+ * @deprecated use {@link io.cairn.api.DeadLetter}
  */
+@Deprecated(since = "0.4.0")
 public record BrokenLine(String file, long octet, String text, String reason) {
   static final int MAX_CHARACTERS = 10_000;
 

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
  * Thrown by a {@link RecordReader} for a record that it cannot parse. The message says what is
  * wrong with the record. It is cut to one short line, and control characters are replaced.
  */
+@SuppressWarnings("deprecation") // supports the former ways to handle bad records
 public final class BrokenRecordException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>The job's choice applies only to single records. An unreadable file is skipped only if a
  * policy has been set with {@code cairn job bad-records}.
  */
+@SuppressWarnings("deprecation") // supports the former ways to handle bad records
 final class BrokenRecords {
   private static final Logger log = LoggerFactory.getLogger(BrokenRecords.class);
 
@@ -91,7 +92,7 @@ final class BrokenRecords {
     if (refusal.isPresent() || (count == 1 && !isDeadLetter(lines))) {
       long line = file == null ? 0 : file.lineOf(at.offset()); // This reads the file up to there.
       String where =
-          at.file() + (line == 0 ? " at byte " + at.offset() : ":" + line) + ": broken line";
+          at.file() + (line == 0 ? " at byte " + at.offset() : ":" + line) + ": bad record";
       String why = where + ": " + broken.getMessage();
       if (refusal.isPresent()) {
         Throwable cause = broken.getCause() == null ? broken : broken.getCause();
@@ -131,7 +132,7 @@ final class BrokenRecords {
     } else {
       out.emit(
           DeadLetter.OUTPUT,
-          BadRecords.deadLetter(DeadLetter.Kind.BROKEN, operator, at.toString(), text, reason));
+          new DeadLetter(DeadLetter.Kind.BROKEN, operator, at.toString(), text, reason));
     }
   }
 

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
  *
  * @param <T> the record type
  */
+@SuppressWarnings("deprecation") // supports the former ways to handle bad records
 public final class FileReading<T> implements Supplier<Source<T>>, TypedInput<T> {
   private final URI file;
   private final ReadFormat<T> format;
@@ -99,7 +100,10 @@ public final class FileReading<T> implements Supplier<Source<T>>, TypedInput<T> 
   /**
    * Chooses whether a bad record fails the task or is skipped. Any number of records may be
    * skipped. Prefer {@link #onBadRecord}, which can also set a limit.
+   *
+   * @deprecated use {@link #onBadRecord}
    */
+  @Deprecated(since = "0.4.0")
   public FileReading<T> onBrokenRecord(BrokenLines policy) {
     return with(badRecords().withBrokenLines(policy));
   }
@@ -108,7 +112,10 @@ public final class FileReading<T> implements Supplier<Source<T>>, TypedInput<T> 
    * Sends bad records to a side output instead of the job's dead-letter sink. Read them with {@link
    * io.cairn.api.Stream#side}. There is no limit on their number unless {@link #onBadRecord} sets
    * one.
+   *
+   * @deprecated use {@link io.cairn.api.JobBuilder#deadLetters}
    */
+  @Deprecated(since = "0.4.0")
   public FileReading<T> brokenRecordsTo(SideOutput<BrokenLine> output) {
     return with(badRecords().withSideOutput(output));
   }

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
  * @param brokenLines what {@link #onBrokenLine} has chosen for lines that the parser refuses
  * @param <T> the record type
  */
+@SuppressWarnings("deprecation") // supports the former ways to handle bad records
 public record FileSourceSettings<T>(
     URI file,
     LineParser<T> parser,
@@ -83,7 +84,10 @@ public record FileSourceSettings<T>(
   /**
    * Chooses whether a bad line fails the task or is skipped. Any number of lines may be skipped.
    * Prefer {@link #onBadRecord}, which can also set a limit.
+   *
+   * @deprecated use {@link #onBadRecord}
    */
+  @Deprecated(since = "0.4.0")
   public FileSourceSettings<T> onBrokenLine(BrokenLines policy) {
     // FAIL is also the component's default, so the component alone cannot show that it was chosen.
     FileSourceSettings<T> changed =

@@ -1,7 +1,6 @@
 package io.cairn.api.outbox;
 
 import io.cairn.api.BadRecordPolicy;
-import io.cairn.api.BadRecords;
 import io.cairn.api.DeadLetter;
 import io.cairn.api.Internal;
 import io.cairn.api.Sink;
@@ -95,7 +94,7 @@ public final class DeadLetterWriter implements Closeable {
   }
 
   private DeadLetter letterOf(RefusedRecord<String> refused) {
-    return BadRecords.deadLetter(
+    return new DeadLetter(
         DeadLetter.Kind.REFUSED,
         context.operatorId(),
         refused.position(),

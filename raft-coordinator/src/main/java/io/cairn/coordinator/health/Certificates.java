@@ -26,7 +26,7 @@ public final class Certificates {
   public record ExpiredJson(String kind, String id, String end) {
     public static List<ExpiredJson> of(Optional<Tls> tls) {
       return tls.stream()
-          .flatMap(each -> each.expiredPeers().lately().stream())
+          .flatMap(each -> each.expiredPeers().recent().stream())
           .map(peer -> new ExpiredJson(peer.name().kind(), peer.name().id(), peer.end().toString()))
           .toList();
     }

@@ -4,7 +4,7 @@ import io.cairn.process.HostPort;
 import io.cairn.process.tls.Peers;
 import io.cairn.process.tls.Tls;
 import io.cairn.protocol.channel.Complaints;
-import io.cairn.protocol.channel.TlsWords;
+import io.cairn.protocol.channel.TlsFailures;
 import java.io.IOException;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
@@ -96,7 +96,7 @@ public final class AdminPort {
       if (failure instanceof SSLException && !isGone(failure)) {
         Object peer =
             event.getEndPoint() == null ? null : event.getEndPoint().getRemoteSocketAddress();
-        complaints.warn(log, peer, TlsWords.of(failure));
+        complaints.warn(log, peer, TlsFailures.of(failure));
       }
     }
 

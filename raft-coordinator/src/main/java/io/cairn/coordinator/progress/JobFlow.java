@@ -77,15 +77,15 @@ public record JobFlow(List<OperatorPace> operators, List<EdgePace> edges) {
     int bars = Math.min(MAX_BARS, node.parallelism());
     int[] busy = new int[bars];
     for (Map.Entry<Integer, TaskPace> each : tasks.entrySet()) {
-      TaskPace.Lately lately = each.getValue().lately();
+      TaskPace.Recent recent = each.getValue().recent();
       TaskCounters now = each.getValue().now();
-      read += lately.readPerSecond();
-      emitted += lately.emittedPerSecond();
-      busiest = Math.max(busiest, lately.busyPercent());
-      blocked = Math.max(blocked, lately.blockedPercent());
+      read += recent.readPerSecond();
+      emitted += recent.emittedPerSecond();
+      busiest = Math.max(busiest, recent.busyPercent());
+      blocked = Math.max(blocked, recent.blockedPercent());
       queued += now.queuePercent();
       int bar = (int) ((long) (each.getKey() - first) * bars / node.parallelism());
-      busy[bar] = Math.max(busy[bar], lately.busyPercent());
+      busy[bar] = Math.max(busy[bar], recent.busyPercent());
       if (now.time() != null && now.time().isTime()) {
         time = time == null ? now.time().millis() : Math.min(time, now.time().millis());
       }

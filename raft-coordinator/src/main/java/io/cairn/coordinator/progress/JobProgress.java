@@ -62,7 +62,7 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
   public Optional<Slowest> slowest() {
     int slowest = busiest();
     TaskPace pace = tasks.get(slowest);
-    int busy = pace == null ? -1 : pace.lately().busyPercent();
+    int busy = pace == null ? -1 : pace.recent().busyPercent();
     // If there is backpressure, a task that is not saturated can also be the cause, because it may
     // work in bursts.
     return busy >= (hasBackpressure() ? WORKING_PERCENT : BUSY_PERCENT)
@@ -78,9 +78,9 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     int busiest = -1;
     int most = -1;
     for (var entry : tasks.entrySet()) {
-      int percent = entry.getValue().lately().busyPercent();
+      int percent = entry.getValue().recent().busyPercent();
       boolean waits =
-          graph.isSource(entry.getKey()) && entry.getValue().lately().emittedPerSecond() == 0;
+          graph.isSource(entry.getKey()) && entry.getValue().recent().emittedPerSecond() == 0;
       if (percent > most && !waits) {
         busiest = entry.getKey();
         most = percent;
@@ -95,9 +95,9 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     boolean known = false;
     for (int source : graph.sources()) {
       TaskPace pace = tasks.get(source);
-      if (pace != null && pace.lately().overMillis() > 0) {
+      if (pace != null && pace.recent().overMillis() > 0) {
         known = true;
-        sum += pace.lately().emittedPerSecond();
+        sum += pace.recent().emittedPerSecond();
       }
     }
     return known ? OptionalDouble.of(sum) : OptionalDouble.empty();
@@ -106,7 +106,7 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
   /** Returns whether any task is blocked by backpressure. */
   boolean hasBackpressure() {
     return tasks.values().stream()
-        .anyMatch(pace -> pace.lately().blockedPercent() >= BACKPRESSURE_PERCENT);
+        .anyMatch(pace -> pace.recent().blockedPercent() >= BACKPRESSURE_PERCENT);
   }
 
   /**
@@ -124,7 +124,7 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
       }
       TaskPace pace = entry.getValue();
       TaskCounters.Input input = pace.now().input();
-      double waits = pace.lately().blockedPercent() + (input == null ? 0 : 100 + left(input));
+      double waits = pace.recent().blockedPercent() + (input == null ? 0 : 100 + left(input));
       if (waits > most && (input == null || input.left() > 0)) {
         held = entry.getKey();
         most = waits;
@@ -177,7 +177,7 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     long longest = 0;
     for (TaskPace pace : tasks.values()) {
       TaskCounters.Input input = pace.now().input();
-      Double grows = pace.lately().leftPerSecond();
+      Double grows = pace.recent().leftPerSecond();
       if (input == null || input.left() == 0) {
         continue;
       }
@@ -193,7 +193,7 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
   public boolean fallsBehind() {
     double grows = 0;
     for (TaskPace pace : tasks.values()) {
-      Double perSecond = pace.lately().leftPerSecond();
+      Double perSecond = pace.recent().leftPerSecond();
       grows += perSecond == null ? 0 : perSecond;
     }
     return grows > 0;

@@ -62,12 +62,12 @@ public final class ProgressText {
       return "";
     }
     boolean source = job.graph().isSource(slowest.task());
-    double records = source ? pace.lately().emittedPerSecond() : pace.lately().readPerSecond();
+    double records = source ? pace.recent().emittedPerSecond() : pace.recent().readPerSecond();
     StringBuilder text =
         new StringBuilder()
             .append(job.graph().taskName(slowest.task()))
             .append(" is busy ")
-            .append(pace.lately().busyPercent())
+            .append(pace.recent().busyPercent())
             .append(" % at ")
             .append(rate(records));
     Integer held = slowest.backpressured();

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
  * The latest counters of a task, together with its recent rates.
  *
  * @param now the counters from the latest heartbeat
- * @param lately the rates between two heartbeats about ten seconds apart
+ * @param recent the rates between two heartbeats about ten seconds apart
  * @param before the health metrics from the earlier of those two heartbeats
  */
-public record TaskPace(TaskCounters now, Lately lately, TaskHealth before) {
+public record TaskPace(TaskCounters now, Recent recent, TaskHealth before) {
 
   /**
    * The rates of a task over the interval between two heartbeats.
@@ -24,7 +24,7 @@ public record TaskPace(TaskCounters now, Lately lately, TaskHealth before) {
    * @param leftPerSecond the change of the source's lag per second, or null if it is unknown. It is
    *     negative while the source catches up.
    */
-  public record Lately(
+  public record Recent(
       long overMillis,
       double readPerSecond,
       double emittedPerSecond,
@@ -40,7 +40,7 @@ public record TaskPace(TaskCounters now, Lately lately, TaskHealth before) {
     TaskCounters.Input then = before.input();
     return new TaskPace(
         now,
-        new Lately(
+        new Recent(
             now.allMillis() - before.allMillis(),
             (now.read() - before.read()) / seconds,
             (now.emitted() - before.emitted()) / seconds,
@@ -55,7 +55,7 @@ public record TaskPace(TaskCounters now, Lately lately, TaskHealth before) {
   /** Returns the recent growth per second of one of the health counters. */
   double perSecond(ToLongFunction<TaskHealth> count) {
     long more = count.applyAsLong(now.health()) - count.applyAsLong(before);
-    return lately.overMillis() == 0 ? 0 : Math.max(0, more) * 1_000.0 / lately.overMillis();
+    return recent.overMillis() == 0 ? 0 : Math.max(0, more) * 1_000.0 / recent.overMillis();
   }
 
   private static int percent(long part, double all) {
@@ -64,7 +64,7 @@ public record TaskPace(TaskCounters now, Lately lately, TaskHealth before) {
 
   /** Returns the share of time spent waiting for input. */
   public int idlePercent() {
-    return Math.max(0, 100 - lately.busyPercent() - lately.blockedPercent());
+    return Math.max(0, 100 - recent.busyPercent() - recent.blockedPercent());
   }
 
   /** Rounds a rate to one decimal place for display. */

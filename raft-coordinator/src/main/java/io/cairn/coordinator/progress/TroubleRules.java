@@ -155,7 +155,7 @@ public final class TroubleRules {
       return;
     }
     TaskPace holder = job.tasks().get(stall.source());
-    boolean reads = holder != null && holder.lately().emittedPerSecond() > 0;
+    boolean reads = holder != null && holder.recent().emittedPerSecond() > 0;
     found.add(
         new Trouble(
             Kind.WATERMARK_STALLED,

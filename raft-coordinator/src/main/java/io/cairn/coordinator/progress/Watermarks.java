@@ -49,10 +49,10 @@ public final class Watermarks {
   private static boolean replays(JobProgress job, OperatorNode source) {
     int first = job.graph().firstTask(source.id());
     for (TaskPace pace : job.tasks().subMap(first, first + source.parallelism()).values()) {
-      TaskPace.Lately lately = pace.lately();
-      boolean reads = lately.emittedPerSecond() > 0 || lately.blockedPercent() > 0;
+      TaskPace.Recent recent = pace.recent();
+      boolean reads = recent.emittedPerSecond() > 0 || recent.blockedPercent() > 0;
       TaskCounters.Input input = pace.now().input();
-      Double grows = lately.leftPerSecond();
+      Double grows = recent.leftPerSecond();
       boolean catchesUp = input != null && input.left() > 0 && grows != null && grows < 0;
       if (reads && (catchesUp || pace.idlePercent() < SATURATED_IDLE_PERCENT)) {
         return true;

@@ -153,7 +153,7 @@ final class JobProgressTest {
     report(CITY, after(100, 0, 1_000_000, 0.9, 0, null));
     report(CITY, after(1, 0, 10, 0.1, 0, null));
     report(CITY, after(21, 0, 410, 0.1, 0, null));
-    assertEquals(20, live.of(JOB).get(CITY).lately().emittedPerSecond());
+    assertEquals(20, live.of(JOB).get(CITY).recent().emittedPerSecond());
   }
 
   @Test

@@ -189,7 +189,7 @@ final class InMemoryOperatorState implements OperatorStateStore {
 
   void put(String name, OperatorStateEntry entry) {
     OperatorStateEntry old = entries.get(name);
-    if (name.startsWith(OF_THE_RUNTIME)) {
+    if (name.startsWith(RUNTIME_PREFIX)) {
       otherBytes += size(name, entry) - (old == null ? 0 : size(name, old));
       entries.put(name, entry);
       return;
@@ -212,7 +212,7 @@ final class InMemoryOperatorState implements OperatorStateStore {
   @Override
   public void remove(String name) {
     OperatorStateEntry old = entries.remove(name);
-    if (old != null && name.startsWith(OF_THE_RUNTIME)) {
+    if (old != null && name.startsWith(RUNTIME_PREFIX)) {
       otherBytes -= size(name, old);
     } else if (old != null) {
       totalBytes -= (int) size(name, old);

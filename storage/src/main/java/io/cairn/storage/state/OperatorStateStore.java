@@ -21,7 +21,7 @@ public interface OperatorStateStore {
    * The name prefix of the runtime's own entries. They do not count towards {@link #MAX_BYTES},
    * because the runtime limits them itself.
    */
-  String OF_THE_RUNTIME = "cairn.";
+  String RUNTIME_PREFIX = "cairn.";
 
   /** How a list is redistributed when the number of tasks changes. */
   enum Redistribution {

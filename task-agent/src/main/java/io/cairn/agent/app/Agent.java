@@ -223,7 +223,8 @@ public final class Agent implements AutoCloseable {
       throw config.faults().top("metrics", wanted + ": there is no host of that name");
     }
     try {
-      return resources.own(new MetricsPort(bind, metrics, tls, config.security().figures()));
+      return resources.own(
+          new MetricsPort(bind, metrics, tls, config.security().metricsAuthentication()));
     } catch (IOException e) {
       if (config.metrics().inFile()) {
         throw config
@@ -238,7 +239,7 @@ public final class Agent implements AutoCloseable {
                   new InetSocketAddress(bind.getAddress(), 0),
                   metrics,
                   tls,
-                  config.security().figures()));
+                  config.security().metricsAuthentication()));
       log.warn(
           "{} is taken, so this agent's metrics are at port {} until it ends; set metrics.bind",
           wanted,

@@ -27,7 +27,7 @@ public record TaskFailure(
         Thrown.isCausedBy(thrown, IncompatibleStateException.class));
   }
 
-  /** Every viewer of the cluster sees the reason, so it leaves out the values of a broken line. */
+  /** Every viewer of the cluster sees the reason, so it leaves out the values of a bad line. */
   private static String reasonOf(Throwable thrown) {
     if (thrown instanceof BrokenLineException broken) {
       return "BrokenLineException: " + OneLine.of(broken.withoutValues());

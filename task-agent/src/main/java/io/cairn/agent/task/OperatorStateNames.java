@@ -29,13 +29,13 @@ public final class OperatorStateNames {
   public static final String PREPARED = "prepared";
 
   /** The list of an unaligned checkpoint's in-flight records. See {@link InFlightRecords}. */
-  public static final String OVERTAKEN = OperatorStateStore.OF_THE_RUNTIME + "overtaken";
+  public static final String OVERTAKEN = OperatorStateStore.RUNTIME_PREFIX + "overtaken";
 
   /** The list of the watermarks of a keyed task's key groups. See {@link GroupTimes}. */
-  static final String TIME = OperatorStateStore.OF_THE_RUNTIME + "time";
+  static final String TIME = OperatorStateStore.RUNTIME_PREFIX + "time";
 
   /** The list of the watermarks of a source's splits. See {@link SplitWatermarks}. */
-  static final String SPLIT_WATERMARKS = OperatorStateStore.OF_THE_RUNTIME + "parts";
+  static final String SPLIT_WATERMARKS = OperatorStateStore.RUNTIME_PREFIX + "parts";
 
   private OperatorStateNames() {}
 }

@@ -29,7 +29,7 @@ class BrokenLineFailureTest {
       BrokenLineException broken =
           assertThrows(BrokenLineException.class, () -> source.poll(number -> {}));
       TaskFailure failure = TaskFailure.of(0, broken, false);
-      assertTrue(failure.reason().contains("pins:2: broken line"), failure.reason());
+      assertTrue(failure.reason().contains("pins:2: bad record"), failure.reason());
       assertTrue(failure.reason().endsWith("cairn job bad-records 7 in skip"), failure.reason());
       assertFalse(failure.reason().contains("secret"), failure.reason());
       assertTrue(failure.reasonWithValues().contains("secret"), failure.reasonWithValues());

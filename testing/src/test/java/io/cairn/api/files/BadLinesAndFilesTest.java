@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** There is a way past every line and every file that a source cannot use. */
+@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 class BadLinesAndFilesTest {
   private static final String WAY_OUT = "cairn job bad-records 7 out-1 skip";
 

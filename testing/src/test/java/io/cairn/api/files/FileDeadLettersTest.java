@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A file source sends bad records to the job's dead-letter sink unless it is told otherwise. */
+@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 class FileDeadLettersTest {
   @TempDir Path root;
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 class FileSourceTest {
 
   @TempDir Path directory;
@@ -260,7 +261,7 @@ class FileSourceTest {
       BrokenLineException broken =
           assertThrows(BrokenLineException.class, () -> drain(source, new ArrayList<>()));
       assertEquals(7, broken.lineNumber());
-      assertTrue(broken.getMessage().contains(file + ":7: broken line"), broken.getMessage());
+      assertTrue(broken.getMessage().contains(file + ":7: bad record"), broken.getMessage());
     }
   }
 

@@ -29,6 +29,7 @@ import java.util.function.Function;
 import org.slf4j.LoggerFactory;
 
 /** Drives the instances of a file source on a clock of its own, with checkpoints and restarts. */
+@SuppressWarnings("deprecation") // also tests the former ways to handle bad records
 final class SourceRun implements AutoCloseable {
   /** The output refuses this line, as that of an agent does one without a timestamp. */
   static final String UNTIMED = "no timestamp";

@@ -2,7 +2,7 @@ package io.cairn.cli.admin;
 
 import io.cairn.process.HostPort;
 import io.cairn.process.http.HttpAddress;
-import io.cairn.protocol.channel.TlsWords;
+import io.cairn.protocol.channel.TlsFailures;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
@@ -218,7 +218,7 @@ final class StaggeredCall {
       return "connection refused";
     }
     if (cause instanceof SSLException) {
-      return TlsWords.of(cause);
+      return TlsFailures.of(cause);
     }
     if (cause instanceof IOException && String.valueOf(cause.getMessage()).contains(NO_BYTES)) {
       return "the connection was closed without a response; does it need HTTPS (--authorities)?";

@@ -63,7 +63,7 @@ class ShowFileCommandTest {
     Files.writeString(directory.resolve("part-1.csv"), SALES, Charset.forName("windows-1252"));
     String[] words = {"file", "show", directory.toString(), "--rows=1", "-ojson"};
     assertEquals(ExitCode.FAILED, run(words));
-    assertTrue(err.toString().endsWith("say in which encoding it is\n"), err::toString);
+    assertTrue(err.toString().endsWith("specify its encoding\n"), err::toString);
     assertEquals(ExitCode.OK, run("file", "show", "--encoding=windows-1252", "-ojson", words[2]));
     JsonNode json = new ObjectMapper().readTree(out.toString());
     assertEquals("part-1.csv", json.path("file").asText());

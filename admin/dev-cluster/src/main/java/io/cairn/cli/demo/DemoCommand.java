@@ -1,6 +1,5 @@
 package io.cairn.cli.demo;
 
-import io.cairn.api.files.BrokenLines;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.cluster.ChildFailedException;
@@ -9,6 +8,7 @@ import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.cli.cluster.StoreChoice;
 import io.cairn.cli.terminal.Colours;
 import io.cairn.cli.terminal.Words;
+import io.cairn.examples.flights.BadLinePolicy;
 import io.cairn.examples.flights.FlightsCsv;
 import io.cairn.examples.flights.FlightsCsvException;
 import io.cairn.examples.flights.verdict.CommittedOutput;
@@ -106,7 +106,7 @@ public final class DemoCommand implements Callable<Integer> {
       description =
           "What to do with an input line that cannot be parsed: skip or fail (default"
               + " ${DEFAULT-VALUE}).")
-  private BrokenLines onBrokenLine = BrokenLines.FAIL;
+  private BadLinePolicy onBrokenLine = BadLinePolicy.FAIL;
 
   @Option(
       names = "--json",
@@ -175,7 +175,7 @@ public final class DemoCommand implements Callable<Integer> {
           file,
           checked.flights(),
           repeat,
-          onBrokenLine == BrokenLines.SKIP,
+          onBrokenLine == BadLinePolicy.SKIP,
           seed,
           keep);
     } catch (FlightsCsvException e) {

@@ -1,6 +1,5 @@
 package io.cairn.cli.dev;
 
-import io.cairn.api.files.BrokenLines;
 import io.cairn.cli.CliException;
 import io.cairn.cli.admin.AdminException;
 import io.cairn.cli.cluster.ChildFailedException;
@@ -9,6 +8,7 @@ import io.cairn.cli.cluster.LocalCluster;
 import io.cairn.cli.cluster.StoreChoice;
 import io.cairn.cli.demo.FlightDelaysJob;
 import io.cairn.cli.demo.InputFile;
+import io.cairn.examples.flights.BadLinePolicy;
 import io.cairn.examples.flights.FlightsCsv;
 import io.cairn.examples.flights.FlightsCsvException;
 import io.cairn.process.ExitCode;
@@ -104,7 +104,7 @@ public final class DevCommand implements Callable<Integer> {
     ClusterPlan plan = plan();
     Path csv = InputFile.find(input);
     try {
-      var unused = FlightsCsv.check(csv, BrokenLines.FAIL);
+      var unused = FlightsCsv.check(csv, BadLinePolicy.FAIL);
     } catch (FlightsCsvException e) {
       throw new CliException(ExitCode.USAGE, "--input: " + e.getMessage(), e);
     }

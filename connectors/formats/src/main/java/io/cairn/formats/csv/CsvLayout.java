@@ -148,7 +148,7 @@ public record CsvLayout(
         }
       }
       throw new IOException(
-          "none of its first lines has the titles of columns, such as "
+          "none of its first lines is a header with column names such as "
               + String.join(", ", wanted)
               + "; it begins with '"
               + row.shown

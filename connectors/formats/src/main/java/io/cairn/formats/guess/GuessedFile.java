@@ -109,7 +109,7 @@ public record GuessedFile(
         try {
           columns.add(mapper.readTree(lines.next()));
         } catch (JsonProcessingException | BrokenRecordException e) {
-          // Once some fields are known, a broken line is left for the reader to report.
+          // Once some fields are known, a bad line is left for the reader to report.
           if (columns.record().components().isEmpty()) {
             String why =
                 e instanceof JsonProcessingException json

@@ -81,7 +81,7 @@ record FieldNameCheck(RecordMapping<?> mapping, ObjectMapper mapper) {
         }
       }
     } catch (BrokenRecordException | JsonProcessingException e) {
-      return; // The reader reports the broken line when it gets there.
+      return; // The reader reports the bad line when it gets there.
     }
   }
 

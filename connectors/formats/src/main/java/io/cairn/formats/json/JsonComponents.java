@@ -45,7 +45,7 @@ public final class JsonComponents {
       throws BrokenRecordException {
     Object found = input.parse(factory -> factory.createParser(json), record);
     if (!(found instanceof @Nullable Object[] raw) || raw.length != record.names().size()) {
-      throw new BrokenRecordException("it is no object of JSON");
+      throw new BrokenRecordException("it is not a JSON object");
     }
     Map<String, Object> values = new HashMap<>();
     for (int i = 0; i < raw.length; i++) {

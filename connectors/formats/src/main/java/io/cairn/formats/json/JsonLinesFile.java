@@ -60,7 +60,7 @@ public record JsonLinesFile<T extends Record>(
         && values.length == mapping.record().components().size()) {
       return mapping.make(values, mapping.fileNames());
     }
-    throw new BrokenRecordException("it is no object of JSON");
+    throw new BrokenRecordException("it is not a JSON object");
   }
 
   @Override

@@ -172,7 +172,7 @@ public final class TextRecords implements Closeable {
     } catch (CharacterCodingException e) {
       BrokenRecordException broken =
           new BrokenRecordException(
-              "it is not written in " + form.charset() + "; say in which encoding it is");
+              "it is not written in " + form.charset() + "; specify its encoding");
       broken.initCause(e);
       throw broken;
     }

@@ -126,7 +126,7 @@ public record SecuritySettings(
   }
 
   /** Returns the authentication for requests for metrics. */
-  public Authentication figures() {
+  public Authentication metricsAuthentication() {
     return openMetrics ? Authentication.off() : authentication();
   }
 

@@ -35,7 +35,7 @@ public final class ExpiredPeers {
   public record Expired(PeerName name, Instant end) {}
 
   /** Returns the peers that were rejected in the last few seconds. */
-  public List<Expired> lately() {
+  public List<Expired> recent() {
     forget();
     List<Expired> all = new ArrayList<>();
     rows.forEach((name, seen) -> all.add(new Expired(name, seen.end())));

@@ -98,13 +98,13 @@ class TlsTest {
 
   @Test
   void whoseCertificateHasEndedIsRefusedAndRemembered() throws Exception {
-    assertEquals(List.of(), coordinator.expiredPeers().lately());
+    assertEquals(List.of(), coordinator.expiredPeers().recent());
     SSLContext late = Contexts.of(files.issue(A1, TestCertificates.over()).read(), Peers.ANY);
     assertRefused(
         Tls.client(late, "localhost", 7201), coordinator.serverEngine(Peers.AGENTS), "NotAfter");
     assertEquals(
         List.of(A1),
-        coordinator.expiredPeers().lately().stream().map(ExpiredPeers.Expired::name).toList());
+        coordinator.expiredPeers().recent().stream().map(ExpiredPeers.Expired::name).toList());
   }
 
   @Test

@@ -95,7 +95,7 @@ public final class FramedClient implements AutoCloseable {
                   if (done.isSuccess()) {
                     opened.complete(null);
                   } else {
-                    opened.completeExceptionally(new IOException(TlsWords.of(done.cause())));
+                    opened.completeExceptionally(new IOException(TlsFailures.of(done.cause())));
                   }
                 });
   }

@@ -112,7 +112,7 @@ public final class TlsGate extends ChannelInboundHandlerAdapter {
       return; // A failed handshake arrives twice, as an event and as an exception.
     }
     failed = true;
-    String reason = TlsWords.of(cause);
+    String reason = TlsFailures.of(cause);
     // Do not log a plain close or reset. The peer may be a health check or may have died.
     if (cause instanceof SSLException || !(cause instanceof IOException)) {
       complaints.warn(log, context.channel().remoteAddress(), reason);

@@ -238,6 +238,6 @@ public final class JobPaces {
   }
 
   private static int busyPercent(@Nullable TaskPace pace) {
-    return pace == null ? 0 : pace.lately().busyPercent();
+    return pace == null ? 0 : pace.recent().busyPercent();
   }
 }

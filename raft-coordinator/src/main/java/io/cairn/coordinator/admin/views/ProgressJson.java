@@ -80,17 +80,17 @@ record ProgressJson(
       int queuePercent) {
     private static TaskJson of(JobGraph graph, int task, TaskPace pace) {
       TaskCounters now = pace.now();
-      TaskPace.Lately lately = pace.lately();
+      TaskPace.Recent recent = pace.recent();
       return new TaskJson(
           task,
           graph.operatorOf(task).id(),
           graph.instanceOf(task),
           now.read(),
           now.emitted(),
-          TaskPace.rounded(lately.readPerSecond()),
-          TaskPace.rounded(lately.emittedPerSecond()),
-          lately.busyPercent(),
-          lately.blockedPercent(),
+          TaskPace.rounded(recent.readPerSecond()),
+          TaskPace.rounded(recent.emittedPerSecond()),
+          recent.busyPercent(),
+          recent.blockedPercent(),
           pace.idlePercent(),
           now.still().millis(),
           now.input(),

@@ -6,10 +6,10 @@ import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateExpiredException;
 
 /** Explains a TLS failure in a few words for the log. This class has no side effects. */
-public final class TlsWords {
+public final class TlsFailures {
   private static final int LONGEST = 300;
 
-  private TlsWords() {}
+  private TlsFailures() {}
 
   /** Describes a failed handshake, or a TLS error that broke the connection later. */
   public static String of(Throwable failure) {

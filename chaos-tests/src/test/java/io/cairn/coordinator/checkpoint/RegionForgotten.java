@@ -5,8 +5,8 @@ import io.cairn.coordinator.checkpoint.state.JobState;
 import java.util.function.IntPredicate;
 
 /** A bug to plant: while one part of a job is down, nobody notes that another one fails. */
-public final class PartForgotten {
-  private PartForgotten() {}
+public final class RegionForgotten {
+  private RegionForgotten() {}
 
   /** Instead of {@code RegionRules.failMore}. */
   public static ClusterState failMore(ClusterState state, JobState job, IntPredicate failed) {
