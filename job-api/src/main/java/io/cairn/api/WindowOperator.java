@@ -153,7 +153,7 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
           PaneStore.LISTS,
           key -> {
             Panes<T, A> panes = opened().panes().load();
-            fireAll(key, panes, panes.nextDue(Long.MIN_VALUE), out);
+            fireAll(key, panes, panes.nextDue(opened().timers().nowMillis()), out);
             panes.save();
           });
     }

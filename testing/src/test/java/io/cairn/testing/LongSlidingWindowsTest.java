@@ -342,6 +342,7 @@ class LongSlidingWindowsTest {
         int beforeTheEnd = run.emitted().size();
         run.endOfInput();
         assertEquals(89, beforeTheEnd);
+        assertEquals(89 + 40, run.emitted().size(), "each window is emitted once");
         outputs.add(run.emitted());
       }
     }

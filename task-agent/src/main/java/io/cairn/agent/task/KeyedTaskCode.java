@@ -221,6 +221,12 @@ public final class KeyedTaskCode<K, T, R> implements RecordCode<T> {
 
   @Override
   public void endOfInput() throws Exception {
+    // A window operator relies on all due timers having fired. Other operators are left alone,
+    // because a timer that keeps setting itself to a past time would keep the job from ending.
+    boolean hasWindows = !context.windowLength().isZero();
+    while (hasWindows && timers != null && timers.nextAtMillis() <= wallMillis) {
+      fireTimers(wallMillis);
+    }
     output.begin();
     operator.endOfInput(this::forEach, output);
     output.end();
