@@ -36,7 +36,7 @@ paths:
       operationId: cluster
       x-role: viewer
       tags: [cluster]
-      summary: Leader, members and agents
+      summary: Get the leader, the members and the agents
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
         "200": {description: "The cluster as this coordinator sees it", content: {application/json: {schema: {$ref: "#/components/schemas/Cluster"}}}}
@@ -46,7 +46,7 @@ paths:
       operationId: whoami
       x-role: viewer
       tags: [cluster]
-      summary: Who the sender is, and what they may do
+      summary: Get the caller's name and role
       responses:
         "200": {description: "The caller. Without authentication, `name` is empty and every caller is an admin", content: {application/json: {schema: {$ref: "#/components/schemas/WhoAmI"}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -55,7 +55,7 @@ paths:
       operationId: leaders
       x-role: viewer
       tags: [cluster]
-      summary: Who led when, newest first
+      summary: List the past leaders, newest first
       parameters: [{$ref: "#/components/parameters/consistency"}, {$ref: "#/components/parameters/limit"}]
       responses:
         "200": {description: "The leaders that the log records", content: {application/json: {schema: {$ref: "#/components/schemas/Leaders"}}}}
@@ -65,7 +65,7 @@ paths:
       operationId: health
       x-role: viewer
       tags: [cluster]
-      summary: A round of consensus, and a comparison of all replicas
+      summary: Check the quorum, compare all replicas, and list the alarms
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
         "200": {description: "A quorum has answered; `verdict` says whether users are affected", content: {application/json: {schema: {$ref: "#/components/schemas/Health"}}}}
@@ -75,7 +75,7 @@ paths:
       operationId: replica
       x-role: viewer
       tags: [cluster]
-      summary: What this coordinator knows of itself, without asking another
+      summary: Get the local state of this coordinator, without contacting the others
       parameters:
         - {name: index, in: query, description: "The log index at which the hash of the state is wanted", schema: {type: integer, minimum: 1}}
         - {name: waitMillis, in: query, description: "How long to wait until that index is applied", schema: {type: integer, minimum: 1}}
@@ -87,7 +87,7 @@ paths:
       operationId: events
       x-role: viewer
       tags: [cluster]
-      summary: What this coordinator applies, as states
+      summary: Stream the changes of the state as server-sent events
       description: The first event has the whole state, and each later event has the changes. The stream needs no quorum.
       responses:
         "200":
@@ -99,7 +99,7 @@ paths:
       operationId: openapi
       x-role: viewer
       tags: [cluster]
-      summary: This file
+      summary: Get the OpenAPI description of this API
       responses:
         "200": {description: OpenAPI 3.1, content: {application/yaml: {schema: {type: string}}}}
         default: {$ref: "#/components/responses/Problem"}
@@ -108,7 +108,7 @@ paths:
       operationId: members
       x-role: viewer
       tags: [members]
-      summary: The coordinators, and those that were removed
+      summary: List the coordinators, including removed ones
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
         "200": {description: "The members and their health", content: {application/json: {schema: {$ref: "#/components/schemas/Members"}}}}
@@ -117,7 +117,7 @@ paths:
       operationId: addMember
       x-role: admin
       tags: [members]
-      summary: Add a coordinator, which runs with an empty log
+      summary: Add a coordinator that is running with an empty log
       requestBody: {$ref: "#/components/requestBodies/Member"}
       responses:
         "200": {$ref: "#/components/responses/Change"}
@@ -129,7 +129,7 @@ paths:
       operationId: removeMember
       x-role: admin
       tags: [members]
-      summary: Remove a coordinator; a leader first hands leadership over
+      summary: Remove a coordinator; a leader first transfers leadership
       requestBody: {$ref: "#/components/requestBodies/Empty"}
       responses:
         "200": {$ref: "#/components/responses/Change"}
@@ -141,7 +141,7 @@ paths:
       operationId: replaceMember
       x-role: admin
       tags: [members]
-      summary: Remove one and add another, in one step
+      summary: Replace one coordinator with another in one step
       requestBody: {$ref: "#/components/requestBodies/Member"}
       responses:
         "200": {$ref: "#/components/responses/Change"}
@@ -152,7 +152,7 @@ paths:
       operationId: transferLeadership
       x-role: operator
       tags: [members]
-      summary: Hand leadership over
+      summary: Transfer leadership
       requestBody:
         required: true
         content:
@@ -174,7 +174,7 @@ paths:
       operationId: storeJar
       x-role: operator
       tags: [jobs]
-      summary: Store a job's code, of at most 256 MiB
+      summary: Upload the jar of a job, of at most 256 MiB
       requestBody:
         required: true
         content: {application/octet-stream: {schema: {type: string, format: binary}}}
@@ -188,7 +188,7 @@ paths:
       operationId: planJob
       x-role: operator
       tags: [jobs]
-      summary: Which jobs a stored jar holds, or the graph that one defines
+      summary: List the jobs in a stored jar, or get the graph of one of them
       description: An agent runs the job's definition, as it does before a deployment. This may take several seconds.
       requestBody:
         required: true
@@ -218,7 +218,7 @@ paths:
       operationId: jobs
       x-role: viewer
       tags: [jobs]
-      summary: All jobs, ended ones too
+      summary: List all jobs, including ended ones
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
         "200":
@@ -244,7 +244,7 @@ paths:
       operationId: job
       x-role: viewer
       tags: [jobs]
-      summary: One job, with its placement
+      summary: Get one job, with the placement of its tasks
       parameters: [{$ref: "#/components/parameters/consistency"}, {$ref: "#/components/parameters/operator"}]
       responses:
         "200": {description: The job, content: {application/json: {schema: {$ref: "#/components/schemas/Job"}}}}
@@ -255,7 +255,7 @@ paths:
       operationId: stopJob
       x-role: operator
       tags: [jobs]
-      summary: Cancel, drain, or stop with a savepoint
+      summary: Cancel a job, drain it, or stop it with a savepoint
       requestBody:
         required: true
         content:
@@ -277,7 +277,7 @@ paths:
       operationId: rescaleJob
       x-role: operator
       tags: [jobs]
-      summary: Go on at another parallelism, from a checkpoint taken for it
+      summary: Change the parallelism of a job, at a checkpoint taken for that purpose
       requestBody:
         required: true
         content:
@@ -299,7 +299,7 @@ paths:
       operationId: restartJob
       x-role: operator
       tags: [jobs]
-      summary: Begin again, at once, from the newest completed checkpoint
+      summary: Restart a job at once from its newest completed checkpoint
       requestBody:
         required: true
         content:
@@ -320,7 +320,7 @@ paths:
       operationId: badRecords
       x-role: viewer
       tags: [jobs]
-      summary: What people have chosen for the bad records of its operators
+      summary: Get the overrides of the policy for bad records
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
         "200":
@@ -346,7 +346,7 @@ paths:
       operationId: overrideBadRecords
       x-role: operator
       tags: [jobs]
-      summary: Choose what an operator does with bad records, and restart the job
+      summary: Override an operator's policy for bad records, and restart the job
       requestBody:
         required: true
         content:
@@ -368,7 +368,7 @@ paths:
       operationId: restoreJob
       x-role: admin
       tags: [jobs]
-      summary: Go on with a job of another cluster, from its files alone
+      summary: Restore a job from the files of another cluster
       requestBody:
         required: true
         content:
@@ -393,7 +393,7 @@ paths:
       operationId: agents
       x-role: viewer
       tags: [cluster]
-      summary: Agents
+      summary: List the agents
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
         "200":
@@ -412,7 +412,7 @@ paths:
       operationId: drainAgent
       x-role: operator
       tags: [cluster]
-      summary: Move its tasks off, and give it no new ones
+      summary: Move all tasks off an agent, and give it no new ones
       requestBody:
         required: true
         content:
@@ -432,7 +432,7 @@ paths:
       operationId: undrainAgent
       x-role: operator
       tags: [cluster]
-      summary: It may get tasks again
+      summary: Let a drained agent receive tasks again
       requestBody:
         required: true
         content:
@@ -452,7 +452,7 @@ paths:
       operationId: removeAgent
       x-role: operator
       tags: [cluster]
-      summary: Forget an agent that is lost; from format level 6 on
+      summary: Remove a lost agent; needs format level 6
       requestBody:
         required: true
         content:
@@ -472,7 +472,7 @@ paths:
       operationId: checkpoints
       x-role: viewer
       tags: [checkpoints]
-      summary: A job's checkpoints, newest first
+      summary: List a job's checkpoints, newest first
       parameters: [{$ref: "#/components/parameters/consistency"}, {$ref: "#/components/parameters/limit"}]
       responses:
         "200": {description: "The checkpoints, with counts and statistics", content: {application/json: {schema: {$ref: "#/components/schemas/Checkpoints"}}}}
@@ -481,7 +481,7 @@ paths:
       operationId: triggerCheckpoint
       x-role: operator
       tags: [checkpoints]
-      summary: Ask for a checkpoint now
+      summary: Trigger a checkpoint
       requestBody:
         required: true
         content:
@@ -501,7 +501,7 @@ paths:
       operationId: checkpoint
       x-role: viewer
       tags: [checkpoints]
-      summary: One checkpoint, with a row per task
+      summary: Get one checkpoint, with a row for each task
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
         "200": {description: The checkpoint, content: {application/json: {schema: {$ref: "#/components/schemas/Checkpoint"}}}}
@@ -512,7 +512,7 @@ paths:
       operationId: abortCheckpoint
       x-role: operator
       tags: [checkpoints]
-      summary: Give up one that is in progress
+      summary: Abort a checkpoint that is in progress
       requestBody:
         required: true
         content:
@@ -533,7 +533,7 @@ paths:
       operationId: pauseCheckpointing
       x-role: operator
       tags: [checkpoints]
-      summary: Begin no periodic checkpoints
+      summary: Pause periodic checkpoints
       requestBody: {$ref: "#/components/requestBodies/ByPerson"}
       responses:
         "200": {$ref: "#/components/responses/ChangeId"}
@@ -544,7 +544,7 @@ paths:
       operationId: resumeCheckpointing
       x-role: operator
       tags: [checkpoints]
-      summary: Begin periodic checkpoints again
+      summary: Resume periodic checkpoints
       requestBody: {$ref: "#/components/requestBodies/ByPerson"}
       responses:
         "200": {$ref: "#/components/responses/ChangeId"}
@@ -555,7 +555,7 @@ paths:
       operationId: jobLogs
       x-role: viewer
       tags: [jobs]
-      summary: The newest log lines of a job, and of the agents about it; a follower asks the leader
+      summary: Get the newest log lines of a job, including the agents' lines about it
       parameters: [{$ref: "#/components/parameters/consistency"}, {$ref: "#/components/parameters/limit"}]
       responses:
         "200":
@@ -567,7 +567,7 @@ paths:
       operationId: allMovement
       x-role: viewer
       tags: [jobs]
-      summary: How fast each job is that has not ended
+      summary: Get the throughput and the lag of each job that has not ended
       parameters:
         - {name: recent, in: query, description: "Whether to include the last ten minutes of each job, for charts", schema: {type: boolean}}
       responses:
@@ -587,7 +587,7 @@ paths:
       operationId: movement
       x-role: viewer
       tags: [jobs]
-      summary: How fast its tasks are, who holds up whom, and what arrives at its stores
+      summary: Get the throughput, backpressure and delivered output of a job's tasks
       parameters: [{$ref: "#/components/parameters/operator"}]
       responses:
         "200": {description: The leader's knowledge of the last seconds, content: {application/json: {schema: {$ref: "#/components/schemas/Movement"}}}}
@@ -598,7 +598,7 @@ paths:
       operationId: settings
       x-role: viewer
       tags: [settings]
-      summary: Settings in force, and who changed what
+      summary: Get a job's settings and the history of their changes
       parameters: [{$ref: "#/components/parameters/consistency"}, {$ref: "#/components/parameters/limit"}]
       responses:
         "200": {description: "The settings, and their changes with the newest first", content: {application/json: {schema: {$ref: "#/components/schemas/SettingsAnswer"}}}}
@@ -607,7 +607,7 @@ paths:
       operationId: changeSettings
       x-role: operator
       tags: [settings]
-      summary: Change settings, all that are named or none
+      summary: Change settings; either all given values are applied or none
       requestBody: {$ref: "#/components/requestBodies/Settings"}
       responses:
         "200": {$ref: "#/components/responses/ChangeId"}
@@ -616,7 +616,7 @@ paths:
       operationId: changeSettingsByPost
       x-role: operator
       tags: [settings]
-      summary: The same, for clients without PATCH
+      summary: Change settings, for clients that cannot send PATCH
       requestBody: {$ref: "#/components/requestBodies/Settings"}
       responses:
         "200": {$ref: "#/components/responses/ChangeId"}
@@ -627,7 +627,7 @@ paths:
       operationId: savepoints
       x-role: viewer
       tags: [savepoints]
-      summary: A job's savepoints, newest first
+      summary: List a job's savepoints, newest first
       parameters: [{$ref: "#/components/parameters/consistency"}]
       responses:
         "200":
@@ -638,7 +638,7 @@ paths:
       operationId: createSavepoint
       x-role: operator
       tags: [savepoints]
-      summary: Ask for a savepoint
+      summary: Create a savepoint
       requestBody:
         required: true
         content:
@@ -670,7 +670,7 @@ paths:
       operationId: deleteSavepointByPost
       x-role: operator
       tags: [savepoints]
-      summary: The same, for clients whose DELETE has no body
+      summary: Delete a savepoint, for clients that cannot send a body with DELETE
       requestBody: {$ref: "#/components/requestBodies/ByPerson"}
       responses:
         "200": {$ref: "#/components/responses/CheckpointId"}
@@ -680,7 +680,7 @@ paths:
       operationId: gcPlan
       x-role: viewer
       tags: [files]
-      summary: What in the blob store is an orphan; deletes nothing
+      summary: List the orphans in the blob store, without deleting them
       responses:
         "200":
           description: The plan. Each list has at most 1,000 rows, and `count` gives the full number
@@ -701,7 +701,7 @@ paths:
       operationId: gcRun
       x-role: admin
       tags: [files]
-      summary: Make a new plan and follow it
+      summary: Search for orphans and delete them
       requestBody:
         required: true
         content:

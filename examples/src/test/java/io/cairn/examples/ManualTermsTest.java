@@ -111,11 +111,7 @@ class ManualTermsTest {
       pages.add(ROOT.resolve(name));
     }
     try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
-      files
-          .filter(file -> file.toString().endsWith(".md"))
-          .filter(file -> !file.endsWith("http-api.md"))
-          .sorted()
-          .forEach(pages::add);
+      files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(pages::add);
     }
     assertTrue(pages.size() > 40, "only " + pages.size() + " pages were found");
     return pages;
