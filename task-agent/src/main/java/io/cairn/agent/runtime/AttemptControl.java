@@ -1,6 +1,8 @@
 package io.cairn.agent.runtime;
 
-/** Where the tasks of an attempt are told what to do. Any thread; never waits. */
+/**
+ * Passes {@link Orders} to the tasks of an attempt. Any thread may call it, and it never blocks.
+ */
 @FunctionalInterface
 public interface AttemptControl {
   void tell(Orders orders);

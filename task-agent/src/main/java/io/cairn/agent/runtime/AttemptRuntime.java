@@ -24,8 +24,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks of one attempt on this agent. Except for {@link #start} and {@link #stop} the methods
- * only note what was said; any thread may call them, at any time, also again with the same.
+ * Runs the tasks that one attempt of a job has on this agent, with one thread for each operator
+ * chain.
+ *
+ * <p>Only {@link #start} and {@link #stop} do any work. The other methods just record or report
+ * something, so any thread may call them at any time, and repeating a call does no harm.
  */
 public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   private final AttemptSpec spec;
@@ -35,13 +38,13 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   private final List<Thread> threads = new ArrayList<>();
   private final JobThreads jobThreads;
 
-  /** Those whose senders are on other agents. */
+  /** The input channels whose senders are on other agents. */
   private final List<InputChannel> registered = new ArrayList<>();
 
   private final AtomicBoolean over = new AtomicBoolean();
   private volatile long connectUntilNanos;
 
-  /** Prepares the tasks that {@code spec} places on this agent; starts nothing. */
+  /** Prepares the tasks that {@code spec} places on this agent, without starting them. */
   public AttemptRuntime(
       AttemptSpec spec,
       RuntimeServices services,
@@ -58,7 +61,7 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
         new ChainServices(
             services.stateResources(),
             services.hadoopSettings(),
-            services.figures(),
+            services.metrics(),
             services.localStages(),
             directories,
             listener,
@@ -72,12 +75,12 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
     }
   }
 
-  /** The attempt with which its tasks began, as {@code job-7/3}. */
+  /** Returns the name of the attempt that started these tasks, such as {@code job-7/3}. */
   public String attempt() {
     return "job-" + spec.jobId() + "/" + spec.attempt();
   }
 
-  /** The numbers of the tasks on this agent, ascending. */
+  /** Returns the numbers of the tasks on this agent, in ascending order. */
   public List<Integer> tasks() {
     return chains.stream()
         .flatMap(chain -> chain.tasks().tasks().stream())
@@ -86,17 +89,20 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
         .toList();
   }
 
-  /** What each task that processes now has spent its time on. Any thread. */
+  /** Returns how each running task has spent its time. Any thread may call this method. */
   public List<TaskLoad> loads() {
     return chains.stream().flatMap(chain -> chain.loads().stream()).toList();
   }
 
-  /** Whether each task that processes now gets on. Always by the same thread. */
+  /** Returns the progress and health of each running task. Always call it from the same thread. */
   public List<TaskActivity> movement() {
-    return chains.stream().flatMap(chain -> chain.movement().stream()).toList();
+    return chains.stream().flatMap(chain -> chain.activity().stream()).toList();
   }
 
-  /** The tasks that have some barriers of a checkpoint and await others. Any thread. */
+  /**
+   * Returns the tasks that have received some barriers of a checkpoint and wait for the others. Any
+   * thread may call this method.
+   */
   public List<AligningTask> aligning() {
     return chains.stream()
         .map(chain -> chain.tasks().inbox().aligning())
@@ -104,7 +110,10 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
         .toList();
   }
 
-  /** Why stores do not take the output of its sinks, by task; only of those. Any thread. */
+  /**
+   * Returns the current error of each sink task whose store does not accept its output, by task
+   * number. Any thread may call this method.
+   */
   public Map<Integer, String> outputTroubles() {
     Map<Integer, String> troubles = new TreeMap<>();
     chains.forEach(chain -> troubles.putAll(chain.outputTroubles()));
@@ -112,13 +121,16 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   }
 
   /**
-   * Starts a thread for each chain of tasks. Each restores its state, waits until all its channels
-   * are connected, says {@link TaskListener#running} and processes. Returns at once. Call it once.
+   * Starts a thread for each operator chain, and returns at once. Each thread restores its state,
+   * waits until all its channels are connected, calls {@link TaskListener#running}, and then
+   * processes records. Call this method only once.
    *
-   * @param code the context class loader of these threads: libraries of user code look there
+   * @param code the context class loader of these threads, through which the libraries of a job
+   *     find their classes
    */
   public void start(ClassLoader code) {
-    // Who finds a peer silent says so much earlier; one that still restores is no failure.
+    // The limit is long because a peer may still be restoring. A dead peer is noticed much earlier,
+    // by its connection.
     connectUntilNanos = System.nanoTime() + ChannelLimits.LONGEST_PREPARATION.toNanos();
     connect();
     for (ChainThread chain : chains) {
@@ -131,12 +143,12 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
     threads.forEach(Thread::start);
   }
 
-  /** The same for user code whose libraries look where those of the caller do. */
+  /** Starts the threads with the context class loader of the calling thread. */
   public void start() {
     start(Thread.currentThread().getContextClassLoader());
   }
 
-  /** Only what other agents send to is looked for by name. */
+  /** Creates all channels. Only inputs from other agents are entered into the registry. */
   private void connect() {
     TaskTopology topology = new TaskTopology(spec);
     TaskChains shape = new TaskChains(spec, services.agentId());
@@ -171,12 +183,13 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   }
 
   /**
-   * Stops all tasks: interrupts them, waits, closes their channels and state. Nothing is reported
-   * any more, but for what user code is just doing. Not to be called on a task's thread.
+   * Stops all tasks: interrupts their threads, waits for them, and closes their channels and state.
+   * The listener gets no more calls, except from user code that is still running. Do not call this
+   * method on a task's thread.
    *
-   * @param within how long to wait at most
-   * @return false if some user code has not returned in time; its channels are closed, but its
-   *     thread goes on and its state stays open
+   * @param within the longest time to wait
+   * @return false if some user code has not returned in time. Its channels are then closed, but its
+   *     thread keeps running and its state stays open.
    */
   public boolean stop(Duration within) {
     over.set(true);
@@ -184,7 +197,7 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
     chains.forEach(chain -> chain.tasks().inbox().stop());
     long begun = System.nanoTime();
     for (int i = 0; i < threads.size(); i++) {
-      // Who has failed by itself may be closing its user code, and is left in peace at first.
+      // A chain that has failed may be closing its user code, so it is not interrupted at first.
       if (!chains.get(i).isClosing()) {
         threads.get(i).interrupt();
       }
@@ -200,7 +213,7 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
     return stopped;
   }
 
-  /** Waits for all threads; whether they have ended. */
+  /** Waits for all threads until the deadline, and returns whether they have ended. */
   private boolean join(long untilNanos) {
     boolean ended = true;
     for (Thread thread : threads) {
@@ -214,21 +227,21 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
     return ended;
   }
 
-  /** The threads that have not ended; after {@link #stop}, those of user code that does not. */
+  /** Returns the threads that are alive. After {@link #stop}, these are stuck in user code. */
   public List<Thread> alive() {
     return threads.stream().filter(Thread::isAlive).toList();
   }
 
-  /** Whether the job's code has started so many threads that others may lack them. */
+  /** Returns whether the job has started so many threads that other jobs may get none. */
   public boolean hasTooManyThreads() {
     return jobThreads.areTooMany();
   }
 
-  /** Threads that have not looked for so long at what they were told, in milliseconds. */
+  /** Returns the threads that have left their orders unread for more than {@code millis}. */
   public List<Thread> deaf(long millis) {
     List<Thread> deaf = new ArrayList<>();
     for (int i = 0; i < threads.size(); i++) {
-      if (threads.get(i).isAlive() && chains.get(i).tasks().inbox().unheardMillis() > millis) {
+      if (threads.get(i).isAlive() && chains.get(i).tasks().inbox().unreadOrdersMillis() > millis) {
         deaf.add(threads.get(i));
       }
     }

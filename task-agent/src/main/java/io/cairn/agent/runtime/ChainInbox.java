@@ -21,18 +21,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a chain's thread waits: for buffers, for credit, for word from outside, for a time. Others
- * put in, on any thread; only the chain takes out. Bounded: buffers by the credits of the channels,
- * words by being levels.
+ * The mailbox of an operator chain. The chain's thread waits here for input buffers, for credit,
+ * for orders from the coordinator, or for a deadline. Any thread may put something in, but only the
+ * chain's thread takes it out.
+ *
+ * <p>The inbox is bounded. The credits of the channels limit the buffers, and each order replaces
+ * or is merged with the earlier ones.
  */
 final class ChainInbox implements InputChannel.Listener {
   private final Consumer<String> onFailure;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition something = lock.newCondition();
+  private final Condition changed = lock.newCondition();
   private List<Arrival> arrivals = new ArrayList<>();
   private List<Arrival> taken = new ArrayList<>();
 
-  /** Of what has arrived: buffers with records, and those with a barrier alone. */
+  /** The number of arrivals that hold records. {@link #barriers} counts those with a barrier. */
   private int records;
 
   private int barriers;
@@ -42,12 +45,12 @@ final class ChainInbox implements InputChannel.Listener {
   private long completed;
   private boolean draining;
 
-  /** After how many nanoseconds barriers overtake, by the checkpoint. */
-  private final TreeMap<Long, Long> overtaking = new TreeMap<>();
+  /** The alignment timeout in nanoseconds, by checkpoint. After it, a checkpoint is unaligned. */
+  private final TreeMap<Long, Long> alignmentTimeouts = new TreeMap<>();
 
   private int connected;
 
-  /** What the thread waits for; null: it does not. */
+  /** What the chain's thread is waiting for, or null if it is not waiting. */
   private @Nullable Wait wait;
 
   private long idleNanos;
@@ -57,36 +60,40 @@ final class ChainInbox implements InputChannel.Listener {
   private volatile @Nullable AligningTask aligning;
 
   /** Whether {@link #deliver} has something to do. */
-  private volatile boolean news;
+  private volatile boolean pending;
 
-  /** Whether user code has something to emit since the last {@link #deliver}. */
+  /** Whether user code has called {@link #wake} since the last {@link #deliver}. */
   private volatile boolean woken;
 
-  private volatile boolean told;
-  private volatile long toldNanos;
+  private volatile boolean hasOrders;
+  private volatile long ordersSinceNanos;
   private volatile boolean stopped;
 
   private record Arrival(int port, ChannelBuffer buffer) {}
 
   /**
-   * What is worth waking up for.
+   * Describes which events end a wait. Credit always does.
    *
-   * @param barriers so many, if there are no records; 0: no input at all, but credit
-   * @param word whether what coordinators say is
+   * @param barriers the number of barriers that end the wait if no records arrive, or 0 if input
+   *     does not end it at all
+   * @param orders whether orders and {@link #wake} end the wait
    */
-  record Wait(int barriers, boolean word) {}
+  record Wait(int barriers, boolean orders) {}
 
-  /** Empty; {@code onFailure} is told the reason if an input channel breaks. */
+  /** Creates an empty inbox. If an input channel breaks, {@code onFailure} gets the reason. */
   ChainInbox(Consumer<String> onFailure) {
     this.onFailure = onFailure;
   }
 
-  /** The barriers that the chain has and lacks; null: it does not wait for any. By it alone. */
+  /**
+   * Publishes which barriers the chain has and which it lacks, or null if it is not aligning. Only
+   * the chain's thread may call this method.
+   */
   void aligning(@Nullable AligningTask now) {
     aligning = now;
   }
 
-  /** What was said last to {@link #aligning(AligningTask)}. */
+  /** Returns the value that was last passed to {@link #aligning(AligningTask)}. */
   @Nullable AligningTask aligning() {
     return aligning;
   }
@@ -96,7 +103,7 @@ final class ChainInbox implements InputChannel.Listener {
     lock.lock();
     try {
       connected++;
-      something.signal();
+      changed.signal();
     } finally {
       lock.unlock();
     }
@@ -110,7 +117,7 @@ final class ChainInbox implements InputChannel.Listener {
       arrivals.add(new Arrival(channel.port(), buffer));
       barriers += barrier ? 1 : 0;
       records += barrier ? 0 : 1;
-      come();
+      signalArrival();
     } finally {
       lock.unlock();
     }
@@ -121,23 +128,23 @@ final class ChainInbox implements InputChannel.Listener {
     onFailure.accept(reason);
   }
 
-  /** There is credit again for the output channel with this number, or it has failed. */
+  /** Signals that the output channel with this number has credit again, or has failed. */
   void credited(int port) {
     lock.lock();
     try {
       credited.set(port);
-      come();
+      signalArrival();
     } finally {
       lock.unlock();
     }
   }
 
-  /** Whether {@link #deliver} has something to do. */
+  /** Returns whether {@link #deliver} has something to do. */
   boolean hasNews() {
-    return news;
+    return pending;
   }
 
-  /** The chain shall step, as its user code has something to emit. */
+  /** Makes the chain take a step, because its user code has something to emit. */
   void wake() {
     if (woken) {
       return;
@@ -145,7 +152,7 @@ final class ChainInbox implements InputChannel.Listener {
     lock.lock();
     try {
       woken = true;
-      come();
+      signalArrival();
     } finally {
       lock.unlock();
     }
@@ -156,64 +163,64 @@ final class ChainInbox implements InputChannel.Listener {
         () -> {
           orders.settled().ifPresent(over -> view = view.next(over.upTo(), over.running()));
           orders.triggers().forEach(barrier -> triggers.put(barrier.checkpointId(), barrier));
-          orders.overtaking().forEach((id, after) -> overtaking.put(id, after.toNanos()));
+          orders.overtaking().forEach((id, after) -> alignmentTimeouts.put(id, after.toNanos()));
           triggers.keySet().removeIf(view::isOver);
-          overtaking.keySet().removeIf(view::isOver);
+          alignmentTimeouts.keySet().removeIf(view::isOver);
           completed = Math.max(completed, orders.completed());
           draining |= orders.draining();
         });
   }
 
-  /** The chain shall end; for user code that swallows interrupts. */
+  /** Asks the chain to end. Unlike an interrupt, user code cannot swallow this request. */
   void stop() {
     change(() -> stopped = true);
   }
 
-  /** Whether the chain was told to end: whatever else ends it is a failure. */
+  /** Returns whether the chain was asked to end. If it ends without that, it has failed. */
   boolean isStopped() {
     return stopped;
   }
 
-  /** For how long the chain has not looked at what it was told; 0: there is nothing. */
-  long unheardMillis() {
-    return told ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - toldNanos) : 0;
+  /** Returns for how long the oldest unread orders have waited, or 0 if there are none. */
+  long unreadOrdersMillis() {
+    return hasOrders ? TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ordersSinceNanos) : 0;
   }
 
   /**
-   * Brings the machine all that has come, triggers once.
+   * Passes everything that has arrived to the machine. Each trigger is passed only once.
    *
-   * @param now by the clock of the machine
-   * @throws InterruptedException if the chain shall end
+   * @param now the current time in nanoseconds, on the clock that the machine is stepped with
+   * @throws InterruptedException if the chain has been asked to end
    */
   void deliver(ChainMachine machine, long now)
       throws InterruptedException, ChannelException, TaskException {
     if (stopped) {
       throw new InterruptedException();
     }
-    if (!news) {
+    if (!pending) {
       return;
     }
     Control control = null;
     int[] ready;
     lock.lock();
     try {
-      news = false;
+      pending = false;
       woken = false;
-      List<Arrival> come = arrivals;
+      List<Arrival> arrived = arrivals;
       arrivals = taken;
-      taken = come;
+      taken = arrived;
       records = 0;
       barriers = 0;
       ready = takeCredits();
-      if (told) {
-        told = false;
+      if (hasOrders) {
+        hasOrders = false;
         control =
             new Control(
                 view,
                 List.copyOf(triggers.values()),
                 completed,
                 draining,
-                new TreeMap<>(overtaking));
+                new TreeMap<>(alignmentTimeouts));
         triggers.clear();
       }
     } finally {
@@ -238,11 +245,11 @@ final class ChainInbox implements InputChannel.Listener {
   }
 
   /**
-   * Waits until there is something for {@link #deliver}, or until the time has come.
+   * Waits until {@link #deliver} has something to do, or until the deadline.
    *
-   * @param untilNanos by {@link System#nanoTime}
-   * @param wanted how many barriers are worth waking up for; 0: buffers are not, as there is no
-   *     credit for what they would lead to
+   * @param untilNanos the deadline, as a value of {@link System#nanoTime}
+   * @param wanted the number of barriers that are worth waking up for, or 0 if the chain has no
+   *     credit and so cannot process any input
    */
   void await(long untilNanos, int wanted) throws InterruptedException {
     lock.lockInterruptibly();
@@ -253,7 +260,10 @@ final class ChainInbox implements InputChannel.Listener {
     }
   }
 
-  /** Waits, in the middle of a record, until some of what was emitted can be sent; sends it. */
+  /**
+   * Waits until an output channel has credit, and sends what waits for it. A chain calls this
+   * method in the middle of a record if it has emitted too much.
+   */
   void awaitCredit(ChainOutputs outputs) throws InterruptedException, ChannelException {
     int[] ready;
     lock.lockInterruptibly();
@@ -277,7 +287,7 @@ final class ChainInbox implements InputChannel.Listener {
     try {
       long rest = untilNanos - waitsSince;
       while (rest > 0 && !isWorthIt(what)) {
-        rest = something.awaitNanos(rest);
+        rest = changed.awaitNanos(rest);
       }
     } finally {
       long waited = System.nanoTime() - waitsSince;
@@ -287,15 +297,15 @@ final class ChainInbox implements InputChannel.Listener {
     }
   }
 
-  /** Whether something is here that ends such a wait. Under the lock. */
+  /** Returns whether the inbox holds something that ends the given wait. Hold the lock. */
   boolean isWorthIt(Wait what) {
     return stopped
         || !credited.isEmpty()
-        || (what.word() && (told || woken))
+        || (what.orders() && (hasOrders || woken))
         || (what.barriers() > 0 && (records > 0 || barriers >= what.barriers()));
   }
 
-  /** How long the chain has waited for input in all, with the wait that goes on. */
+  /** Returns the total time spent waiting for input, including the current wait. */
   long idleNanos() {
     lock.lock();
     try {
@@ -305,7 +315,7 @@ final class ChainInbox implements InputChannel.Listener {
     }
   }
 
-  /** How long it has waited until receivers took more. */
+  /** Returns the total time spent under backpressure, including the current wait. */
   long blockedNanos() {
     lock.lock();
     try {
@@ -316,7 +326,7 @@ final class ChainInbox implements InputChannel.Listener {
     }
   }
 
-  /** Waits until so many input channels have a sender; false if they have not in time. */
+  /** Waits until {@code count} input channels have a sender. Returns false after the deadline. */
   boolean awaitConnected(int count, long untilNanos) throws InterruptedException {
     lock.lockInterruptibly();
     try {
@@ -325,7 +335,7 @@ final class ChainInbox implements InputChannel.Listener {
         if (stopped) {
           throw new InterruptedException();
         }
-        rest = something.awaitNanos(rest);
+        rest = changed.awaitNanos(rest);
       }
       return connected >= count;
     } finally {
@@ -337,22 +347,22 @@ final class ChainInbox implements InputChannel.Listener {
     lock.lock();
     try {
       change.run();
-      if (!told) {
-        toldNanos = System.nanoTime();
+      if (!hasOrders) {
+        ordersSinceNanos = System.nanoTime();
       }
-      told = true;
-      news = true;
-      something.signal();
+      hasOrders = true;
+      pending = true;
+      changed.signal();
     } finally {
       lock.unlock();
     }
   }
 
-  /** Under the lock. */
-  private void come() {
-    news = true;
+  /** Notes an arrival, and wakes the chain if it waits for that. The caller holds the lock. */
+  private void signalArrival() {
+    pending = true;
     if (wait != null && isWorthIt(wait)) {
-      something.signal();
+      changed.signal();
     }
   }
 }

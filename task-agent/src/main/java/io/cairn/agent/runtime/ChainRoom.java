@@ -6,11 +6,12 @@ import io.cairn.agent.task.ChainOutputs;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chain's part of the room for what waits for credit. Where user code emits more in one go than
- * the agent has room for, it waits in the middle of a record, and its checkpoints with it.
+ * Accounts for the output buffers of one chain that wait for credit. All chains of an agent share
+ * one memory budget for such buffers. If user code emits more at once than the budget allows, it
+ * blocks in the middle of a record, which also delays its checkpoints.
  */
 final class ChainRoom implements ChainOutputs.Room {
-  /** Each chain has so much for itself, however much the others take. */
+  /** The number of bytes that each chain may use even when the shared budget is exhausted. */
   private static final int OWN = 64 * 1024;
 
   private final WaitingBytes all;
@@ -23,7 +24,7 @@ final class ChainRoom implements ChainOutputs.Room {
     this.inbox = inbox;
   }
 
-  /** Those whose buffers wait. */
+  /** Sets the outputs whose buffers are counted. */
   void of(ChainOutputs those) {
     outputs = those;
   }
@@ -43,7 +44,7 @@ final class ChainRoom implements ChainOutputs.Room {
     all.add(-bytes);
   }
 
-  /** The chain is over: nothing of it waits any more. */
+  /** Returns all of the chain's bytes to the shared budget, because the chain has ended. */
   void close() {
     all.add((int) -own);
     own = 0;

@@ -6,18 +6,18 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * What the chains of an attempt stand on.
+ * The services that all operator chains of an attempt share.
  *
- * @param hadoopSettings for the file stores that user code opens
- * @param figures of user code
- * @param localStages for bringing local snapshots to their end
- * @param atOnce so many tasks of the job process at the same time, on all agents
- * @param failures told when a task cannot go on, as was found beside its own thread
+ * @param hadoopSettings the settings for the file stores that user code opens
+ * @param metrics the metrics of user code
+ * @param localStages the threads that finish local snapshots
+ * @param atOnce the number of the job's tasks that can run at the same time, on all agents together
+ * @param failures receives the failures of a task that are detected on other threads than its own
  */
 record ChainServices(
     StateResources stateResources,
     Map<String, String> hadoopSettings,
-    UserMetrics figures,
+    UserMetrics metrics,
     Executor localStages,
     TaskDirectories directories,
     TaskListener listener,

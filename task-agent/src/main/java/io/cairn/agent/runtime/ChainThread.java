@@ -35,8 +35,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * A chain from its start to its end, on its own thread: open the state, open the user code, wait
- * for the channels, step the machine; and whatever happens, close all of it.
+ * Runs one operator chain on its own thread. It opens the state stores and the user code, waits for
+ * the channels, and then steps the chain's machine until the chain is stopped or fails. In every
+ * case it closes all of these at the end.
  */
 final class ChainThread implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(ChainThread.class);
@@ -48,30 +49,33 @@ final class ChainThread implements Runnable {
   private final List<KeyedStateStore> stores = new ArrayList<>();
   private final TaskTimes times;
 
-  /** By {@link System#nanoTime}; 0: it does not process yet. */
+  /** The {@link System#nanoTime} at which processing began, or 0 if the chain is not processing. */
   private volatile long processingSince;
 
-  /** In the order of the tasks; set before it processes. */
+  /** The outputs of the tasks, in the order of the tasks. It is set before processing begins. */
   private volatile List<TaskOutput<?>> emitting = List.of();
 
   private volatile @Nullable SourceCode<?> source;
   private volatile @Nullable ChainMachine stepped;
-  private final ProgressTracker movement = new ProgressTracker();
+  private final ProgressTracker progress = new ProgressTracker();
   private final Map<Integer, HealthWatch> watches = new TreeMap<>();
   private volatile List<TaskMeters> counting = List.of();
 
-  /** A poll counts as work until it turns out to have waited; what was reported never shrinks. */
+  /**
+   * The greatest busy time reported so far. A running poll counts as busy and may later turn out to
+   * have been idle, but the reported time must never decrease.
+   */
   private final AtomicLong busyNanos = new AtomicLong();
 
   private volatile boolean closing;
 
-  /** Of its sinks, by task. */
-  private volatile Map<Integer, RetryingSinkCalls> errands = Map.of();
+  /** The calls that the chain's sinks make to their stores, by task number. */
+  private volatile Map<Integer, RetryingSinkCalls> sinkCalls = Map.of();
 
-  /** The attempt, as its chains see it. Any thread. */
+  /** The attempt that a chain belongs to. Any thread may call its methods. */
   interface Owner {
 
-    /** When all channels must be connected, by {@link System#nanoTime}. */
+    /** Returns the {@link System#nanoTime} by which all channels must be connected. */
     long connectUntilNanos();
 
     void running(int task);
@@ -91,7 +95,10 @@ final class ChainThread implements Runnable {
     return tasks;
   }
 
-  /** What its tasks have spent their time on; nothing while it does not process. Any thread. */
+  /**
+   * Returns how each task has spent its time, or an empty list if the chain is not processing. Any
+   * thread may call this method.
+   */
   List<TaskLoad> loads() {
     long since = processingSince;
     if (since == 0) {
@@ -126,10 +133,13 @@ final class ChainThread implements Runnable {
   private int queuePercent() {
     int waiting = tasks.inputs().stream().mapToInt(InputChannel::waiting).sum();
     int most = Math.max(1, tasks.inputs().size() * ChannelLimits.BUFFERS_PER_CHANNEL);
-    return Math.min(100, 100 * waiting / most); // a hurried sender may send some more
+    return Math.min(100, 100 * waiting / most); // a sender may exceed its credit for a checkpoint
   }
 
-  /** The tasks of a chain have one time; those behind the first wait for it alone. */
+  /**
+   * Returns the watermark of a task, or null if it has none. All tasks of a chain share one
+   * watermark, so each later task is reported as waiting for the first.
+   */
   private TaskLoad.@Nullable StreamClock clock(int stage) {
     ChainMachine machine = stepped;
     TaskIdentity first = tasks.first();
@@ -142,14 +152,17 @@ final class ChainThread implements Runnable {
     return new TaskLoad.StreamClock(reached, stage == 0 ? sender : first.task());
   }
 
-  /** Whether its tasks get on; nothing while it does not process. Always by the same thread. */
-  List<TaskActivity> movement() {
+  /**
+   * Returns the progress and health of each task, or an empty list if the chain is not processing.
+   * Always call this method from the same thread.
+   */
+  List<TaskActivity> activity() {
     List<TaskLoad> loads = loads();
     if (loads.isEmpty()) {
       return List.of();
     }
     long now = System.nanoTime();
-    return movement.look(loads, times.inside(), now).stream()
+    return progress.look(loads, times.inside(), now).stream()
         .map(task -> task.with(health(task.load(), now)))
         .toList();
   }
@@ -157,7 +170,7 @@ final class ChainThread implements Runnable {
   private TaskHealth health(TaskLoad load, long nowNanos) {
     int task = load.number();
     TaskMeters meters = counting.stream().filter(of -> of.task() == task).findAny().orElseThrow();
-    RetryingSinkCalls calls = errands.get(task);
+    RetryingSinkCalls calls = sinkCalls.get(task);
     SourceCode<?> read = task == tasks.first().task() ? source : null;
     return watches
         .computeIfAbsent(task, any -> new HealthWatch())
@@ -169,10 +182,13 @@ final class ChainThread implements Runnable {
             nowNanos);
   }
 
-  /** Why stores do not take the output of its sinks, by task; only of those. Any thread. */
+  /**
+   * Returns the current error of each sink task whose store does not accept its output, by task
+   * number. Any thread may call this method.
+   */
   Map<Integer, String> outputTroubles() {
     Map<Integer, String> troubles = new TreeMap<>();
-    errands.forEach(
+    sinkCalls.forEach(
         (task, calls) -> {
           String trouble = calls.trouble();
           if (!trouble.isEmpty()) {
@@ -190,7 +206,7 @@ final class ChainThread implements Runnable {
       MDC.put(LogFields.TASK, first.node().id() + "/" + first.instance());
       openStores();
       live();
-    } catch (Throwable e) { // of the state: it cannot be opened, or closed
+    } catch (Throwable e) { // a state store could not be opened or closed
       ended(e);
     } finally {
       processingSince = 0;
@@ -232,7 +248,7 @@ final class ChainThread implements Runnable {
     List<Snapshotter> snapshotters = List.of();
     List<TaskMeters> meters = List.of();
     try {
-      // Channels first: user code sees an output that is ready when it opens.
+      // Open the channels first, so that the output is ready when the user code is opened.
       List<OutputChannel> channels = awaitOutputs();
       ChainOutputs outputs =
           new ChainOutputs(room, channels.size(), tasks.first().spec().formatLevel());
@@ -242,7 +258,7 @@ final class ChainThread implements Runnable {
       snapshotters = factory.snapshotters();
       meters = factory.meters();
       machine = factory.create(stores);
-      errands = Map.copyOf(factory.errands());
+      sinkCalls = Map.copyOf(factory.sinkCalls());
       counting = List.copyOf(meters);
       emitting = factory.emitting();
       source = factory.source();
@@ -257,8 +273,9 @@ final class ChainThread implements Runnable {
       tasks.tasks().forEach(task -> owner.running(task.task()));
       machine.running();
       process(machine);
-    } catch (Throwable e) { // user code may throw anything at all
-      // First of all, as closing user code may take its time, and the neighbours notice.
+      // User code may throw anything. Report it first, because closing may be slow and the
+      // neighbouring tasks would report their broken channels as the cause.
+    } catch (Throwable e) {
       ended(e);
     } finally {
       closing = true;
@@ -268,7 +285,7 @@ final class ChainThread implements Runnable {
     }
   }
 
-  /** Until it is interrupted, or fails. */
+  /** Steps the machine until the thread is interrupted or a task fails. */
   private void process(ChainMachine machine) throws Exception {
     ChainInbox inbox = tasks.inbox();
     ChainTurns turns = new ChainTurns(machine, inbox, System::nanoTime, System::currentTimeMillis);
@@ -281,8 +298,8 @@ final class ChainThread implements Runnable {
   }
 
   /**
-   * The chain is over. Only if it was told to, that is no failure: an interrupt alone says nothing,
-   * as user code has its own.
+   * Reports the end of the chain as a failure, unless the chain was asked to stop. An interrupt
+   * alone does not prove such a request, because user code may interrupt its own thread.
    */
   private void ended(Throwable thrown) {
     if (tasks.inbox().isStopped()) {
@@ -298,7 +315,7 @@ final class ChainThread implements Runnable {
       owner.failed(new TaskFailure(task.task(), String.valueOf(why.getMessage()), true));
       return;
     }
-    // User code that wraps what its output has thrown is as little to blame.
+    // User code that only wraps an exception of its output channel is not to blame either.
     boolean consequence = Thrown.isCausedBy(why, ChannelException.class);
     TaskFailure failure = TaskFailure.of(task.task(), why, consequence);
     owner.failed(failure);
@@ -321,7 +338,7 @@ final class ChainThread implements Runnable {
     return channels;
   }
 
-  /** Whether all that is left is to close its user code, or less. Any thread. */
+  /** Returns whether the chain has stopped processing and is closing or closed. Thread-safe. */
   boolean isClosing() {
     return closing;
   }

@@ -7,12 +7,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * What the thread of a chain does again and again, without the thread: it brings the machine what
- * has come, lets it work, and says until when and for what to wait. Nothing here waits, so that the
- * simulator takes the same turns.
+ * The body of the main loop of an operator chain. Each turn passes the inbox's content to the
+ * machine, steps the machine, and computes what to wait for next. This class never blocks, so the
+ * simulator can run the same code without threads.
  */
 final class ChainTurns {
-  /** While several barriers are awaited: so old may be what the inbox tells of them. */
+  /**
+   * The longest wait while several barriers are missing. The chain does not wake up for each
+   * barrier, so this bounds how stale its published alignment progress can be.
+   */
   private static final long LONGEST_ALIGNING_REST_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final ChainMachine machine;
@@ -24,10 +27,10 @@ final class ChainTurns {
   private int barriersWanted;
 
   /**
-   * Of a machine that is running.
+   * Prepares the turns of a machine that is already running.
    *
-   * @param nanos a clock that only goes forward
-   * @param wallMillis since 1970
+   * @param nanos a monotonic clock
+   * @param wallMillis returns the time in milliseconds since 1970
    */
   ChainTurns(ChainMachine machine, ChainInbox inbox, LongSupplier nanos, LongSupplier wallMillis) {
     this.machine = machine;
@@ -37,9 +40,9 @@ final class ChainTurns {
   }
 
   /**
-   * Takes one.
+   * Takes one turn.
    *
-   * @return whether the next one is due at once; else the inbox is to be waited for
+   * @return true if the next turn is due at once, false if the caller should wait on the inbox
    */
   boolean next() throws InterruptedException, ChannelException, TaskException {
     inbox.deliver(machine, nanos.getAsLong());
@@ -54,12 +57,12 @@ final class ChainTurns {
     return false;
   }
 
-  /** When the next one is due though nothing has come, by the clock. */
+  /** Returns the time at which the next turn is due even if nothing arrives. */
   long untilNanos() {
     return untilNanos;
   }
 
-  /** As {@link ChainMachine#barriersWanted}, after the last one. */
+  /** Returns what {@link ChainMachine#barriersWanted} returned after the last turn. */
   int barriersWanted() {
     return barriersWanted;
   }

@@ -13,44 +13,44 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out what waits for a sink's store, from the sink's own account and from how long its calls
- * take. The calls count too, because a store may hang without any error, and because not every sink
- * gives an account.
+ * Measures how much of a sink's output waits for its store, and for how long. It uses the sink's
+ * own report and the age of the sink's pending calls. The calls are needed because a store may hang
+ * without any error, and because not every sink gives a report.
  *
- * <p>The sink is code of a job, and the thread that looks also renews the agent's lease. So the
- * sink is asked on a thread of its own, and each look uses the answer to the question before. Any
- * thread.
+ * <p>The thread that calls {@link #look} also renews the agent's lease, so it must not run the
+ * job's code. The sink is therefore asked on a separate thread, and each look uses the answer to
+ * the previous request. This class is thread-safe.
  */
 final class DeliveryWatch {
   private static final Logger log = LoggerFactory.getLogger(DeliveryWatch.class);
 
-  /** For the measures that a sink without an account does not have. */
+  /** The value of the measures that a sink does not report. */
   private static final long UNKNOWN = -1;
 
   private final Supplier<Optional<DeliveryProgress>> sink;
   private final LongSupplier nanoClock;
   private final ThreadPoolExecutor asking;
 
-  private Account account = Account.NONE;
+  private Progress progress = Progress.NONE;
   private long progressedAt;
   private boolean warned;
 
-  /** What the sink has said; {@code handled} counts the records that wait no more. */
-  private record Account(
+  /** The sink's last report. {@code handled} counts the records that were delivered or refused. */
+  private record Progress(
       String store, long waitingNanos, long waitingBytes, long delivered, long handled) {
-    static final Account NONE = new Account("", 0, UNKNOWN, UNKNOWN, 0);
+    static final Progress NONE = new Progress("", 0, UNKNOWN, UNKNOWN, 0);
 
-    static Account of(DeliveryProgress told) {
-      return new Account(
-          OneLine.of(told.store()),
-          Math.max(0, told.waitingFor().toNanos()),
-          told.waitingBytes(),
-          told.deliveredRecords(),
-          Math.max(0, told.deliveredRecords()) + told.badRecords());
+    static Progress of(DeliveryProgress reported) {
+      return new Progress(
+          OneLine.of(reported.store()),
+          Math.max(0, reported.waitingFor().toNanos()),
+          reported.waitingBytes(),
+          reported.deliveredRecords(),
+          Math.max(0, reported.deliveredRecords()) + reported.badRecords());
     }
   }
 
-  /** Has a thread only while somebody looks. */
+  /** Creates a watch. Its thread exists only while {@link #look} is being called regularly. */
   DeliveryWatch(String name, Supplier<Optional<DeliveryProgress>> sink, LongSupplier nanoClock) {
     this.sink = sink;
     this.nanoClock = nanoClock;
@@ -63,50 +63,50 @@ final class DeliveryWatch {
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
             Daemons.named(name + " delivery progress"),
-            new ThreadPoolExecutor.DiscardPolicy()); // the last question is still open
+            new ThreadPoolExecutor.DiscardPolicy()); // the previous request is still running
   }
 
-  /** A call to the store has succeeded. */
+  /** Notes that a call to the store has succeeded. */
   synchronized void progressed() {
     progressedAt = nanoClock.getAsLong();
   }
 
   /**
-   * How things stand. Never waits for the sink.
+   * Returns the current state of the delivery. This method never waits for the sink.
    *
-   * @param oldestCallNanos the age of the oldest call that has not succeeded; 0 if there is none
-   * @param lastError of that call; empty if it has had none
+   * @param oldestCallNanos the age of the oldest call that has not succeeded, or 0 if there is none
+   * @param lastError the last error of that call, or empty if it has had none
    */
   synchronized TaskHealth.Delivery look(long oldestCallNanos, String lastError) {
     asking.execute(this::ask);
-    long waiting = account.waitingNanos() > 0 ? account.waitingNanos() : oldestCallNanos;
+    long waiting = progress.waitingNanos() > 0 ? progress.waitingNanos() : oldestCallNanos;
     long paused =
         Math.min(Math.max(waiting, oldestCallNanos), nanoClock.getAsLong() - progressedAt);
     return new TaskHealth.Delivery(
-        account.store(),
+        progress.store(),
         Math.max(waiting, paused),
         paused,
-        account.waitingBytes(),
-        account.delivered(),
+        progress.waitingBytes(),
+        progress.delivered(),
         lastError);
   }
 
   private void ask() {
     try {
-      heard(sink.get().map(Account::of).orElse(Account.NONE));
+      update(sink.get().map(Progress::of).orElse(Progress.NONE));
     } catch (Throwable e) { // the job's code may throw anything; its calls are still timed
-      heard(Account.NONE);
+      update(Progress.NONE);
       if (firstFailure()) {
         log.warn("a sink cannot say what waits for its store: {}", OneLine.of(e));
       }
     }
   }
 
-  private synchronized void heard(Account now) {
-    if (now.handled() > account.handled()) {
+  private synchronized void update(Progress now) {
+    if (now.handled() > progress.handled()) {
       progressed();
     }
-    account = now;
+    progress = now;
   }
 
   private synchronized boolean firstFailure() {
@@ -115,7 +115,7 @@ final class DeliveryWatch {
     return first;
   }
 
-  /** Asks no more. */
+  /** Stops asking the sink. */
   void close() {
     asking.shutdownNow();
   }

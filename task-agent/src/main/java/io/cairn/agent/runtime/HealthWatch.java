@@ -7,9 +7,11 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures for how long something has been so with one task, by looking at it every few seconds.
- * The agent measures and the leader judges, so that a new leader knows all ages at once, and the
- * task's thread does nothing for it. Not thread-safe: the same thread always looks.
+ * Measures how long the problems of one task have lasted, by sampling the task every few seconds.
+ * The agent only measures, and the leader decides which problems are alarms. A new leader thus
+ * knows all durations at once, and the task's own thread does no extra work.
+ *
+ * <p>This class is not thread-safe. The same thread must take all samples.
  */
 final class HealthWatch {
   private final Counted late = new Counted("late_records");
@@ -25,7 +27,7 @@ final class HealthWatch {
   private long heldSince;
   private long heldNanos;
 
-  /** One of the task's counters, and when it was last seen to grow. */
+  /** One of the task's counters, with the time at which it was last seen to grow. */
   private static final class Counted {
     private final String name;
     private long total;
@@ -46,11 +48,12 @@ final class HealthWatch {
   }
 
   /**
-   * Looks at the task.
+   * Samples the task.
    *
-   * @param counters gives the value of one of the task's counters by its name
-   * @param delivery null unless it is a sink that delivers beside the task's thread
-   * @param inputTrouble empty unless it is a source that cannot read
+   * @param counters returns the value of the task's counter with a given name
+   * @param delivery the state of the delivery, or null unless the task is a sink that delivers on a
+   *     separate thread
+   * @param inputTrouble why the source cannot read, or empty if the task has no such problem
    */
   TaskHealth look(
       TaskLoad load,
@@ -74,9 +77,9 @@ final class HealthWatch {
   }
 
   /**
-   * The time from the first to the last look that found new or waiting records behind the same
-   * watermark. It does not grow while no records come, and it ends when all input is idle: then the
-   * job has chosen that the watermark waits.
+   * Returns for how long the watermark has stood still although records arrived or waited. The time
+   * does not grow while no records arrive. It is reset when all input is idle, because the job has
+   * then chosen to let the watermark wait.
    */
   private long watermarkHeldNanos(TaskLoad load, long nowNanos) {
     TaskLoad.StreamClock time = load.time();

@@ -3,14 +3,16 @@ package io.cairn.agent.runtime;
 import java.util.Arrays;
 
 /**
- * The threads of an attempt's tasks, and all that were started from them. A machine gives a process
- * some ten thousand, and one job must not take those of all others. Any thread.
+ * Tracks the threads of an attempt's tasks and all threads that they start. A process can have some
+ * ten thousand threads, and one job must not use them all up. This class is thread-safe.
  */
 final class JobThreads {
-  /** More than a pool for calls that wait; the agent looks each second. */
+  /**
+   * The limit for one attempt, which exceeds any sensible pool. The agent checks it each second.
+   */
   static final int MOST = 5_000;
 
-  /** See the loader of a job's classes. */
+  /** The name of the class loader that loads a job's classes. */
   private static final String LOADER = "job";
 
   private final ThreadGroup group;
@@ -30,8 +32,8 @@ final class JobThreads {
   }
 
   /**
-   * Interrupts those that run the job's own code. Others, such as those of a file system's client,
-   * may serve more than this job.
+   * Interrupts the threads that are running the job's own code. Other threads, such as those of a
+   * file system's client, are left alone because they may serve other jobs too.
    */
   void interrupt() {
     Thread[] all = new Thread[2 * group.activeCount()];

@@ -49,10 +49,10 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the machine of a chain from the user code of its operators.
+ * Builds the {@link ChainMachine} of an operator chain from the user code of its operators.
  *
- * <p>The casts are where the types of a definition meet again: {@link io.cairn.api.JobBuilder} only
- * lets an edge be made whose serializer is of the type that both of its ends have.
+ * <p>The unchecked casts are safe because {@link io.cairn.api.JobBuilder} only creates edges whose
+ * serializer matches the record type at both ends.
  */
 final class MachineFactory {
   private final TaskChain tasks;
@@ -61,10 +61,10 @@ final class MachineFactory {
   private final ChainOutputs outputs;
   private final JobPlan plan;
 
-  /** By the sending task, then by edge. */
+  /** The output ports, by the number of the sending task and then by the index of the edge. */
   private final Map<Integer, Map<Integer, List<OutputPort>>> ports = new HashMap<>();
 
-  /** Of the operators that are made already, by their place in the chain. */
+  /** The code of the tasks that have been built so far, by their position in the chain. */
   private final TaskCode[] codes;
 
   private final RecordTimestamp[] timestamps;
@@ -73,7 +73,7 @@ final class MachineFactory {
   private final List<Snapshotter> snapshotters = new ArrayList<>();
   private final List<TaskMeters> meters = new ArrayList<>();
   private final List<TaskOutput<?>> emitting = new ArrayList<>();
-  private final Map<Integer, RetryingSinkCalls> errands = new TreeMap<>();
+  private final Map<Integer, RetryingSinkCalls> sinkCalls = new TreeMap<>();
 
   MachineFactory(
       TaskChain tasks,
@@ -99,45 +99,45 @@ final class MachineFactory {
     }
   }
 
-  /** Those of the machine's tasks, to be closed before their stores. */
+  /** Returns the tasks' snapshotters, which must be closed before the state stores. */
   List<Snapshotter> snapshotters() {
     return snapshotters;
   }
 
-  /** Those of the machine's tasks, to be closed after their code. */
+  /** Returns the tasks' metrics, which must be closed after the tasks' code. */
   List<TaskMeters> meters() {
     return meters;
   }
 
-  /** Where the machine's tasks emit, in their order. */
+  /** Returns the tasks' outputs, in the order of the tasks. */
   List<TaskOutput<?>> emitting() {
     return List.copyOf(emitting);
   }
 
-  /** What the machine begins with; null: channels. */
+  /** Returns the source at the head of the chain, or null if the chain reads from channels. */
   @Nullable SourceCode<?> source() {
     return codes[0] instanceof SourceCode<?> source ? source : null;
   }
 
-  /** Of the sinks by task: what they do at their stores. */
-  Map<Integer, RetryingSinkCalls> errands() {
-    return errands;
+  /** Returns the calls that the sinks make to their stores, by task number. */
+  Map<Integer, RetryingSinkCalls> sinkCalls() {
+    return sinkCalls;
   }
 
   /**
-   * Makes the machine; its code is not open.
+   * Builds the machine, without opening its user code.
    *
-   * @param stores of the tasks in their order
+   * @param stores the state stores, in the order of the tasks
    */
   ChainMachine create(List<KeyedStateStore> stores) throws IOException, TaskException {
     List<Task> stages = new ArrayList<>();
-    // From the end: who emits to a neighbour needs its code.
+    // Build from the last task to the first, because a task needs the code that it emits to.
     for (int i = tasks.tasks().size() - 1; i >= 0; i--) {
       TaskIdentity identity = tasks.tasks().get(i);
-      TaskMeters figures = new TaskMeters(services.figures(), identity);
-      meters.add(figures);
+      TaskMeters metrics = new TaskMeters(services.metrics(), identity);
+      meters.add(metrics);
       StoreContext context =
-          new StoreContext(identity, stores.get(i), services.hadoopSettings(), figures);
+          new StoreContext(identity, stores.get(i), services.hadoopSettings(), metrics);
       contexts.add(0, context);
       Snapshotter snapshotter = new Snapshotter(identity.task(), context, services);
       snapshotters.add(snapshotter);
@@ -162,21 +162,22 @@ final class MachineFactory {
   }
 
   /**
-   * Once all code is open, and before a record is read.
+   * Checks the restored states against those that the code has declared. Call it after all code has
+   * been opened, and before the first record.
    *
-   * @return what is to be said of their states, a line each
-   * @throws TaskException if what a task has from before is unknown to its code
+   * @return the warnings to log, one line each
+   * @throws TaskException if a task has restored a state that its code does not declare
    */
   List<String> checkStates() throws TaskException {
-    List<String> told = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
     for (int i = 0; i < contexts.size(); i++) {
       try {
-        told.addAll(tasks.first().spec().inherited().check(contexts.get(i)));
+        warnings.addAll(tasks.first().spec().inherited().check(contexts.get(i)));
       } catch (IncompatibleStateException e) {
         throw new TaskException(tasks.tasks().get(i).task(), e);
       }
     }
-    return told;
+    return warnings;
   }
 
   private Backlog backlog(List<KeyedStateStore> stores) throws IOException, TaskException {
@@ -192,33 +193,34 @@ final class MachineFactory {
   private <T> void add(int stage, InFlightRecords records, Backlog backlog) throws TaskException {
     TaskIdentity task = tasks.tasks().get(stage);
     InFlightRecords.Origin origin = records.origin();
-    for (int edge = 0; edge < plan.edges().size(); edge++) {
-      JobPlan.Edge<T> way = way(edge);
-      if (plan.nodes().get(way.from()).id().equals(origin.operator())
-          && way.to() == task.operator()
-          && way.entry().input() == origin.input()
-          && way.serializer().schema().equals(origin.schema())) {
+    for (int index = 0; index < plan.edges().size(); index++) {
+      JobPlan.Edge<T> edge = edgeAt(index);
+      if (plan.nodes().get(edge.from()).id().equals(origin.operator())
+          && edge.to() == task.operator()
+          && edge.entry().input() == origin.input()
+          && edge.serializer().schema().equals(origin.schema())) {
         backlog.add(
-            stage, records, way.serializer(), receiver(stage, way), mine(way, origin, task));
+            stage, records, edge.serializer(), receiver(stage, edge), ownedBy(edge, origin, task));
         return;
       }
     }
     String why =
-        ("the checkpoint holds records of type '%s' on their way from operator '%s' to '%s', "
-                + "which the job no longer sends; go on from a savepoint, which holds none")
+        ("the checkpoint holds in-flight records of type '%s' from operator '%s' to '%s', "
+                + "which the job no longer sends; restore a savepoint, which holds none")
             .formatted(origin.schema(), origin.operator(), task.node().id());
     throw new TaskException(task.task(), new IncompatibleStateException(why));
   }
 
   /**
-   * Who takes the records of a way: the code, which may want to be told of which stream they are.
+   * Returns the receiver for the records of an edge. It sets the task's current timestamp if the
+   * operator needs it, and then calls the operator's code.
    */
-  private <T> Receiver<T> receiver(int stage, JobPlan.Edge<T> way) {
-    Receiver<T> code = code(stage, way);
-    if (way.timestamp().isEmpty()) {
+  private <T> Receiver<T> receiver(int stage, JobPlan.Edge<T> edge) {
+    Receiver<T> code = code(stage, edge);
+    if (edge.timestamp().isEmpty()) {
       return code;
     }
-    ToLongFunction<? super T> timestampOf = way.timestamp().get();
+    ToLongFunction<? super T> timestampOf = edge.timestamp().get();
     RecordTimestamp timestamp = timestamps[stage];
     return record -> {
       timestamp.set(timestampOf.applyAsLong(record));
@@ -227,52 +229,55 @@ final class MachineFactory {
   }
 
   @SuppressWarnings("unchecked")
-  private <T> Receiver<T> code(int stage, JobPlan.Edge<T> way) {
-    JobPlan.Entry<T> entry = way.entry();
+  private <T> Receiver<T> code(int stage, JobPlan.Edge<T> edge) {
+    JobPlan.Entry<T> entry = edge.entry();
     if (entry.isPlain()) {
       return (Receiver<T>) codes[stage];
     }
     RecordCode<Object> code = (RecordCode<Object>) codes[stage];
-    return way.isBroadcast()
+    return edge.isBroadcast()
         ? record -> code.recordOfAll(entry.as().apply(record))
         : record -> code.record(entry.as().apply(record));
   }
 
-  /** Which records are this task's, of those that an older instance, perhaps itself, has left. */
-  private <T> Predicate<T> mine(
-      JobPlan.Edge<T> way, InFlightRecords.Origin origin, TaskIdentity task) {
+  /**
+   * Returns which restored in-flight records belong to this task. They may have been stored by
+   * another instance, if the parallelism has changed.
+   */
+  private <T> Predicate<T> ownedBy(
+      JobPlan.Edge<T> edge, InFlightRecords.Origin origin, TaskIdentity task) {
     int parallelism = task.node().parallelism();
     // A sink has no keyed state, and an older version of the job may have sent it any key.
-    if (way.keyBy().isEmpty() || task.node().kind() == OperatorKind.SINK) {
+    if (edge.keyBy().isEmpty() || task.node().kind() == OperatorKind.SINK) {
       boolean all = origin.instance() % parallelism == task.instance();
       return record -> all;
     }
-    KeyAddress<T, ?> keys = new KeyAddress<>(way.keyBy().get(), plan.keyGroups());
+    KeyAddress<T, ?> keys = new KeyAddress<>(edge.keyBy().get(), plan.keyGroups());
     return record -> keys.isOwner(record, parallelism, task.instance());
   }
 
   private List<ChainMachine.Input<?>> inputs() {
     List<ChainMachine.Input<?>> inputs = new ArrayList<>();
     for (InputChannel channel : tasks.inputs()) {
-      inputs.add(input(channel, way(channel.key().edge())));
+      inputs.add(input(channel, edgeAt(channel.key().edge())));
     }
     return inputs;
   }
 
-  private <T> ChainMachine.Input<T> input(InputChannel channel, JobPlan.Edge<T> way) {
-    int number = way.entry().input();
+  private <T> ChainMachine.Input<T> input(InputChannel channel, JobPlan.Edge<T> edge) {
+    int number = edge.entry().input();
     InFlightRecords.Origin origin =
         new InFlightRecords.Origin(
             tasks.first().instance(),
-            plan.nodes().get(way.from()).id(),
-            way.serializer().schema(),
+            plan.nodes().get(edge.from()).id(),
+            edge.serializer().schema(),
             number);
     ChainMachine.Role role =
-        new ChainMachine.Role(number == 1, way.isBroadcast(), way.entry().aheadMillis());
-    return new ChainMachine.Input<>(channel, way.serializer(), receiver(0, way), origin, role);
+        new ChainMachine.Role(number == 1, edge.isBroadcast(), edge.entry().aheadMillis());
+    return new ChainMachine.Input<>(channel, edge.serializer(), receiver(0, edge), origin, role);
   }
 
-  /** An operator's code, and where it emits. */
+  /** The code of one task, with its output. */
   private record Made(TaskCode code, TaskOutput<?> output) {}
 
   private OutputFactory outputs(TaskIdentity task, StoreContext context) {
@@ -295,7 +300,7 @@ final class MachineFactory {
     return new OutputFactory(task, receivers, owner, new SideOutputs(context), caller(task));
   }
 
-  /** Of a task's code: the thread that makes the machine. */
+  /** Returns the caller of a task's code, which is the thread that builds the machine. */
   private OperatorOutput.Caller caller(TaskIdentity task) {
     Thread own = Thread.currentThread();
     return new OperatorOutput.Caller() {
@@ -311,18 +316,18 @@ final class MachineFactory {
     };
   }
 
-  /** Those of the chain that read what comes this way. */
-  private <T> List<NeighbourEdge<T>> neighbours(JobPlan.Edge<T> way) {
+  /** Returns the receivers of an edge that are in this chain. */
+  private <T> List<NeighbourEdge<T>> neighbours(JobPlan.Edge<T> edge) {
     List<NeighbourEdge<T>> neighbours = new ArrayList<>();
     for (int stage = 1; stage < tasks.tasks().size(); stage++) {
       TaskIdentity next = tasks.tasks().get(stage);
-      if (next.operator() == way.to()) {
+      if (next.operator() == edge.to()) {
         neighbours.add(
             new NeighbourEdge<>(
                 next.task(),
                 stage,
-                receiver(stage, way),
-                new RecordCopier<>(way.serializer(), plan.recordsNeverChange()),
+                receiver(stage, edge),
+                new RecordCopier<>(edge.serializer(), plan.recordsNeverChange()),
                 chain));
       }
     }
@@ -330,11 +335,11 @@ final class MachineFactory {
   }
 
   @SuppressWarnings("unchecked")
-  private <T> JobPlan.Edge<T> way(int edge) {
-    return (JobPlan.Edge<T>) plan.edges().get(edge);
+  private <T> JobPlan.Edge<T> edgeAt(int index) {
+    return (JobPlan.Edge<T>) plan.edges().get(index);
   }
 
-  /** One way for each kind of code. */
+  /** Builds the code of one task, with a method for each kind of operator. */
   private final class FromCode implements OperatorCode.Cases<Made> {
     private final TaskIdentity task;
     private final StoreContext context;
@@ -395,7 +400,8 @@ final class MachineFactory {
     public <T> Made sink(OperatorCode.OfSink<T> sink) {
       if (task.spec().leavesTransactions()) {
         context.store().operatorState().remove(OperatorStateNames.PREPARED);
-        // What is staged for them goes too, with the list of the same name that describes it.
+        // Also drop the output that was staged for these transactions, and the list of the same
+        // name that describes it.
         for (String staged : List.copyOf(context.store().storedStates())) {
           context.store().drop(staged);
           context.store().operatorState().remove(OperatorStateNames.LIST + staged);
@@ -410,16 +416,16 @@ final class MachineFactory {
               checkpointId -> services.listener().committed(task.task(), checkpointId),
               Optional.of(
                   new SinkTaskCode.Beside(
-                      services.directories().spool(task.task()), errands(task)))),
+                      services.directories().spool(task.task()), sinkCalls(task)))),
           factory.create());
     }
 
-    private RetryingSinkCalls errands(TaskIdentity task) {
+    private RetryingSinkCalls sinkCalls(TaskIdentity task) {
       RetryingSinkCalls made =
           new RetryingSinkCalls(
               task.shown(),
               thrown -> services.failures().accept(TaskFailure.of(task.task(), thrown, false)));
-      errands.put(task.task(), made);
+      sinkCalls.put(task.task(), made);
       return made;
     }
   }

@@ -9,15 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the tasks of an attempt are told at once. Each part is a level: it may be said again at any
- * time, and what is left out stays as it was. Begin with {@link #NONE}.
+ * Instructions from the coordinator to all tasks of an attempt. Orders are idempotent: sending one
+ * again does no harm, and a component that is left out changes nothing. Build them from {@link
+ * #NONE}.
  *
- * @param settled which checkpoints are over; tasks give up what waits for one of these
- * @param triggers source tasks take these barriers, unless they have or the checkpoint is over
- * @param overtaking by checkpoint: its barriers overtake what is queued before them, where they
- *     have not all come so long after this was said first
- * @param completed the newest checkpoint that is COMPLETED, up to which sinks commit; 0: none
- * @param draining source tasks stop emitting and report the end of their input
+ * @param settled which checkpoints have ended; tasks stop any work for these
+ * @param triggers the barriers that sources must emit, unless they have done so already or the
+ *     checkpoint has ended
+ * @param overtaking the alignment timeouts, by checkpoint. A checkpoint becomes unaligned at a task
+ *     that still lacks barriers this long after it first received the timeout.
+ * @param completed the newest COMPLETED checkpoint, up to which sinks commit, or 0 if there is none
+ * @param draining whether sources must stop emitting and report the end of their input
  */
 public record Orders(
     Optional<Settled> settled,
@@ -26,41 +28,41 @@ public record Orders(
     long completed,
     boolean draining) {
 
-  /** Changes nothing. */
+  /** The orders that change nothing. */
   public static final Orders NONE = new Orders(Optional.empty(), List.of(), Map.of(), 0, false);
 
   /**
-   * Every checkpoint up to {@code upTo} is over. Of the higher ones that the coordinator knows,
-   * just {@code running} go on.
+   * Says which checkpoints have ended. All up to {@code upTo} have. Of the later ones that the
+   * coordinator has started, only those in {@code running} have not.
    */
   public record Settled(long upTo, List<Long> running) {}
 
-  /** With what is over, see {@link Settled}. */
+  /** Returns a copy that says which checkpoints have ended; see {@link Settled}. */
   public Orders settle(long upTo, List<Long> running) {
     return new Orders(
         Optional.of(new Settled(upTo, running)), triggers, overtaking, completed, draining);
   }
 
-  /** With one more barrier to take. */
+  /** Returns a copy with one more barrier for the sources to emit. */
   public Orders trigger(Barrier barrier) {
     List<Barrier> all = new ArrayList<>(triggers);
     all.add(barrier);
     return new Orders(settled, all, overtaking, completed, draining);
   }
 
-  /** With one more checkpoint whose barriers may overtake. */
+  /** Returns a copy that lets a checkpoint become unaligned after the given timeout. */
   public Orders overtake(long checkpointId, Duration after) {
     Map<Long, Duration> all = new HashMap<>(overtaking);
     all.put(checkpointId, after);
     return new Orders(settled, triggers, all, completed, draining);
   }
 
-  /** With a checkpoint that is COMPLETED. */
+  /** Returns a copy that announces a COMPLETED checkpoint. */
   public Orders complete(long checkpointId) {
     return new Orders(settled, triggers, overtaking, checkpointId, draining);
   }
 
-  /** With the end of the input. */
+  /** Returns a copy that makes the sources end their input. */
   public Orders drain() {
     return new Orders(settled, triggers, overtaking, completed, true);
   }

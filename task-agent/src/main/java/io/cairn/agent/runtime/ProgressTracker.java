@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sees whether the tasks of one thread get on, by looking at what they have done now and then. Not
- * thread-safe: whoever looks is always the same.
+ * Finds out whether the tasks of one operator chain make progress, by sampling their counters
+ * regularly. This class is not thread-safe. The same thread must take all samples.
  */
 final class ProgressTracker {
   private long records = -1;
@@ -17,10 +17,10 @@ final class ProgressTracker {
   private long longest;
 
   /**
-   * Looks.
+   * Takes a sample, and returns the activity of each task.
    *
-   * @param loads of the tasks, in the order of the records; at least one
-   * @param inside which of them works now, or was the last to
+   * @param loads the counters of the chain's tasks, in the order of the chain; at least one
+   * @param inside the position of the task that is running now, or that ran last
    */
   List<TaskActivity> look(List<TaskLoad> loads, int inside, long nowNanos) {
     long moved = 0;
@@ -29,7 +29,8 @@ final class ProgressTracker {
       moved += load.read() + load.emitted();
       busy += load.busyNanos();
     }
-    // All of them wait for a receiver at the same time; the rest of it is theirs together.
+    // Backpressure blocks all tasks of the chain at once. The rest of the time, less the busy time
+    // of all its tasks, is the chain's idle time.
     long blocked = loads.get(0).backPressuredNanos();
     long idle = loads.get(0).busyNanos() + loads.get(0).idleNanos() - busy;
     Doing did = did(busy - busyThen, blocked - blockedThen, idle - idleThen);

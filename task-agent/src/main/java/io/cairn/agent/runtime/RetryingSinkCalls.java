@@ -26,8 +26,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * A sink's calls to its store, on a thread beside the task's: what fails there is tried again, with
- * growing pauses, while the task goes on. Any thread.
+ * Makes a sink's calls to its store, in order, on a separate thread. A call that fails with an I/O
+ * error is retried with exponential backoff, while the task keeps processing records. This class is
+ * thread-safe.
  */
 final class RetryingSinkCalls implements SinkCalls {
   private static final Logger log = LoggerFactory.getLogger(RetryingSinkCalls.class);
@@ -35,37 +36,43 @@ final class RetryingSinkCalls implements SinkCalls {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
-  /** Refused so often in a row, by a permission or a quota, the task fails: a person must help. */
+  /**
+   * The task fails after this many refusals in a row. A missing permission or an exhausted quota
+   * does not go away without a person's help.
+   */
   private static final int MOST_REFUSALS = 5;
 
-  /** For a client that is just being interrupted; what it still does is of names used once. */
+  /**
+   * How long {@link #close} waits for an interrupted call. A call that outlasts it does no harm,
+   * because it only writes under names that are never used again.
+   */
   private static final long CLOSE_WITHIN_MILLIS = 3_000;
 
   private final String name;
   private final Consumer<Throwable> failed;
   private final ThreadPoolExecutor thread;
 
-  /** What the log is told of the task, by each of its threads. */
+  /** The task's logging context, which is copied to the thread that makes the calls. */
   private final @Nullable Map<String, String> logged = MDC.getCopyOfContextMap();
 
-  /** When each call that has not succeeded yet was added, the oldest first. */
-  private final Queue<Long> undone = new ConcurrentLinkedQueue<>();
+  /** The time at which each pending call was added, oldest first. */
+  private final Queue<Long> pending = new ConcurrentLinkedQueue<>();
 
   private final LongSupplier nanoClock;
   private volatile @Nullable DeliveryWatch watch;
   private volatile String trouble = "";
 
   /**
-   * Has a thread while there is something to do.
+   * Creates an empty queue of calls. Its thread exists only while there is work.
    *
-   * @param name of the task, for people
-   * @param failed told what ends the task; after that nothing is done any more
+   * @param name the task's name, for logs
+   * @param failed receives an error that must fail the task; no more calls are made after that
    */
   RetryingSinkCalls(String name, Consumer<Throwable> failed) {
     this(name, failed, System::nanoTime);
   }
 
-  /** The same, with the clock by which the age of calls is measured. */
+  /** Creates an empty queue of calls, with the clock that measures their age. */
   RetryingSinkCalls(String name, Consumer<Throwable> failed, LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
     this.name = name;
@@ -77,19 +84,19 @@ final class RetryingSinkCalls implements SinkCalls {
   }
 
   private Thread newThread(Runnable work) {
-    Runnable told =
+    Runnable withContext =
         () -> {
           MDC.setContextMap(logged == null ? Map.of() : logged);
           work.run();
         };
-    return Daemons.of(name + " output", told);
+    return Daemons.of(name + " output", withContext);
   }
 
   @Override
-  public void add(Errand errand) {
-    undone.add(nanoClock.getAsLong());
+  public void add(Errand call) {
+    pending.add(nanoClock.getAsLong());
     try {
-      thread.execute(() -> untilDone(errand));
+      thread.execute(() -> untilDone(call));
     } catch (RejectedExecutionException e) {
       log.debug("{} is over, and does nothing more at its store", name);
     }
@@ -98,7 +105,7 @@ final class RetryingSinkCalls implements SinkCalls {
   @Override
   public CompletableFuture<Void> done() {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    if (undone.isEmpty()) {
+    if (pending.isEmpty()) {
       done.complete(null);
     } else {
       add(() -> done.complete(null));
@@ -106,7 +113,7 @@ final class RetryingSinkCalls implements SinkCalls {
     return done;
   }
 
-  /** Why the store has not taken the last thing yet, for people; empty when all is well. */
+  /** Returns the error of the call that is being retried, or an empty string if there is none. */
   String trouble() {
     return trouble;
   }
@@ -116,28 +123,30 @@ final class RetryingSinkCalls implements SinkCalls {
     watch = new DeliveryWatch(name, progress, nanoClock);
   }
 
-  /** What waits for the store; null for a sink that makes its calls on the task's thread. */
+  /**
+   * Returns the state of the delivery, or null if the sink calls its store on the task's thread.
+   */
   TaskHealth.@Nullable Delivery delivery() {
     DeliveryWatch watching = watch;
-    Long oldest = undone.peek();
+    Long oldest = pending.peek();
     long age = oldest == null ? 0 : nanoClock.getAsLong() - oldest;
     return watching == null ? null : watching.look(age, trouble);
   }
 
   private void succeeded() {
-    undone.remove();
+    pending.remove();
     DeliveryWatch watching = watch;
     if (watching != null) {
       watching.progressed();
     }
   }
 
-  private void untilDone(Errand errand) {
+  private void untilDone(Errand call) {
     Duration pause = FIRST_PAUSE;
     int refusals = 0;
     while (!thread.isShutdown()) {
       try {
-        errand.run();
+        call.run();
         trouble = "";
         succeeded();
         return;
@@ -154,7 +163,7 @@ final class RetryingSinkCalls implements SinkCalls {
           trouble = OneLine.of(e);
           pause = rest(pause);
         }
-      } catch (Throwable e) { // the job's code may throw anything at all
+      } catch (Throwable e) { // the job's code may throw anything
         end(e);
       }
     }
@@ -171,7 +180,7 @@ final class RetryingSinkCalls implements SinkCalls {
     try {
       TimeUnit.MILLISECONDS.sleep(pause.toMillis());
     } catch (InterruptedException e) {
-      // It is closed, or else a client left the interrupt behind.
+      // Either this queue was closed, which the caller checks, or a client left the flag set.
     }
     Duration next = pause.multipliedBy(2);
     return next.compareTo(LONGEST_PAUSE) < 0 ? next : LONGEST_PAUSE;
@@ -184,7 +193,7 @@ final class RetryingSinkCalls implements SinkCalls {
     if (watching != null) {
       watching.close();
     }
-    boolean interrupted = Thread.interrupted(); // the task is, when it is told to stop
+    boolean interrupted = Thread.interrupted(); // a task that is being stopped is interrupted
     try {
       if (!thread.awaitTermination(CLOSE_WITHIN_MILLIS, TimeUnit.MILLISECONDS)) {
         log.warn("a call of {} to its store has not ended yet", name);

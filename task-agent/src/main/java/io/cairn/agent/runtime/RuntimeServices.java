@@ -7,21 +7,22 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
- * What all attempts on this agent share.
+ * The services that all attempts on this agent share.
  *
- * @param agentId this agent's, as in {@link io.cairn.agent.task.TaskPlace}
- * @param hadoopSettings for the file stores that user code opens
- * @param figures of user code
- * @param localStages for bringing local snapshots to their end; what waits holds tasks up in time
- * @param connectWithin how long an attempt waits for channels while nothing is heard of the agent
- *     at their other end
+ * @param agentId the id of this agent, as it appears in {@link io.cairn.agent.task.TaskPlace}
+ * @param hadoopSettings the settings for the file stores that user code opens
+ * @param metrics the metrics of user code
+ * @param localStages the threads that finish local snapshots; if they fall behind, tasks eventually
+ *     have to wait
+ * @param connectWithin how long an attempt waits for a channel while the agent at its other end
+ *     does not respond
  */
 public record RuntimeServices(
     String agentId,
     DataPlane dataPlane,
     StateResources stateResources,
     Map<String, String> hadoopSettings,
-    UserMetrics figures,
+    UserMetrics metrics,
     Executor localStages,
     Duration connectWithin) {
 

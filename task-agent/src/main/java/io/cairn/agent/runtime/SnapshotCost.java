@@ -3,18 +3,18 @@ package io.cairn.agent.runtime;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What taking a snapshot has cost: how long the task stood still, and the processor's time beside
- * it.
+ * The cost of taking one snapshot.
  *
- * @param nanos both together
- * @param atOnce so many tasks of the job process at the same time, so that each nanosecond holds
- *     the job up by one in so many
+ * @param nanos the time for which the task was paused, plus the processor time used on other
+ *     threads
+ * @param atOnce the number of the job's tasks that can run at the same time; the cost is divided by
+ *     it to get the delay of the whole job
  */
 public record SnapshotCost(long nanos, int atOnce) {
-  /** Nothing was measured. */
+  /** The cost of a snapshot that was not measured. */
   public static final SnapshotCost NONE = new SnapshotCost(0, 1);
 
-  /** By how many microseconds the job was held up, if it took so many nanoseconds more. */
+  /** Returns the delay of the whole job in microseconds, after adding a further cost. */
   public long micros(long moreNanos) {
     return TimeUnit.NANOSECONDS.toMicros((nanos + moreNanos) / atOnce);
   }

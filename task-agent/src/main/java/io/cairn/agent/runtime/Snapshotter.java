@@ -21,8 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Takes the local snapshots of one task: the state of the cut on the thread of the task, the rest
- * on threads of the local stage, which wait for the files, and tell of them.
+ * Takes the local snapshots of one task. The task's thread captures the state at the barrier. A
+ * thread of the local stage then waits until the files are written, and reports the snapshot to the
+ * listener.
  */
 final class Snapshotter implements TaskSnapshots {
   private static final ThreadMXBean CLOCK = ManagementFactory.getThreadMXBean();
@@ -37,8 +38,8 @@ final class Snapshotter implements TaskSnapshots {
   private final int atOnce;
   private long reachedNanos;
 
-  /** Nobody is told of a snapshot once this is closed. */
-  private final Object telling = new Object();
+  /** Held while the listener is called, so that it is never called after {@link #close}. */
+  private final Object reporting = new Object();
 
   private boolean closed;
 
@@ -66,7 +67,7 @@ final class Snapshotter implements TaskSnapshots {
     }
   }
 
-  /** Begins the local stage, which a thread of its own brings to its end. */
+  /** Captures the state, and hands the rest of the work to a thread of the local stage. */
   @Override
   public void begin(long checkpointId, Alignment alignment, CompletableFuture<Void> outside)
       throws Exception {
@@ -76,27 +77,28 @@ final class Snapshotter implements TaskSnapshots {
       StateMetrics figures = store.figures();
       long since = reachedNanos;
       long stoodNanos = System.nanoTime() - since;
-      Cut cut = new Cut(checkpointId, alignment, since, stoodNanos, figures);
-      localStages.execute(() -> finish(begun.get(), cut, outside));
+      AtBarrier atBarrier = new AtBarrier(checkpointId, alignment, since, stoodNanos, figures);
+      localStages.execute(() -> finish(begun.get(), atBarrier, outside));
     }
   }
 
-  /** What is known of a snapshot at its barrier. */
-  private record Cut(
+  /** The measurements that are taken at the barrier. */
+  private record AtBarrier(
       long checkpointId, Alignment alignment, long since, long stoodNanos, StateMetrics figures) {}
 
-  /** From now on nobody is told of a snapshot; waits for whoever is just being told. */
+  /** Stops all reports of snapshots, and waits for a report that is in progress. */
   void close() {
-    synchronized (telling) {
+    synchronized (reporting) {
       closed = true;
     }
   }
 
   /**
-   * The state is whole in memory and in RocksDB even if it cannot be copied just now, so only the
-   * checkpoint suffers. What is damaged is another matter: then the task fails. And a task that is
-   * being stopped says nothing: its files are closed by the interrupt, which is no reason to give
-   * the checkpoint up.
+   * Captures the state, or declines the checkpoint and returns nothing.
+   *
+   * <p>An I/O error only costs the checkpoint, because the state is still intact in memory and in
+   * RocksDB. Corrupt state fails the task. A task that is being stopped does not decline: the
+   * interrupt has closed its files, which is no reason to abort the checkpoint.
    */
   private Optional<PendingSnapshot> begin(long checkpointId)
       throws CorruptStateException, InterruptedException {
@@ -115,52 +117,53 @@ final class Snapshotter implements TaskSnapshots {
     }
   }
 
-  /** On a thread of the local stage. As {@link #begin} in what goes wrong. */
-  private void finish(PendingSnapshot pending, Cut cut, CompletableFuture<Void> outside) {
+  /** Finishes the snapshot on a thread of the local stage. Errors are handled as at its start. */
+  private void finish(
+      PendingSnapshot pending, AtBarrier atBarrier, CompletableFuture<Void> outside) {
     try {
       long before = CLOCK.getCurrentThreadCpuTime();
       LocalSnapshot local = pending.finishSmallInMemory();
       long beside = CLOCK.getCurrentThreadCpuTime() - before + pending.flushNanos();
       if (outside.isDone()) {
-        tell(cut, local, beside);
+        report(atBarrier, local, beside);
       } else {
-        var unused = outside.thenRunAsync(() -> tellLater(cut, local, beside), localStages);
+        var unused = outside.thenRunAsync(() -> reportLater(atBarrier, local, beside), localStages);
       }
     } catch (CancellationException e) {
-      // The task has stopped.
+      // The task has been stopped.
     } catch (CorruptStateException | RuntimeException | Error e) {
       failures.accept(new TaskFailure(task, OneLine.of(e), false));
     } catch (IOException e) {
-      synchronized (telling) {
+      synchronized (reporting) {
         if (!closed) {
-          decline(cut.checkpointId(), e);
+          decline(atBarrier.checkpointId(), e);
         }
       }
     }
   }
 
-  /** A future keeps what is thrown to itself. */
-  private void tellLater(Cut cut, LocalSnapshot local, long beside) {
+  /** Reports the snapshot from a future's callback, where an exception would go unnoticed. */
+  private void reportLater(AtBarrier atBarrier, LocalSnapshot local, long beside) {
     try {
-      tell(cut, local, beside);
+      report(atBarrier, local, beside);
     } catch (RuntimeException | Error e) {
       failures.accept(new TaskFailure(task, OneLine.of(e), false));
     }
   }
 
-  private void tell(Cut cut, LocalSnapshot local, long beside) {
-    Alignment alignment = cut.alignment();
+  private void report(AtBarrier atBarrier, LocalSnapshot local, long beside) {
+    Alignment alignment = atBarrier.alignment();
     TaskSnapshot snapshot =
         new TaskSnapshot(
-            cut.checkpointId(),
+            atBarrier.checkpointId(),
             local,
             TimeUnit.NANOSECONDS.toMillis(alignment.nanos()),
             alignment.bytes(),
             alignment.overtaken(),
-            TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - cut.since()),
-            new SnapshotCost(cut.stoodNanos() + beside, atOnce),
-            cut.figures());
-    synchronized (telling) {
+            TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - atBarrier.since()),
+            new SnapshotCost(atBarrier.stoodNanos() + beside, atOnce),
+            atBarrier.figures());
+    synchronized (reporting) {
       if (closed) {
         return;
       }

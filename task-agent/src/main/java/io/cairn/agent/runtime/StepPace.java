@@ -1,8 +1,9 @@
 package io.cairn.agent.runtime;
 
 /**
- * How many records a machine works on before the thread looks at the clock, and at what has come:
- * so many that it costs nothing, so few that nobody waits.
+ * Adapts the number of records that a chain processes in one step. Between two steps, the thread
+ * reads the clock and its inbox. Steps of 0.5 to 2 ms make that cheap, and still let the chain
+ * react quickly.
  */
 final class StepPace {
   private static final int MOST = 4_096;
@@ -15,7 +16,7 @@ final class StepPace {
     return records;
   }
 
-  /** That is how long a step took that could have gone on. */
+  /** Adapts the number of records to the duration of a step that had more work left. */
   void took(long nanos) {
     if (nanos < SHORT_NANOS) {
       records = Math.min(MOST, 2 * records);

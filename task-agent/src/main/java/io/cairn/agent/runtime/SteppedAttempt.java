@@ -27,27 +27,27 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All tasks of an attempt without their threads: whoever has it lets them work in turn, and says
- * what time it is. The machines, inboxes, channels and stores are those of an agent. For tests of
- * jobs; of one thread.
+ * Runs all tasks of an attempt without threads, for the test kit. The caller steps each operator
+ * chain in turn, and sets the time. The machines, inboxes, channels and state stores are the same
+ * as on an agent. Only one thread may use this class.
  */
 public final class SteppedAttempt implements AttemptControl {
-  /** How often a wait for a sink's store looks whether the store has failed. */
+  /** How often a wait for a sink's store checks whether the store has failed. */
   private static final long LOOK_MILLIS = 10;
 
   private final AttemptSpec spec;
   private final ChainServices services;
   private final List<Stepped> chains = new ArrayList<>();
 
-  /** The thread of a sink's output may set it too. */
+  /** The first failure. It is volatile because the thread of a sink's calls may set it too. */
   private volatile @Nullable TaskFailure failure;
 
-  /** Not zero, as if the machine had been running before. */
+  /** The monotonic clock. Like a real one, it does not start at zero. */
   private long nanos = TimeUnit.HOURS.toNanos(1);
 
   private long wallMillis;
 
-  /** The tasks that would share a thread. */
+  /** One operator chain. */
   private static final class Stepped {
     private final TaskChain tasks;
     private final List<KeyedStateStore> stores = new ArrayList<>();
@@ -66,7 +66,7 @@ public final class SteppedAttempt implements AttemptControl {
     }
   }
 
-  /** Nothing is ever too much: a chain that waited would wait for ever. */
+  /** An unlimited budget for output buffers. With one thread, a chain that waited would hang. */
   private static final class Room implements ChainOutputs.Room {
     @Override
     public void take(int bytes) {}
@@ -75,7 +75,7 @@ public final class SteppedAttempt implements AttemptControl {
     public void give(int bytes) {}
   }
 
-  /** Of tasks that are all in one place; none is open. */
+  /** Prepares the tasks without opening them. {@code spec} must place all on the same agent. */
   public SteppedAttempt(
       AttemptSpec spec,
       StateResources resources,
@@ -99,7 +99,7 @@ public final class SteppedAttempt implements AttemptControl {
     }
   }
 
-  /** Restores the state, and opens the code of all tasks. What was begun is to be stopped. */
+  /** Restores the state and opens the code of all tasks. Call {@link #stop} even if this fails. */
   public void start(long atMillis) throws TaskException, IOException, ChannelException {
     wallMillis = atMillis;
     Map<ChannelKey, InputChannel> inputs = new HashMap<>();
@@ -149,15 +149,15 @@ public final class SteppedAttempt implements AttemptControl {
     var unused = factory.checkStates();
   }
 
-  /** How many would have a thread of their own. */
+  /** Returns the number of operator chains. */
   public int chains() {
     return chains.size();
   }
 
   /**
-   * Lets one of them work on up to so many records.
+   * Lets one chain process up to {@code records} records.
    *
-   * @return whether there was something to do, or is
+   * @return whether the chain had something new in its inbox, or has more work left
    */
   public boolean turn(int chain, int records) throws Exception {
     Stepped of = chains.get(chain);
@@ -165,8 +165,8 @@ public final class SteppedAttempt implements AttemptControl {
     of.tasks.inbox().deliver(of.machine(), nanos);
     boolean more = of.machine().step(nanos, wallMillis, records) == 0;
     if (of.factory != null) {
-      for (RetryingSinkCalls errands : of.factory.errands().values()) {
-        await(errands);
+      for (RetryingSinkCalls sinkCalls : of.factory.sinkCalls().values()) {
+        await(sinkCalls);
       }
     }
     TaskFailure failed = failure;
@@ -177,28 +177,28 @@ public final class SteppedAttempt implements AttemptControl {
   }
 
   /**
-   * A sink calls its store on a thread of its own, which a test must not overtake. A store that is
-   * away is not waited for, so that a test can go on through an outage.
+   * Waits until a sink's thread has made its calls, so that the test sees their effect. It does not
+   * wait for a store that is unavailable, so that a test can continue during an outage.
    */
-  private void await(RetryingSinkCalls errands) throws InterruptedException {
-    if (!errands.trouble().isEmpty()) {
+  private void await(RetryingSinkCalls sinkCalls) throws InterruptedException {
+    if (!sinkCalls.trouble().isEmpty()) {
       return;
     }
     CountDownLatch done = new CountDownLatch(1);
-    var unused = errands.done().thenRun(done::countDown);
+    var unused = sinkCalls.done().thenRun(done::countDown);
     while (!done.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-      if (failure != null || !errands.trouble().isEmpty()) {
+      if (failure != null || !sinkCalls.trouble().isEmpty()) {
         return;
       }
     }
   }
 
-  /** So much time has passed, in which nobody had anything to do. */
+  /** Advances the monotonic clock, as if all tasks had been idle for this long. */
   public void pass(Duration time) {
     nanos += time.toNanos();
   }
 
-  /** It is so late by the clock of the machine. */
+  /** Sets the processing time, in milliseconds since 1970. */
   public void clock(long millis) {
     wallMillis = millis;
   }
@@ -208,7 +208,7 @@ public final class SteppedAttempt implements AttemptControl {
     chains.forEach(chain -> chain.tasks.inbox().tell(orders));
   }
 
-  /** Closes the code and the state of all tasks, wherever they are. */
+  /** Closes the code and the state of all tasks, without finishing their work. */
   public void stop() throws Exception {
     try {
       for (Stepped chain : chains) {

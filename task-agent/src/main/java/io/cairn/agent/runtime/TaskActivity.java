@@ -1,14 +1,14 @@
 package io.cairn.agent.runtime;
 
 /**
- * Whether a task gets on.
+ * The progress and health of a task, as the agent reports them in heartbeats.
  *
- * @param load all that it has done
- * @param stillNanos for how long its thread has read and emitted nothing
- * @param doing what the thread did meanwhile
- * @param longestNanos the longest that a call of the thread's user code took before: to be slow is
- *     not to stand still
- * @param health what keeps its input from being read, or its output from arriving
+ * @param load the task's counters since it started
+ * @param stillNanos for how long the task's thread has neither read nor emitted a record
+ * @param doing what the thread has mostly done during that time
+ * @param longestNanos the longest earlier call to user code on that thread, which helps to tell a
+ *     slow task from a stuck one
+ * @param health the problems with the task's input and output
  */
 public record TaskActivity(
     TaskLoad load, long stillNanos, Doing doing, long longestNanos, TaskHealth health) {
@@ -17,13 +17,13 @@ public record TaskActivity(
     return new TaskActivity(load, stillNanos, doing, longestNanos, seen);
   }
 
-  /** Of a thread, most of the time; of the tasks that share one, the others wait for it. */
+  /** What a task has done most of the time. Only one task of a chain can be working. */
   public enum Doing {
-    /** Waits for input, or for a neighbour on its thread. */
+    /** The task waits for input, or for another task of its chain. */
     IDLE,
-    /** User code works. */
+    /** The task runs user code. */
     WORKING,
-    /** Waits until a receiver takes more. */
+    /** The task is under backpressure: it waits until a receiver accepts more records. */
     BLOCKED
   }
 }

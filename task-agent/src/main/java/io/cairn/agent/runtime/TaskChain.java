@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The tasks of a thread and what they are connected to. Filled before the thread starts; then the
- * inbox is any thread's and the rest the chain's.
+ * The tasks of one operator chain, with their inbox and channels. The lists are filled before the
+ * chain's thread starts. After that, any thread may use the inbox, and the rest belongs to the
+ * chain's thread.
  *
- * @param tasks in the order of the records
- * @param inputs of the first task, by port
- * @param outputs of all of them; in the order of the tasks, then of {@link TaskTopology#outputs}
+ * @param tasks the tasks in the order in which records pass them
+ * @param inputs the input channels of the first task, by port
+ * @param outputs the output channels of all tasks, ordered by task and then as in {@link
+ *     TaskTopology#outputs}
  */
 record TaskChain(
     List<TaskIdentity> tasks,
@@ -29,7 +31,7 @@ record TaskChain(
     return tasks.get(0);
   }
 
-  /** For people: {@code job-7/numbers/0}, with the operators that are called from there. */
+  /** Returns the chain's name for logs, such as {@code job-7/numbers/0+counts+lines}. */
   String shown() {
     StringBuilder shown = new StringBuilder(first().shown());
     tasks.subList(1, tasks.size()).forEach(task -> shown.append('+').append(task.node().id()));

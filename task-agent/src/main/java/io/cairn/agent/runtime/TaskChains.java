@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which tasks of this agent run in one thread: an operator with the one that feeds it, instance by
- * instance, if that is its only input and both are here.
+ * Groups the tasks of this agent into operator chains, each of which runs in one thread. A task
+ * joins the chain of its sender if its only input is a forward edge that allows chaining, and both
+ * tasks are on this agent.
  */
 final class TaskChains {
   private final AttemptSpec spec;
@@ -26,11 +27,11 @@ final class TaskChains {
     this.agentId = agentId;
   }
 
-  /** All tasks here, each chain in the order of the records. */
+  /** Returns all chains on this agent. Each lists its tasks in the order that records take. */
   Collection<List<TaskIdentity>> all() {
     Map<Integer, List<TaskIdentity>> chainOf = new LinkedHashMap<>();
     List<List<TaskIdentity>> chains = new ArrayList<>();
-    // Operators stand behind those that feed them.
+    // A task always has a higher number than its senders, so their chains exist already.
     for (int task = 0; task < spec.places().size(); task++) {
       if (isHere(task)) {
         TaskIdentity identity = TaskIdentity.of(spec, task);
@@ -46,16 +47,16 @@ final class TaskChains {
     return chains;
   }
 
-  /** The task whose records come by a call; -1: they come through channels. */
+  /** Returns the task that calls this task directly, or -1 if this task reads from channels. */
   int caller(TaskIdentity task) {
-    List<JobPlan.Edge<?>> ways =
-        plan.edges().stream().filter(way -> way.to() == task.operator()).toList();
-    if (ways.size() != 1
-        || !ways.get(0).isChained()
-        || ways.get(0).partitioning() != Partitioning.FORWARD) {
+    List<JobPlan.Edge<?>> inputs =
+        plan.edges().stream().filter(edge -> edge.to() == task.operator()).toList();
+    if (inputs.size() != 1
+        || !inputs.get(0).isChained()
+        || inputs.get(0).partitioning() != Partitioning.FORWARD) {
       return -1;
     }
-    int from = plan.firstTask(ways.get(0).from()) + task.instance();
+    int from = plan.firstTask(inputs.get(0).from()) + task.instance();
     return isHere(from) && isHere(task.task()) ? from : -1;
   }
 

@@ -2,19 +2,22 @@ package io.cairn.agent.runtime;
 
 import java.nio.file.Path;
 
-/** Where the tasks of an attempt keep their files on this machine. Any thread. */
+/** Names the local directories of an attempt's tasks. Implementations must be thread-safe. */
 public interface TaskDirectories {
 
-  /** The task's state; new, or holding what was restored. Not used by any other attempt. */
+  /**
+   * Returns the directory for a task's state, which no other attempt uses. It is either new or
+   * holds the restored state.
+   */
   Path state(int task);
 
   /**
-   * Where a snapshot is to be taken: on the same file system as the state. The directory itself
-   * must not exist, its parent must.
+   * Returns the directory for a snapshot, on the same file system as the state. The directory must
+   * not exist yet, but its parent must.
    */
   Path snapshot(int task, long checkpointId);
 
-  /** Where a sink keeps what its store has not taken yet; made when needed. */
+  /** Returns the directory in which a sink spools output for its store. It may not exist yet. */
   default Path spool(int task) {
     return state(task).resolveSibling("spool-" + task);
   }

@@ -7,17 +7,18 @@ import io.cairn.storage.state.IncompatibleStateException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a task, and with it the attempt, has failed.
+ * Describes why a task has failed, which also fails its attempt.
  *
- * @param task the task's number; -1 if it was no task's doing
- * @param reason for people, in a short line: what was thrown; the task's name is told beside it
- * @param thrown a copy of that with its stack, for whoever debugs the job; null if there is none
- * @param consequence true if it merely shows that a peer went away: another agent may know better
- * @param incurable whether it would fail again however often it is tried
+ * @param task the task's number, or -1 if no task caused the failure
+ * @param reason one short line for people, without the task's name
+ * @param thrown a copy of the exception with its stack trace, or null if there is none
+ * @param consequence whether the task has only lost a peer, so that another agent may know the real
+ *     cause
+ * @param incurable whether every restart would fail in the same way
  */
 public record TaskFailure(
     int task, String reason, @Nullable Exception thrown, boolean consequence, boolean incurable) {
-  /** Of what the job's code has thrown. */
+  /** Returns the failure for an exception that the job's code has thrown. */
   static TaskFailure of(int task, Throwable thrown, boolean consequence) {
     return new TaskFailure(
         task,
@@ -27,23 +28,23 @@ public record TaskFailure(
         Thrown.isCausedBy(thrown, IncompatibleStateException.class));
   }
 
-  /** Every viewer of the cluster sees the reason, so it leaves out the values of a bad line. */
+  /** Returns the reason without the content of a bad record, because every viewer can see it. */
   private static String reasonOf(Throwable thrown) {
     if (thrown instanceof BrokenLineException broken) {
       return "BrokenLineException: " + OneLine.of(broken.withoutValues());
     }
-    boolean silent = thrown.getClass() == InterruptedException.class && thrown.getMessage() == null;
-    return silent ? "InterruptedException: the job's own code interrupted it" : OneLine.of(thrown);
+    boolean bare = thrown.getClass() == InterruptedException.class && thrown.getMessage() == null;
+    return bare ? "InterruptedException: the job's own code interrupted it" : OneLine.of(thrown);
   }
 
-  /** The reason for the person who runs the job in their own process, and may see its records. */
+  /** Returns the reason with the content of a bad record, for people who run a job locally. */
   public String reasonWithValues() {
     return thrown != null && reason.startsWith("BrokenLineException: ")
         ? String.valueOf(thrown.getMessage())
         : reason;
   }
 
-  /** Nothing of the job's was thrown. */
+  /** Creates a failure that no exception of the job's code has caused. */
   public TaskFailure(int task, String reason, boolean consequence) {
     this(task, reason, null, consequence, false);
   }

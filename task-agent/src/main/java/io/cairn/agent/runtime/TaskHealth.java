@@ -3,15 +3,17 @@ package io.cairn.agent.runtime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What keeps a task's input from being read or its output from arriving, and which records it has
- * left out.
+ * The problems of a task: why it cannot read its input or deliver its output, and which records it
+ * has left out.
  *
- * @param delivery of a sink that delivers beside the task's thread; else null
- * @param inputTrouble of a source that cannot read; else null
- * @param late records that were dropped for being late
- * @param future records whose timestamps are far ahead of the clock
- * @param bad records that were skipped or written as dead letters
- * @param watermarkHeldNanos for how long records have come or waited while the watermark stood
+ * @param delivery the state of the delivery, or null unless the task is a sink that delivers on a
+ *     separate thread
+ * @param inputTrouble why a source cannot read, or null if the task has no such problem
+ * @param late the records that were dropped for being late
+ * @param future the records whose timestamps are far in the future
+ * @param bad the records that were skipped or written as dead letters
+ * @param watermarkHeldNanos for how long the watermark has stood still although records arrived or
+ *     waited
  */
 public record TaskHealth(
     @Nullable Delivery delivery,
@@ -21,19 +23,19 @@ public record TaskHealth(
     Tally bad,
     long watermarkHeldNanos) {
 
-  /** Of a task that has nothing to report. */
+  /** The health of a task that has nothing to report. */
   public static final TaskHealth NONE =
       new TaskHealth(null, null, Tally.NONE, Tally.NONE, Tally.NONE, 0);
 
   /**
-   * What waits for a sink's store, and what has arrived there.
+   * How much of a sink's output waits for its store, and how much has arrived there.
    *
-   * @param store names it for people; empty if the sink does not say
-   * @param waitingNanos the age of the oldest output that waits; 0 if none does
-   * @param pausedNanos for how long output has waited while the store took none of it
-   * @param waitingBytes -1 if the sink does not say
-   * @param deliveredRecords -1 if the sink does not say
-   * @param lastError of the call that is being tried again; empty if there is none
+   * @param store the store's name for people, or empty if the sink does not report it
+   * @param waitingNanos the age of the oldest waiting output, or 0 if none waits
+   * @param pausedNanos for how long output has waited while the store accepted none of it
+   * @param waitingBytes the size of the waiting output, or -1 if the sink does not report it
+   * @param deliveredRecords the number of delivered records, or -1 if the sink does not report it
+   * @param lastError the error of the call that is being retried, or empty if there is none
    */
   public record Delivery(
       String store,
@@ -43,10 +45,10 @@ public record TaskHealth(
       long deliveredRecords,
       String lastError) {}
 
-  /** Why a source cannot read, in its own words, and for how long it has said so. */
+  /** The reason that a source gives for not being able to read, and how long that has lasted. */
   public record InputTrouble(String why, long forNanos) {}
 
-  /** How many records of a kind there were in this attempt, and how long ago the last one was. */
+  /** The number of records of one kind in this attempt, and the time since the last of them. */
   public record Tally(long total, long agoNanos) {
     static final Tally NONE = new Tally(0, 0);
   }

@@ -3,45 +3,46 @@ package io.cairn.agent.runtime;
 import java.io.IOException;
 
 /**
- * Hears what the tasks of an attempt do. {@link #snapshot} and {@link #declined} are called on the
- * threads of the local stage, never after the task has stopped; {@link #failed} and {@link
- * #committed} on any; the others on the thread of the task, which goes on when they return. Several
- * tasks call at the same time. What a method throws fails the task.
+ * Receives the events of an attempt's tasks. Several tasks may call it at the same time, and an
+ * exception from any method fails the task.
+ *
+ * <p>{@link #snapshot} and {@link #declined} are called on the threads of the local stage, and
+ * never after the task has stopped. {@link #failed} and {@link #committed} may be called on any
+ * thread. The other methods are called on the task's thread, which waits for them.
  */
 public interface TaskListener {
 
-  /** The task is restored, all its channels are connected and it processes. */
+  /** Called when a task has restored its state, connected its channels and begun to process. */
   void running(int task);
 
-  /** A source task has emitted its last record: by itself, or because the job drains. Once. */
+  /** Called once when a source task has reached the end of its input, or has been drained. */
   void endOfInput(int task);
 
-  /** A source task is at the barrier of a checkpoint. Its snapshot follows. */
+  /** Called when a source task has reached the barrier of a checkpoint. Its snapshot follows. */
   void barrierTaken(int task, long checkpointId);
 
   /**
-   * A snapshot is durable on this machine. The task has gone on since its barrier.
+   * Called when a snapshot is durable on this machine. The task has kept processing since the
+   * barrier.
    *
-   * @throws IOException if it cannot be recorded; the task then declines the checkpoint
+   * @throws IOException if the snapshot cannot be recorded; the task then declines the checkpoint
    */
   void snapshot(int task, TaskSnapshot snapshot) throws IOException;
 
   /**
-   * A task could not take its part of a checkpoint; it goes on, and passes the barrier on. Perhaps
-   * on the thread of the task.
+   * Called when a task could not take its snapshot. The task keeps running and forwards the
+   * barrier. This method may also be called on the task's thread.
    *
-   * @param reason for people, in one line
+   * @param reason one line for people
    */
   void declined(int task, long checkpointId, String reason);
 
-  /**
-   * A sink task has committed every transaction that was prepared for checkpoints up to this one.
-   */
+  /** Called when a sink task has committed all its transactions up to this checkpoint. */
   void committed(int task, long checkpointId);
 
   /**
-   * The attempt cannot go on: called once, for the first failure, on any thread. Must not wait for
-   * the attempt to stop on this thread.
+   * Called once, for the first failure of the attempt. This method must not wait for the attempt to
+   * stop, because it may run on a task's thread.
    */
   void failed(TaskFailure failure);
 }

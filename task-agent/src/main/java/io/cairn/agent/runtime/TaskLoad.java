@@ -5,19 +5,19 @@ import io.cairn.api.InputProgress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a running task has done since it began to process, and what it has spent its time on. The
- * three parts are all of it.
+ * The counters of a running task since it began to process. The busy, backpressured and idle times
+ * add up to that whole period.
  *
- * @param number in the job
- * @param task as {@code operator/instance}
- * @param read records; 0 for a source
- * @param emitted records
- * @param busyNanos processing, and taking snapshots
- * @param backPressuredNanos waiting until a receiver takes more
- * @param idleNanos waiting for input
- * @param input of a source, where it knows how far it is
- * @param time of its stream, where that has one
- * @param queuePercent of the buffers that may wait for it; 0 where no channel leads to it
+ * @param number the task's number in the job
+ * @param task the task's name, as {@code operator/instance}
+ * @param read the number of records read, which is 0 for a source
+ * @param emitted the number of records emitted
+ * @param busyNanos the time spent processing and taking snapshots
+ * @param backPressuredNanos the time spent waiting until a receiver accepts more records
+ * @param idleNanos the time spent waiting for input
+ * @param input how far a source has read, or null if that is not known
+ * @param time the task's watermark, or null if its stream has none
+ * @param queuePercent how full the task's input queues are, or 0 if it has no input channels
  */
 public record TaskLoad(
     long jobId,
@@ -33,9 +33,10 @@ public record TaskLoad(
     int queuePercent) {
 
   /**
-   * How far the time of the task's stream has come.
+   * The watermark of a task.
    *
-   * @param heldBy the number of the task that has promised the least; -1: itself
+   * @param heldBy the number of the sender with the lowest watermark, or -1 if no sender holds it
+   *     back
    */
   public record StreamClock(ChainWatermark reached, int heldBy) {}
 }

@@ -15,7 +15,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** The figures that one task's code keeps, on the agent's page until the task is over. */
+/**
+ * The metrics that the user code of one task has registered. They appear on the agent's metrics
+ * page until the task ends.
+ */
 final class TaskMeters implements TaskMetrics, AutoCloseable {
   private static final String PREFIX = "cairn.user.";
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,63}");
@@ -24,12 +27,12 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
   private final UserMetrics all;
   private final int task;
   private final String labels;
-  private final Map<String, Figure> kept = new LinkedHashMap<>();
+  private final Map<String, Metric> kept = new LinkedHashMap<>();
   private boolean closed;
 
-  /** What it is now, as lines of the page. */
-  private interface Figure {
-    /** For people. */
+  /** A metric, which can render its current value as lines of the metrics page. */
+  private interface Metric {
+    /** Returns the kind of the metric, for error messages. */
     String kind();
 
     List<UserMetrics.Sample> samples(String labels);
@@ -59,9 +62,9 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
     return keep(name, "timer", Timed.class, Timed::new);
   }
 
-  private synchronized <F extends Figure> F keep(
+  private synchronized <F extends Metric> F keep(
       String name, String kind, Class<F> type, Function<String, F> make) {
-    Figure known = kept.get(name);
+    Metric known = kept.get(name);
     if (known != null) {
       if (!known.kind().equals(kind)) {
         throw new IllegalArgumentException(
@@ -86,30 +89,30 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
     return made;
   }
 
-  /** The number of the task in its job. */
+  /** Returns the number of the task in its job. */
   int task() {
     return task;
   }
 
-  /** The value of a counter; 0 if the task has no counter of that name. */
+  /** Returns the value of a counter, or 0 if the task has no counter of that name. */
   synchronized long count(String name) {
     return kept.get(name) instanceof Counted counted ? counted.sum.sum() : 0;
   }
 
   synchronized List<UserMetrics.Sample> samples() {
     List<UserMetrics.Sample> samples = new ArrayList<>();
-    kept.values().forEach(figure -> samples.addAll(figure.samples(labels)));
+    kept.values().forEach(metric -> samples.addAll(metric.samples(labels)));
     return samples;
   }
 
-  /** They are shown no more. */
+  /** Removes the task's metrics from the page. */
   @Override
   public synchronized void close() {
     closed = true;
     all.remove(this);
   }
 
-  private static final class Counted implements Counter, Figure {
+  private static final class Counted implements Counter, Metric {
     private final String shown;
     private final LongAdder sum = new LongAdder();
 
@@ -134,7 +137,7 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
     }
   }
 
-  private static final class Measured implements Gauge, Figure {
+  private static final class Measured implements Gauge, Metric {
     private final String shown;
     private volatile double value;
 
@@ -160,16 +163,16 @@ final class TaskMeters implements TaskMetrics, AutoCloseable {
     }
   }
 
-  private static final class Timed implements Timer, Figure {
-    /** The longest of the last minute, forgotten in thirds of it. */
+  private static final class Timed implements Timer, Metric {
+    /** The maximum covers the last minute, in three buckets of this length. */
     private static final long ROTATE_MILLIS = 20_000;
 
-    private static final int PARTS = 3;
+    private static final int BUCKETS = 3;
 
     private final String shown;
     private final LongAdder count = new LongAdder();
     private final LongAdder nanos = new LongAdder();
-    private final TimeWindowMax longest = new TimeWindowMax(Clock.SYSTEM, ROTATE_MILLIS, PARTS);
+    private final TimeWindowMax longest = new TimeWindowMax(Clock.SYSTEM, ROTATE_MILLIS, BUCKETS);
 
     Timed(String name) {
       this.shown = NAMES.name(PREFIX + name, Meter.Type.TIMER);

@@ -4,14 +4,15 @@ import io.cairn.storage.snapshot.LocalSnapshot;
 import io.cairn.storage.state.StateMetrics;
 
 /**
- * A task's part of a checkpoint, durable on this machine.
+ * One task's snapshot for a checkpoint, which is durable on this machine, with its measurements.
  *
- * @param alignMillis from the first barrier to the last one
- * @param alignBytes bytes of the records that were read from other channels meanwhile
- * @param overtakenBytes bytes of the records that barriers have overtaken: part of the snapshot
- * @param localMillis from the last barrier until it was durable
- * @param cost until then
- * @param figures of its keyed state, at the barrier
+ * @param alignMillis the time from the first barrier to the last one
+ * @param alignBytes the size of the records that were read from other channels during that time
+ * @param overtakenBytes the size of the in-flight records that an unaligned checkpoint has added to
+ *     the snapshot
+ * @param localMillis the time from the last barrier until the snapshot was durable
+ * @param cost the cost of the snapshot so far, without its upload
+ * @param figures the metrics of the task's keyed state at the barrier
  */
 public record TaskSnapshot(
     long checkpointId,
@@ -22,7 +23,7 @@ public record TaskSnapshot(
     long localMillis,
     SnapshotCost cost,
     StateMetrics figures) {
-  /** Without keyed state. */
+  /** Creates a snapshot without in-flight records, cost or metrics of keyed state. */
   public TaskSnapshot(
       long checkpointId, LocalSnapshot local, long alignMillis, long alignBytes, long localMillis) {
     this(

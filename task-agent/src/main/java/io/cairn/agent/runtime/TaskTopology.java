@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Which channels a task has, by the graph alone: every agent computes the same. Channels are
- * ordered by edge, then by the instance at the other end.
+ * Computes the channels of a task. They depend only on the job's graph, so every agent gets the
+ * same result. Channels are ordered by edge, and then by the instance at the other end.
  */
 final class TaskTopology {
   private final AttemptSpec spec;
@@ -22,44 +22,44 @@ final class TaskTopology {
     this.plan = spec.definition().plan();
   }
 
-  /** The channels that lead to a task. */
+  /** Returns the channels from which a task reads. */
   List<ChannelKey> inputs(TaskIdentity task) {
     List<ChannelKey> keys = new ArrayList<>();
-    for (int edge = 0; edge < plan.edges().size(); edge++) {
-      JobPlan.Edge<?> way = plan.edges().get(edge);
-      if (way.to() == task.operator()) {
-        for (int sender : peers(task, way, way.from())) {
-          keys.add(key(edge, sender, task.task()));
+    for (int index = 0; index < plan.edges().size(); index++) {
+      JobPlan.Edge<?> edge = plan.edges().get(index);
+      if (edge.to() == task.operator()) {
+        for (int sender : peers(task, edge, edge.from())) {
+          keys.add(key(index, sender, task.task()));
         }
       }
     }
     return keys;
   }
 
-  /** The channels that a task sends into. */
+  /** Returns the channels to which a task writes. */
   List<ChannelKey> outputs(TaskIdentity task) {
     List<ChannelKey> keys = new ArrayList<>();
-    for (int edge = 0; edge < plan.edges().size(); edge++) {
-      JobPlan.Edge<?> way = plan.edges().get(edge);
-      if (way.from() == task.operator()) {
-        for (int receiver : peers(task, way, way.to())) {
-          keys.add(key(edge, task.task(), receiver));
+    for (int index = 0; index < plan.edges().size(); index++) {
+      JobPlan.Edge<?> edge = plan.edges().get(index);
+      if (edge.from() == task.operator()) {
+        for (int receiver : peers(task, edge, edge.to())) {
+          keys.add(key(index, task.task(), receiver));
         }
       }
     }
     return keys;
   }
 
-  /** The tasks at the other end of an edge. */
-  private int[] peers(TaskIdentity task, JobPlan.Edge<?> way, int other) {
+  /** Returns the numbers of the tasks at the other end of an edge. */
+  private int[] peers(TaskIdentity task, JobPlan.Edge<?> edge, int other) {
     int first = plan.firstTask(other);
-    if (way.partitioning() == Partitioning.FORWARD) {
+    if (edge.partitioning() == Partitioning.FORWARD) {
       return new int[] {first + task.instance()};
     }
     return IntStream.range(first, first + plan.nodes().get(other).parallelism()).toArray();
   }
 
-  private ChannelKey key(int edge, int from, int to) {
-    return new ChannelKey(spec.jobId(), spec.attempt(), edge, from, to);
+  private ChannelKey key(int index, int from, int to) {
+    return new ChannelKey(spec.jobId(), spec.attempt(), index, from, to);
   }
 }

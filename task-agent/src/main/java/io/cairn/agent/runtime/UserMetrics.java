@@ -10,19 +10,21 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What the code of jobs counts, in Prometheus' text format 0.0.4. Apart from the agent's own
- * figures, as jobs choose the names: one's counter may be another's gauge. Such a name is shown for
- * both, and has no type. Any thread.
+ * Renders the metrics of all jobs' user code in the Prometheus text format 0.0.4. This class is
+ * thread-safe.
+ *
+ * <p>These metrics are kept apart from the agent's own because jobs choose their names. One job may
+ * use a name for a counter and another for a gauge. Both are then shown, as untyped.
  */
 public final class UserMetrics {
   private final Set<TaskMeters> tasks = ConcurrentHashMap.newKeySet();
 
   /**
-   * A line of the page.
+   * One line of the metrics page.
    *
-   * @param family the name that has the type; a summary's lines add to it
-   * @param type as the format calls it
-   * @param labels in braces
+   * @param family the name that the type is declared for; the lines of a summary add suffixes to it
+   * @param type the Prometheus type, such as {@code counter}
+   * @param labels the labels, with their braces
    */
   record Sample(String family, String type, String name, String labels, String value) {
     String use() {
@@ -38,7 +40,7 @@ public final class UserMetrics {
     tasks.remove(task);
   }
 
-  /** All figures as they are now; empty when there are none. */
+  /** Returns the current values of all metrics, or an empty string if there are none. */
   public String page() {
     return page(tasks.stream().map(TaskMeters::samples).flatMap(Collection::stream).toList());
   }
@@ -66,7 +68,7 @@ public final class UserMetrics {
     return page.toString();
   }
 
-  /** The uses that share a name with another one: the format has one type for each name. */
+  /** Returns the metrics whose names collide. The format allows only one type for each name. */
   private static Set<String> mixed(List<Sample> samples) {
     Map<String, Set<String>> uses = new HashMap<>();
     for (Sample sample : samples) {

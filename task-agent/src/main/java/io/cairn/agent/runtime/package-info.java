@@ -1,15 +1,16 @@
 /**
- * Runs the tasks of an attempt on this agent: each chain of them is a machine of {@code
- * agent.task}, stepped by a thread of its own, which waits in {@link
- * io.cairn.agent.runtime.ChainInbox} and nowhere else.
+ * Runs the tasks of an attempt on this agent. Each operator chain is a state machine from {@code
+ * agent.task}. A thread of its own steps that machine, and blocks only in {@link
+ * io.cairn.agent.runtime.ChainInbox}.
  *
- * <p>It knows the job API, channels and the local state store. It must not know coordinators, what
- * is uploaded, or the journal: whoever starts an attempt hears of it through {@link
- * io.cairn.agent.runtime.TaskListener} and tells it what the coordinators decided.
+ * <p>This package knows the job API, the channels and the local state store. It must not know the
+ * coordinators, uploads or the snapshot journal. The code that starts an attempt receives its
+ * events through {@link io.cairn.agent.runtime.TaskListener}, and passes the coordinators'
+ * decisions to it as {@link io.cairn.agent.runtime.Orders}.
  *
- * <p>Begin with {@link io.cairn.agent.runtime.AttemptRuntime}, then {@link
- * io.cairn.agent.runtime.TaskChains} for what runs in one thread, and {@link
- * io.cairn.agent.runtime.ChainThread} for the life of one.
+ * <p>Begin with {@link io.cairn.agent.runtime.AttemptRuntime}. Then read {@link
+ * io.cairn.agent.runtime.TaskChains}, which forms the chains, and {@link
+ * io.cairn.agent.runtime.ChainThread}, which runs one.
  */
 @NullMarked
 package io.cairn.agent.runtime;

@@ -14,8 +14,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the acks of one report: those of one checkpoint as columns, since most name the same few
- * segments; one that stands alone as it is. Of one call, on one thread.
+ * Encodes the acks of one report message. Consecutive acks of the same checkpoint are encoded
+ * together, in columns, because most of them name the same few segments. A single ack is written as
+ * it is. An instance is used by one thread, for one message.
  */
 final class AckRuns {
   private final AgentReport.Builder report;
@@ -33,7 +34,7 @@ final class AckRuns {
     open.acks.add(ack);
   }
 
-  /** Writes what was collected; to be called once, at the end. */
+  /** Writes the acks that have been collected. Call it after the last {@link #add}. */
   void close() {
     Columns columns = open;
     if (columns != null) {
@@ -94,8 +95,8 @@ final class AckRuns {
       }
     }
 
-    private long[] column(FieldDescriptor figure) {
-      return acks.stream().mapToLong(ack -> (Long) ack.getStats().getField(figure)).toArray();
+    private long[] column(FieldDescriptor metric) {
+      return acks.stream().mapToLong(ack -> (Long) ack.getStats().getField(metric)).toArray();
     }
 
     private int path(String path) {

@@ -9,12 +9,13 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to one coordinator: says hello when it opens and hands what comes to the session's
- * thread. The fields other than the connection are owned by the session's thread.
+ * One connection to one coordinator. It sends the agent's hello when it opens, and passes all later
+ * events to the session's thread. Its mutable fields are volatile, because the network's thread
+ * uses them too.
  */
 final class CoordinatorLink implements ConnectionHandler<CoordinatorMessage, AgentMessage> {
 
-  /** What the session does with a link's events; called on the session's thread. */
+  /** Receives the events of a link, on the session's thread. */
   interface Events {
     void received(CoordinatorLink link, CoordinatorMessage message);
 
@@ -64,7 +65,7 @@ final class CoordinatorLink implements ConnectionHandler<CoordinatorMessage, Age
     toSession(() -> events.closed(this, reason));
   }
 
-  /** The connection could not be opened. */
+  /** Reports that the connection could not be opened. */
   void notOpened(Throwable cause) {
     toSession(() -> events.closed(this, String.valueOf(cause.getMessage())));
   }
@@ -81,7 +82,7 @@ final class CoordinatorLink implements ConnectionHandler<CoordinatorMessage, Age
     }
   }
 
-  /** No event of this link is heard from now on. */
+  /** Closes the connection. No more events of this link are delivered. */
   void drop() {
     dropped = true;
     FramedConnection<AgentMessage> open = connection;
@@ -92,7 +93,7 @@ final class CoordinatorLink implements ConnectionHandler<CoordinatorMessage, Age
 
   private void toSession(Runnable event) {
     if (dropped) {
-      return; // the session's thread may be gone already
+      return; // the session's thread may have ended already
     }
     session.execute(
         () -> {

@@ -8,21 +8,21 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Opens connections to coordinators. Safe for use by any thread; does not block. */
+/** Opens connections to coordinators. Implementations are thread-safe and do not block. */
 @FunctionalInterface
 public interface Dialer {
-  /** A coordinator that takes longer to accept is not there. */
+  /** A coordinator that takes longer than this to accept a connection counts as unreachable. */
   Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
   /**
    * Starts to connect.
    *
-   * @return as {@link FramedClient#connect}
+   * @return a future that completes like that of {@link FramedClient#connect}
    */
   CompletableFuture<Void> connect(
       InetSocketAddress address, ConnectionHandler<CoordinatorMessage, AgentMessage> handler);
 
-  /** Over the network. */
+  /** Returns a dialer that connects over the network. */
   static Dialer of(FramedClient client) {
     return (address, handler) ->
         client.connect(address, CONNECT_TIMEOUT, CoordinatorMessage.parser(), handler);

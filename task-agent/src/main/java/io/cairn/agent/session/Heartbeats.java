@@ -10,18 +10,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The heartbeats of a session. Its thread sends them, with what there is to say; while that is
- * late, {@link #repeat} says the last one again, on another thread. So tasks that run well are not
- * lost because a slow disk or much work holds one thread up.
+ * Sends the heartbeats of a session. Normally the session's thread builds and sends each one. If
+ * that thread is late, another thread calls {@link #repeat}, which sends the last heartbeat again.
+ * So the agent does not lose its lease just because a slow disk or a burst of work delays one
+ * thread.
  *
- * <p>Not for ever: an agent whose thread does nothing any more takes no barrier and confirms no
- * checkpoint, and its jobs are better off elsewhere. Then it falls silent, and says where that
- * thread is. Thread-safe; never waits.
+ * <p>Repeating stops after 30 seconds, and the stack of the session's thread is logged. An agent
+ * whose thread is stuck can take no part in checkpoints, so its jobs should move elsewhere.
+ *
+ * <p>This class is thread-safe and never blocks.
  */
 final class Heartbeats {
   private static final Logger log = LoggerFactory.getLogger(Heartbeats.class);
 
-  /** Disks that stall, and come back, do so within that. */
+  /** How long heartbeats are repeated. A stalled disk that recovers does so within this time. */
   static final long STUCK_MILLIS = 30_000;
 
   private final LongSupplier millis;
@@ -29,39 +31,39 @@ final class Heartbeats {
   private long sequence;
   private long sentMillis;
 
-  /** Since the session's thread has sent one itself. */
+  /** The number of repeats since the session's thread last sent a heartbeat itself. */
   private long repeated;
 
   private record Last(
       Consumer<AgentMessage> leader, AgentHeartbeat heartbeat, long everyMillis, Thread session) {}
 
-  /** {@code millis}: of a monotonic clock. */
+  /** Creates an instance without a session. {@code millis} must be a monotonic clock. */
   Heartbeats(LongSupplier millis) {
     this.millis = millis;
   }
 
-  /** Sends one, which is the last until the next. On the session's thread. */
+  /** Sends a heartbeat, and keeps it for {@link #repeat}. Call it on the session's thread. */
   synchronized void send(
       Consumer<AgentMessage> leader, AgentHeartbeat heartbeat, long everyMillis) {
-    // What was logged or found out is told once, and how tasks get on is not known meanwhile.
+    // Log lines and plans must be sent only once, and the tasks' activity would be stale.
     AgentHeartbeat again = heartbeat.toBuilder().clearLines().clearActivity().clearPlans().build();
     last = new Last(leader, again, everyMillis, Thread.currentThread());
     repeated = 0;
     send(leader, heartbeat);
   }
 
-  /** There is no session. */
+  /** Stops repeating, because the session has ended. */
   synchronized void end() {
     last = null;
   }
 
-  /** Sends the last one again if the next is late. */
+  /** Sends the last heartbeat again if the next one is overdue. */
   synchronized void repeat() {
     Last known = last;
     if (known == null || millis.getAsLong() - sentMillis < known.everyMillis * 3 / 2) {
       return;
     }
-    // Counted, not timed: while this whole process stands still, no thread of it is stuck.
+    // Count repeats instead of time, so that a pause of the whole process does not count.
     long most = Math.max(1, STUCK_MILLIS / known.everyMillis);
     if (repeated < most) {
       repeated++;

@@ -7,76 +7,77 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides which coordinator addresses to try, and when. While there is no session each address is
- * tried on its own rhythm, so that one that hangs does not delay the others. A coordinator that
- * knows no leader either does not answer until there is one; a leader that it names is tried at
- * once.
+ * Decides which coordinator addresses an agent tries, and when, until it has found the leader. Each
+ * address has its own schedule, so a coordinator that hangs does not delay the others. A
+ * coordinator that knows no leader withholds its answer until there is one. A leader that another
+ * coordinator names is tried at once.
  *
- * <p>Pure: time comes in as milliseconds of a clock that never runs backwards. Not thread-safe.
+ * <p>This class does no I/O and is not thread-safe. All times are milliseconds of a monotonic
+ * clock.
  */
 public final class LeaderSearch {
 
   /**
-   * Hardly an election is faster, and a crowd of agents that connect meanwhile would take the
-   * processors from it.
+   * The pause after the leader is lost. An election is rarely faster, and many agents that connect
+   * during it would take processor time away from it.
    */
   static final long ELECTION_MILLIS = 100;
 
   /** The first pause before the same address is tried again. */
   static final long FIRST_PAUSE_MILLIS = 25;
 
-  /** Pauses double up to this: with 3 coordinators an agent makes at most 40 attempts a second. */
+  /** Pauses double up to this limit, so 3 coordinators get at most 40 attempts a second. */
   static final long MAX_PAUSE_MILLIS = 75;
 
-  /** After this long without a leader an agent slows down, so that a crowd of them does no harm. */
+  /** After this long without a leader, an agent slows down so that many agents do no harm. */
   static final long PATIENCE_MILLIS = 30_000;
 
   static final long SLOW_PAUSE_MILLIS = 250;
 
-  /** Pause after a coordinator said it is overloaded or could not read us. */
+  /** The pause after a coordinator has replied that it is overloaded or cannot read the hello. */
   static final long REFUSED_PAUSE_MILLIS = 1_000;
 
   /**
-   * A coordinator that took the connection and says nothing for this long is tried anew: it may
-   * wait for a leader, or be gone with its machine.
+   * How long to wait for an answer on an open connection before trying again. The coordinator may
+   * be waiting for a leader, or its machine may be gone.
    */
   static final long ANSWER_MILLIS = 2_000;
 
   /**
-   * After so many attempts without a word it may be alive and too busy to answer in time: from then
-   * on it gets twice as long each time. Not earlier, for an agent behind a cable that was cut for a
-   * moment has to be back before its lease ends.
+   * After this many unanswered attempts, the timeout doubles each time, because the coordinator may
+   * be alive but too busy. It does not double earlier, so that an agent whose network was briefly
+   * down is back before its lease ends.
    */
-  static final int SILENT_ATTEMPTS = 3;
+  static final int UNANSWERED_ATTEMPTS = 3;
 
   static final long MAX_ANSWER_MILLIS = 16_000;
 
-  /** After so long without a leader it is worth a line in the log, and then each such time. */
-  static final long COMPLAINT_MILLIS = 10_000;
+  /** The interval at which a warning is logged while no leader is found. */
+  static final long WARNING_MILLIS = 10_000;
 
   private static final class Candidate {
     boolean pending;
     long notBefore;
     long pause = FIRST_PAUSE_MILLIS;
     long answer = ANSWER_MILLIS;
-    int silent;
+    int unanswered;
   }
 
   private final List<String> configured;
   private final Map<String, Candidate> candidates = new LinkedHashMap<>();
 
-  /** The leader of a session beside which another is sought; empty when there is no session. */
+  /** The address of the current leader while the search looks for its successor, or else empty. */
   private String beside = "";
 
   private long searchingSince;
   private long slowFrom;
-  private long complaintDue;
+  private long warningDue;
 
   /**
-   * Takes the addresses to try.
+   * Creates a search among the given addresses.
    *
-   * @param configured session addresses, never given up
-   * @param remembered session addresses from an earlier run, tried too
+   * @param configured the session addresses from the configuration, which are never forgotten
+   * @param remembered the session addresses that an earlier run of the agent has learnt
    */
   public LeaderSearch(Collection<String> configured, Collection<String> remembered) {
     this.configured = List.copyOf(configured);
@@ -84,33 +85,31 @@ public final class LeaderSearch {
     remembered.forEach(this::candidate);
   }
 
-  /**
-   * A coordinator told the current members: these and the configured ones are tried from now on.
-   */
+  /** Sets the cluster's current members. From now on, these and the configured ones are tried. */
   public void members(Collection<String> addresses) {
     candidates.keySet().removeIf(a -> !addresses.contains(a) && !configured.contains(a));
     addresses.forEach(this::candidate);
   }
 
-  /** The search begins: every address may be tried at once. */
+  /** Begins a search in which every address may be tried at once. */
   public void begin(long nowMillis) {
     begin(nowMillis, "", nowMillis + PATIENCE_MILLIS);
-    complaintDue = nowMillis + COMPLAINT_MILLIS;
+    warningDue = nowMillis + WARNING_MILLIS;
   }
 
-  /** The leader was lost: every address may be tried when there can be another. */
+  /** Begins a search after the leader was lost. It first waits for the time of an election. */
   public void beginAfterLoss(long nowMillis) {
     begin(nowMillis);
     candidates.values().forEach(each -> each.notBefore = nowMillis + ELECTION_MILLIS);
   }
 
   /**
-   * A search begins beside a session whose leader is silent, for it may have been replaced: at the
-   * other addresses, in no hurry, and without a complaint.
+   * Begins a search during a session whose leader does not respond and may have been replaced. This
+   * search skips that leader, slows down after the first attempts, and logs no warnings.
    */
   public void beginBeside(String leader, long nowMillis) {
     begin(nowMillis, leader, nowMillis);
-    complaintDue = Long.MAX_VALUE;
+    warningDue = Long.MAX_VALUE;
   }
 
   private void begin(long nowMillis, String leader, long slow) {
@@ -124,16 +123,16 @@ public final class LeaderSearch {
     }
   }
 
-  /** The addresses to try now; they count as being tried until told otherwise. */
+  /** Returns the addresses to try now. They count as pending until their result is reported. */
   public List<String> dial(long nowMillis) {
     List<String> due = new ArrayList<>();
     candidates.forEach(
         (address, candidate) -> {
           if (candidate.notBefore <= nowMillis && !address.equals(beside)) {
-            // A pending one that is due again did not answer in time.
-            candidate.silent = candidate.pending ? candidate.silent + 1 : 0;
+            // An address that is due while it is still pending has not answered in time.
+            candidate.unanswered = candidate.pending ? candidate.unanswered + 1 : 0;
             candidate.answer =
-                candidate.silent < SILENT_ATTEMPTS
+                candidate.unanswered < UNANSWERED_ATTEMPTS
                     ? ANSWER_MILLIS
                     : Math.min(MAX_ANSWER_MILLIS, 2 * candidate.answer);
             candidate.pending = true;
@@ -144,7 +143,7 @@ public final class LeaderSearch {
     return due;
   }
 
-  /** The attempt failed, or the answer was that it does not lead. */
+  /** Notes that an attempt has failed, or that the coordinator is not the leader. */
   public void failed(String address, long nowMillis) {
     Candidate candidate = candidates.get(address);
     if (candidate == null || !candidate.pending) {
@@ -156,7 +155,7 @@ public final class LeaderSearch {
         nowMillis < slowFrom ? Math.min(MAX_PAUSE_MILLIS, 2 * candidate.pause) : SLOW_PAUSE_MILLIS;
   }
 
-  /** It refused us for a reason that passes. */
+  /** Notes that a coordinator has refused the agent for a temporary reason. */
   public void refused(String address, long nowMillis) {
     Candidate candidate = candidate(address);
     candidate.pending = false;
@@ -164,8 +163,9 @@ public final class LeaderSearch {
   }
 
   /**
-   * Another coordinator says that this one leads. Only brings its next attempt forward to the first
-   * pause since its last one, so that two coordinators that name each other make no busy loop.
+   * Notes that another coordinator has named this address as the leader. A new address is tried at
+   * once. A known one is tried after the first pause at the latest, but not at once, so that two
+   * coordinators that name each other cause no busy loop.
    */
   public void hinted(String address, long nowMillis) {
     if (address.isEmpty()) {
@@ -179,27 +179,27 @@ public final class LeaderSearch {
     }
   }
 
-  /** True now and then while a leader is sought in vain: somebody should be told. */
-  public boolean complains(long nowMillis) {
-    if (nowMillis < complaintDue) {
+  /** Returns whether a warning about the missing leader is due, and schedules the next one. */
+  public boolean isWarningDue(long nowMillis) {
+    if (nowMillis < warningDue) {
       return false;
     }
-    complaintDue = nowMillis + COMPLAINT_MILLIS;
+    warningDue = nowMillis + WARNING_MILLIS;
     return true;
   }
 
-  /** For how long, and where, no leader has been found; for people. */
-  public String complaint(long nowMillis) {
+  /** Returns the text of that warning: for how long and where the search has found no leader. */
+  public String warning(long nowMillis) {
     long seconds = (nowMillis - searchingSince) / 1000;
     return "no leader found for " + seconds + " s among " + addresses();
   }
 
-  /** When {@link #dial} next has something; {@link Long#MAX_VALUE} never. */
+  /** Returns when {@link #dial} next has an address, or {@link Long#MAX_VALUE} if it never will. */
   public long nextDialMillis() {
     return candidates.values().stream().mapToLong(c -> c.notBefore).min().orElse(Long.MAX_VALUE);
   }
 
-  /** Every address that is tried, configured ones first. */
+  /** Returns all addresses that are tried, the configured ones first. */
   public List<String> addresses() {
     return List.copyOf(candidates.keySet());
   }

@@ -5,14 +5,15 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures for how long a leader has said nothing. While this agent itself stood still, for a
- * collector's pause or a slow disk, it heard nothing because it did not listen: what came meanwhile
- * is still to be read, and that time does not count. Where a leader is heard late again and again,
- * more silence is allowed. Not thread-safe.
+ * Measures for how long the leader has sent nothing, and decides when to give it up.
+ *
+ * <p>Time during which this agent itself was paused, by garbage collection or a slow disk, does not
+ * count, because the leader's messages may be waiting to be read. The timeout grows if the leader's
+ * messages are often late. This class is not thread-safe.
  */
 final class LeaderSilence {
 
-  /** A leader that missed three heartbeats is sought anew, but a collector's pause is no loss. */
+  /** The timeout is at least this many heartbeats, and long enough for a garbage collection. */
   private static final int MISSED_HEARTBEATS = 3;
 
   private static final long MIN_MILLIS = 600;
@@ -21,26 +22,26 @@ final class LeaderSilence {
       new Patience(Duration.ofMillis(MIN_MILLIS), Duration.ofSeconds(15));
 
   private final long tickMillis;
-  private long heardMillis;
+  private long receivedMillis;
   private long tickedMillis;
 
   /**
    * Prepares a measurement.
    *
-   * @param tickMillis how often {@link #tick} is called by an agent that does not stand still
+   * @param tickMillis the interval at which {@link #tick} is called while the agent is not paused
    */
   LeaderSilence(long tickMillis) {
     this.tickMillis = tickMillis;
   }
 
-  void heard(long nowMillis) {
-    if (heardMillis > 0) {
-      patience.waited(nanos(nowMillis - heardMillis), nanos(nowMillis));
+  void received(long nowMillis) {
+    if (receivedMillis > 0) {
+      patience.waited(nanos(nowMillis - receivedMillis), nanos(nowMillis));
     }
-    heardMillis = nowMillis;
+    receivedMillis = nowMillis;
   }
 
-  /** A leader that was given up for its silence leads still. */
+  /** Lengthens the timeout, because a leader that was given up has turned out to be alive. */
   void wasTooShort(long nowMillis) {
     patience.wasTooShort(nanos(nowMillis));
   }
@@ -49,20 +50,20 @@ final class LeaderSilence {
     return TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
-  /** Notes that this agent is awake; for how long it has heard nothing, in milliseconds. */
+  /** Notes that this agent is running. Returns the milliseconds since the leader's last message. */
   long tick(long nowMillis) {
     long stoodStill = Math.max(0, nowMillis - tickedMillis - 2 * tickMillis);
-    heardMillis = Math.min(nowMillis, heardMillis + stoodStill);
+    receivedMillis = Math.min(nowMillis, receivedMillis + stoodStill);
     tickedMillis = nowMillis;
-    return nowMillis - heardMillis;
+    return nowMillis - receivedMillis;
   }
 
-  /** Whether a leader that promised this heartbeat would have spoken by now, were all calm. */
+  /** Returns whether a healthy leader with this heartbeat interval would have replied by now. */
   static boolean isUnusual(long silenceMillis, long heartbeatMillis) {
     return silenceMillis > Math.max(MIN_MILLIS, MISSED_HEARTBEATS * heartbeatMillis);
   }
 
-  /** Whether it would have spoken by now, however late it is heard lately. */
+  /** Returns whether the leader should be given up, even allowing for its recent delays. */
   boolean isTooLong(long silenceMillis, long heartbeatMillis) {
     return isUnusual(silenceMillis, heartbeatMillis)
         && nanos(silenceMillis) > patience.nanos(nanos(tickedMillis));

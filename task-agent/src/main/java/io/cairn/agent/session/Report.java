@@ -10,10 +10,13 @@ import io.cairn.protocol.v1.TaskPhase;
 import io.cairn.protocol.v1.TaskStatusUpdate;
 import java.util.Optional;
 
-/** One thing the agent says that a coordinator must log. Immutable. */
+/**
+ * An event that the agent reports and that the coordinators must write to their log. Reports are
+ * immutable.
+ */
 public sealed interface Report {
 
-  /** What a task did. */
+  /** Reports that a task has entered another phase. */
   record Status(TaskStatusUpdate update) implements Report {
     @Override
     public void addTo(AgentReport.Builder batch) {
@@ -42,14 +45,14 @@ public sealed interface Report {
     }
 
     @Override
-    public Optional<Part> part() {
+    public Optional<Stage> stage() {
       return update.getPhase() == TaskPhase.TASK_PHASE_LOCAL
           ? Optional.of(
-              new Part(
+              new Stage(
                   update.getJobId(),
                   update.getAttempt(),
                   update.getCheckpointId(),
-                  Part.Kind.LOCAL))
+                  Stage.Kind.LOCAL))
           : Optional.empty();
     }
 
@@ -58,7 +61,7 @@ public sealed interface Report {
     }
   }
 
-  /** A snapshot is durable in the blob store. */
+  /** Reports that a snapshot is durable in the blob store. */
   record Ack(CheckpointComplete ack) implements Report {
     @Override
     public void addTo(AgentReport.Builder batch) {
@@ -79,13 +82,13 @@ public sealed interface Report {
     }
 
     @Override
-    public Optional<Part> part() {
+    public Optional<Stage> stage() {
       return Optional.of(
-          new Part(ack.getJobId(), ack.getAttempt(), ack.getCheckpointId(), Part.Kind.ACKED));
+          new Stage(ack.getJobId(), ack.getAttempt(), ack.getCheckpointId(), Stage.Kind.ACKED));
     }
   }
 
-  /** A sink task has committed. */
+  /** Reports that a sink task has committed. */
   record Commit(SinkCommitted commit) implements Report {
     @Override
     public void addTo(AgentReport.Builder batch) {
@@ -106,29 +109,29 @@ public sealed interface Report {
   /** Adds this report to a batch. */
   void addTo(AgentReport.Builder batch);
 
-  /** Whether nobody needs this report any more, given the newest view of a job. */
+  /** Returns whether the newest view of a job makes this report obsolete. */
   boolean isVoidUnder(JobView view);
 
-  /** Size on the wire in bytes. */
+  /** Returns the size of this report on the wire, in bytes. */
   int serializedSize();
 
   /**
-   * Whether it is only to be shown, and goes with the next report or heartbeat: each entry of the
-   * log costs the same, whatever is in it.
+   * Returns whether this report is only informative, and can wait for the next report or heartbeat.
+   * Waiting saves log entries, whose cost hardly depends on their size.
    */
   default boolean canWait() {
     return false;
   }
 
-  /** What a checkpoint needs of each task, if the report says that a task has done it. */
-  default Optional<Part> part() {
+  /** Returns the stage of a checkpoint that a task has reached, if this report is about one. */
+  default Optional<Stage> stage() {
     return Optional.empty();
   }
 
-  /** What all tasks of an attempt do for a checkpoint. */
-  record Part(long jobId, long attempt, long checkpointId, Kind kind) {
+  /** A stage of a checkpoint that every task of an attempt must reach. */
+  record Stage(long jobId, long attempt, long checkpointId, Kind kind) {
 
-    /** In the order in which a task does them. */
+    /** The stages, in the order in which a task reaches them. */
     enum Kind {
       LOCAL,
       ACKED
@@ -139,7 +142,7 @@ public sealed interface Report {
     return view.getJobId() == jobId && JobAttempts.isOver(view, attempt);
   }
 
-  /** Every ack of it is in the log: what this agent still holds about it is in the log too. */
+  /** Returns whether all acks of a checkpoint are in the log, so none need be sent any more. */
   private static boolean isComplete(JobView view, long checkpoint) {
     for (RunningCheckpoint running : view.getRunningList()) {
       if (running.getCheckpointId() == checkpoint) {

@@ -7,28 +7,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Every report that no coordinator has confirmed yet, in the order it was made. A report stays
- * until its batch is confirmed or a job's view makes it void; after a {@link #reconnected} those
- * left are offered again, in order. A confirmed one is never offered again.
+ * Holds all reports that no coordinator has confirmed yet, in the order in which they were made. A
+ * report stays until its batch is confirmed or a job's view makes it obsolete. After {@link
+ * #reconnected}, the remaining reports are sent again in order. A confirmed report is never sent
+ * again.
  *
- * <p>Batches of one process have growing numbers which are never used twice, so a confirmation can
- * only mean the batch it was written for. Not thread-safe: owned by the session's thread.
+ * <p>A process never uses a batch number twice, so a confirmation cannot be mistaken for that of
+ * another batch. Only the session's thread may use this class.
  */
 public final class ReportOutbox {
 
   /**
-   * Reports that may wait: no checkpoint starts without a leader, so at most 4 per task and running
-   * checkpoint (started, local, ack or decline, commit), with 1,000 tasks, 8 checkpoints and room.
+   * The limit on waiting reports. No checkpoint starts without a leader, and a task makes at most 4
+   * reports for each running one (started, local, ack or decline, commit). The limit is about twice
+   * what 1,000 tasks and 8 checkpoints need.
    */
   public static final int MAX_REPORTS = 65_536;
 
-  /** In one batch; an ack is at most 1 KiB inline and about as much of segment names. */
+  /** The limit on reports in a batch. An ack has up to 1 KiB of state and about 1 KiB of names. */
   static final int MAX_BATCH_REPORTS = 2_048;
 
-  /** A quarter of a frame, so that one large report never overflows it. */
+  /** The limit on a batch's size. It is a quarter of a frame, so one large report still fits. */
   static final int MAX_BATCH_BYTES = 1 << 20;
 
-  /** Batches sent and not confirmed; what comes meanwhile waits and goes together. */
+  /** The limit on unconfirmed batches. Further reports wait, and are then sent together. */
   static final int MAX_BATCHES_IN_FLIGHT = 4;
 
   private static final long UNSENT = 0;
@@ -42,7 +44,7 @@ public final class ReportOutbox {
     }
   }
 
-  /** Sent entries come first, in the order of their batches, then the unsent ones. */
+  /** The sent entries in the order of their batches, followed by the unsent entries. */
   private final List<Entry> entries = new ArrayList<>();
 
   private long lastBatch;
@@ -50,9 +52,9 @@ public final class ReportOutbox {
   private long lastConfirmed;
 
   /**
-   * Keeps a report.
+   * Adds a report.
    *
-   * @return false when the outbox is full and the report was not kept: the process cannot go on
+   * @return false if the outbox is full; the report is then lost, and the process must end
    */
   public boolean add(Report report) {
     if (entries.size() >= MAX_REPORTS) {
@@ -62,12 +64,12 @@ public final class ReportOutbox {
     return true;
   }
 
-  /** Keeps reports in this order; false when not all of them were kept. */
+  /** Adds reports in order. Returns false if the outbox could not take all of them. */
   boolean addAll(List<Report> reports) {
     return reports.stream().allMatch(this::add);
   }
 
-  /** A new session began: what was sent before and not confirmed is to be sent again. */
+  /** Marks all unconfirmed reports as unsent, because a new session has begun. */
   public void reconnected() {
     for (Entry entry : entries) {
       entry.batch = UNSENT;
@@ -75,9 +77,7 @@ public final class ReportOutbox {
     inFlight = 0;
   }
 
-  /**
-   * The next batch to send now, with the reports in it; empty when there is none or too many fly.
-   */
+  /** Returns the next batch to send, or nothing if no report waits or too many are in flight. */
   public Optional<Batch> next() {
     if (inFlight >= MAX_BATCHES_IN_FLIGHT) {
       return Optional.empty();
@@ -96,7 +96,7 @@ public final class ReportOutbox {
       if (reports.size() >= MAX_BATCH_REPORTS || (bytes > MAX_BATCH_BYTES && !reports.isEmpty())) {
         break;
       }
-      // In a batch statuses count before acks. A failure must not overtake an ack made before it.
+      // Statuses in a batch are applied before acks, but a failure must stay behind an earlier ack.
       if (acksInside && entry.report instanceof Report.Status status && status.isFailure()) {
         break;
       }
@@ -119,9 +119,10 @@ public final class ReportOutbox {
   }
 
   /**
-   * The coordinator's word that all batches of this session up to this one are in the log.
+   * Removes the reports that the coordinator has confirmed: those in this batch and in all earlier
+   * batches of the session.
    *
-   * @return the reports that are done with, in order; empty for a repeated or unknown number
+   * @return the removed reports in order, or an empty list for a repeated or unknown number
    */
   public List<Report> confirmed(long batch) {
     if (batch <= lastConfirmed || batch > lastBatch) {
@@ -140,13 +141,13 @@ public final class ReportOutbox {
     return done;
   }
 
-  /** Drops what the view makes void, sent or not. */
+  /** Removes the reports that the view makes obsolete, whether or not they have been sent. */
   public void drop(JobView view) {
     entries.removeIf(entry -> entry.report.isVoidUnder(view));
     countInFlight();
   }
 
-  /** Reports that are neither confirmed nor void. */
+  /** Returns the number of reports that are neither confirmed nor obsolete. */
   public int size() {
     return entries.size();
   }
@@ -166,10 +167,10 @@ public final class ReportOutbox {
   }
 
   /**
-   * What goes out as one message.
+   * Reports that are sent as one message.
    *
-   * @param message to send
-   * @param reports in it, in the order they were made
+   * @param message the message to send
+   * @param reports the reports in it, in the order in which they were made
    */
   public record Batch(AgentReport message, List<Report> reports) {}
 }

@@ -21,12 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a session with whoever leads the coordinators: finds the leader, says hello, sends
- * heartbeats and what waits in the {@link ReportOutbox}, and drops what comes from an older term.
- * When the session breaks or falls silent it searches again at once.
+ * Maintains the agent's session with the leading coordinator. It finds the leader, registers the
+ * agent, and sends heartbeats and the reports in the {@link ReportOutbox}. It drops messages from
+ * an older term. When the connection breaks or the leader stops responding, it searches again at
+ * once.
  *
- * <p>All state is owned by the one thread of the given executor; the public methods may be called
- * by any thread.
+ * <p>All state belongs to the single thread of the given executor. Any thread may call the public
+ * methods, unless a method says otherwise.
  */
 public final class SessionClient implements AutoCloseable, CoordinatorLink.Events {
 
@@ -40,16 +41,16 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   private final SessionListener listener;
   private final LeaderSearch search;
   private final ReportOutbox outbox = new ReportOutbox();
-  private final PartCounts parts;
+  private final ReportUrgency urgency;
   private final LeaderSilence silence = new LeaderSilence(TICK_MILLIS);
 
-  /** Whose leader was given up for its silence. */
+  /** The term of the last leader that was given up because it did not respond. */
   private long silentTerm;
 
-  /** Whether another leader is sought beside the session with one that is silent. */
-  private boolean looksAround;
+  /** Whether a successor is being sought while the session's leader does not respond. */
+  private boolean seeksSuccessor;
 
-  private final Attempts attempts;
+  private final ConnectionAttempts attempts;
   private final Heartbeats heartbeats = new Heartbeats(this::now);
 
   private String clusterId = "";
@@ -62,11 +63,11 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   private volatile boolean closed;
 
   /**
-   * Prepares a client; {@link #start} begins the search.
+   * Creates a client. {@link #start} begins the search for the leader.
    *
-   * @param dialer opens the connections; what it stands on is closed by its owner, after this
-   * @param thread a single-threaded executor, the session's thread
-   * @param nanoClock monotonic
+   * @param dialer opens the connections; the caller closes its resources after closing this client
+   * @param thread a single-threaded executor, which becomes the session's thread
+   * @param nanoClock a monotonic clock
    */
   public SessionClient(
       SessionClientSettings settings,
@@ -78,15 +79,15 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     this.thread = thread;
     this.nanoClock = nanoClock;
     this.listener = listener;
-    this.parts = new PartCounts(listener);
+    this.urgency = new ReportUrgency(listener);
     this.search = new LeaderSearch(settings.coordinators(), settings.remembered());
-    this.attempts = new Attempts(search, dialer, thread, this::now);
+    this.attempts = new ConnectionAttempts(search, dialer, thread, this::now);
   }
 
   /**
-   * Begins the search for a leader.
+   * Begins the search for the leader.
    *
-   * @param ofCluster the cluster this agent belongs to; empty when it has not joined one
+   * @param ofCluster the id of this agent's cluster, or empty if the agent has not joined one
    */
   public void start(String ofCluster) {
     thread.execute(
@@ -98,40 +99,43 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   }
 
   /**
-   * Keeps a report until it is confirmed or void, and sends it as soon as there is a leader. One
-   * that decides nothing by itself goes with the next that does, or with the next heartbeat.
+   * Queues a report until it is confirmed or obsolete, and sends it as soon as there is a leader. A
+   * report that is not urgent waits for the next urgent one, or for the next heartbeat.
    */
   public void report(Report report) {
     reportAll(List.of(report));
   }
 
-  /** Keeps reports that were made together, such as the acks of one segment, and sends them so. */
+  /** Queues reports that belong together, such as the acks of one segment, to be sent together. */
   public void reportAll(List<Report> reports) {
     thread.execute(
         () -> {
           if (!outbox.addAll(reports)) {
             listener.broken(
                 ReportOutbox.MAX_REPORTS + " reports wait for a coordinator's confirmation");
-          } else if (parts.decide(reports)) {
+          } else if (urgency.isUrgent(reports)) {
             sendReports();
           }
         });
   }
 
   /**
-   * Tells the leader that this agent lives if the session's thread is too busy to say so. To be
-   * called several times in the time between two heartbeats, by a thread that does nothing else.
+   * Repeats the last heartbeat if the session's thread is too busy to send one. A thread that has
+   * no other work must call this method several times in each heartbeat interval.
    */
   public void keepAlive() {
     heartbeats.repeat();
   }
 
-  /** Whether no report waits for its confirmation. On the session's thread. */
+  /** Returns whether all reports have been confirmed. Call it on the session's thread. */
   public boolean isConfirmed() {
     return outbox.size() == 0;
   }
 
-  /** Tells the leader that this process ends; completes when it knows, or when there is none. */
+  /**
+   * Tells the leader that this process is about to end. The future completes when the session has
+   * ended, or at once if there is no leader.
+   */
   public CompletableFuture<Void> leave() {
     CompletableFuture<Void> known = new CompletableFuture<>();
     thread.execute(
@@ -147,8 +151,8 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   }
 
   /**
-   * Ends the session; nothing is called back afterwards. Reports not confirmed are lost. Not to be
-   * called on the session's thread, which it waits for, a second at most.
+   * Ends the session. The listener gets no more calls, and unconfirmed reports are lost. This
+   * method waits up to a second for the session's thread, so do not call it on that thread.
    */
   @Override
   public void close() {
@@ -171,7 +175,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
 
   private void tick() {
     if (closed || (leaving != null && leader == null)) {
-      return; // who leaves does not come back
+      return; // an agent that is leaving does not reconnect
     }
     long now = now();
     long silentMillis = silence.tick(now);
@@ -185,7 +189,8 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
       lose(session, "no answer for " + silentMillis + " ms");
       return;
     }
-    lookAround(session, LeaderSilence.isUnusual(silentMillis, welcome.getHeartbeatMillis()), now);
+    seekSuccessor(
+        session, LeaderSilence.isUnusual(silentMillis, welcome.getHeartbeatMillis()), now);
     if (now >= heartbeatDueMillis) {
       sendHeartbeat(session, now);
       sendReports();
@@ -193,13 +198,13 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   }
 
   /**
-   * A leader that is silent may be slow, or replaced: its successor would take this agent for lost
-   * before the silence is too long on a machine where all are slow. So the others are asked while
-   * the session is kept.
+   * Searches for another leader while the current one does not respond, and keeps the session
+   * meanwhile. The leader may only be slow, but it may also have been replaced. On a slow machine,
+   * a successor could declare this agent lost before the session times out.
    */
-  private void lookAround(CoordinatorLink session, boolean isSilent, long now) {
-    if (isSilent != looksAround) {
-      looksAround = isSilent;
+  private void seekSuccessor(CoordinatorLink session, boolean isSilent, long now) {
+    if (isSilent != seeksSuccessor) {
+      seeksSuccessor = isSilent;
       attempts.drop();
       search.beginBeside(session.address, now);
     }
@@ -233,13 +238,13 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   }
 
   private void inSession(CoordinatorMessage message) {
-    long term = CoordinatorWords.termOf(message);
+    long term = CoordinatorMessages.termOf(message);
     if (term < highestTerm) {
       log.debug("dropped a message of term {}; the term is {}", term, highestTerm);
       return;
     }
     highestTerm = term;
-    silence.heard(now());
+    silence.received(now());
     switch (message.getMessageCase()) {
       case DEPLOY -> listener.deploy(message.getDeploy());
       case VIEW -> {
@@ -272,7 +277,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
       dropAll();
       listener.refusedForGood(
           Refused.Code.CODE_OTHER_CLUSTER,
-          CoordinatorWords.otherCluster(link.address, message.getClusterId(), clusterId));
+          CoordinatorMessages.otherCluster(link.address, message.getClusterId(), clusterId));
       return;
     }
     attempts.succeeded(link);
@@ -289,12 +294,12 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     welcome = message;
     highestTerm = message.getTerm();
     long now = now();
-    silence.heard(now);
+    silence.received(now);
     clusterId = message.getClusterId();
-    search.members(CoordinatorWords.sessionAddresses(message.getMembersList()));
+    search.members(CoordinatorMessages.sessionAddresses(message.getMembersList()));
     listener.welcomed(message, link.address);
     outbox.reconnected();
-    sendHeartbeat(link, now); // says first what is hosted here
+    sendHeartbeat(link, now); // the leader must first learn which attempts run here
     sendReports();
   }
 
@@ -307,7 +312,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
 
   private void members(List<Member> members) {
     if (!members.isEmpty()) {
-      search.members(CoordinatorWords.sessionAddresses(members));
+      search.members(CoordinatorMessages.sessionAddresses(members));
       listener.members(members);
     }
   }
@@ -316,7 +321,8 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
     switch (refused.getCode()) {
       case CODE_FENCED, CODE_OTHER_CLUSTER, CODE_PROTOCOL_VERSION -> {
         dropAll();
-        listener.refusedForGood(refused.getCode(), CoordinatorWords.refusal(link.address, refused));
+        listener.refusedForGood(
+            refused.getCode(), CoordinatorMessages.refusal(link.address, refused));
       }
       default -> {
         log.warn(
@@ -356,7 +362,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
   }
 
   private void dropAll() {
-    looksAround = false;
+    seeksSuccessor = false;
     attempts.drop();
     heartbeats.end();
     if (leader != null) {

@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Who this agent is and whom it seeks.
+ * The identity of this agent, and the addresses at which it looks for the leader.
  *
  * @param hello the first message of each session, without the cluster id
- * @param coordinators configured session addresses, {@code host:port}, at least one
- * @param remembered session addresses learnt in earlier runs
- * @param storeOwner what the hello says of the blob store, each time anew
+ * @param coordinators the configured session addresses, as {@code host:port}; at least one
+ * @param remembered the session addresses that earlier runs have learnt
+ * @param storeOwner returns the id of the cluster that owns the blob store, if it is known; it is
+ *     called for each hello
  */
 public record SessionClientSettings(
     AgentHello hello,
@@ -19,10 +20,10 @@ public record SessionClientSettings(
     List<String> remembered,
     Supplier<Optional<String>> storeOwner) {
 
-  /** Version of the messages, not of the frames. */
+  /** The version of the session's messages. The framing has a version of its own. */
   public static final int PROTOCOL_VERSION = 1;
 
-  /** Whose the blob store is, is not known. */
+  /** Creates settings for an agent that does not know who owns the blob store. */
   public SessionClientSettings(
       AgentHello hello, List<String> coordinators, List<String> remembered) {
     this(hello, coordinators, remembered, Optional::empty);

@@ -18,92 +18,95 @@ import io.cairn.protocol.v1.Welcome;
 import java.util.List;
 
 /**
- * What the session tells the agent, and asks of it. All calls come on the session's thread and must
- * not block. Messages of an older term never get here.
+ * Connects the session to the rest of the agent. The session passes the leader's messages to this
+ * listener, and asks it for the content of each heartbeat. All methods are called on the session's
+ * thread and must not block. Messages from an older term are never passed on.
  */
 public interface SessionListener {
 
-  /** A leader has registered this agent. What this call learns about the cluster is to be kept. */
+  /** Called when a leader has registered this agent. Store what it says about the cluster. */
   void welcomed(Welcome welcome, String coordinator);
 
-  /** The coordinators as one of them knows them. */
+  /** Called when a coordinator has sent the list of the cluster's members. */
   void members(List<Member> members);
 
-  /** The session broke or fell silent; a search for the leader has begun. */
+  /** Called when the session has broken or timed out. The search for a leader has already begun. */
   void lost(long term, String coordinator, String reason);
 
-  /** Tasks to run. Comes again after each Welcome while the attempt lives. */
+  /**
+   * Called with tasks to run. The leader repeats it in each new session while the attempt lasts.
+   */
   void deploy(Deploy deploy);
 
-  /** How a job must look on this agent. Comes again after each Welcome. */
+  /** Called with the desired state of a job on this agent. It is repeated in each new session. */
   void view(JobView view);
 
-  /** An ack leaves this agent, for the first time or again. */
+  /** Called each time an ack is sent, including when it is sent again. */
   void ackSent(CheckpointComplete ack, long term);
 
-  /** An ack is committed in the coordinators' log. */
+  /** Called when an ack has been committed to the coordinators' log. */
   void ackConfirmed(CheckpointComplete ack, long term);
 
-  /** This process must end: a coordinator refused it for good. */
+  /** Called when a coordinator has refused this agent permanently. The process must end. */
   void refusedForGood(Refused.Code code, String reason);
 
-  /** The session cannot go on: a bound that must hold was broken. */
+  /** Called when the session has exceeded a hard limit and cannot continue. */
   void broken(String what);
 
-  /** Attempts this agent hosts now, for the next heartbeat. */
+  /** Returns the attempts that this agent hosts now. */
   List<HostedAttempt> hosted();
 
-  /** How many tasks of this attempt are on this agent; 0 when it is over or not known. */
+  /** Returns the number of an attempt's tasks on this agent, or 0 if it has ended or is unknown. */
   default int tasksHere(long jobId, long attempt) {
     return 0;
   }
 
-  /** Tasks whose attempt is over and whose user code does not end, for the next heartbeat. */
+  /** Returns the number of tasks whose attempt has ended but whose user code is still running. */
   default int stuckTasks() {
     return 0;
   }
 
-  /** Other agents that this one cannot connect to. */
+  /** Returns the other agents to which this agent cannot connect. */
   default List<FailedLink> failedLinks() {
     return List.of();
   }
 
-  /** Whether this disk has, or lately had, no room for tasks, for the next heartbeat. */
+  /** Returns whether the agent's disk is too full for tasks, or was so recently. */
   default boolean diskFull() {
     return false;
   }
 
-  /** Tasks that have some of their barriers, for the next heartbeat. */
+  /** Returns the tasks that have received some but not all barriers of a checkpoint. */
   default List<AlignmentProgress> aligning() {
     return List.of();
   }
 
   /**
-   * What was logged about jobs since the last call with the same term, for the next heartbeat; with
-   * another one, all that is kept.
+   * Returns the log lines of jobs since the last call. If the term differs from that of the last
+   * call, it returns all lines that are still kept, for the new leader.
    */
   default List<JobLine> lines(long term) {
     return List.of();
   }
 
-  /** Snapshots on this disk of jobs that do not run, for the next heartbeat. */
+  /** Returns the snapshots on the agent's disk that belong to jobs that are not running. */
   default List<KeptSnapshots> kept() {
     return List.of();
   }
 
-  /** Whether tasks get on, for the next heartbeat; often of none. */
+  /** Returns the progress and health of the tasks. The list is empty for most heartbeats. */
   default List<TaskActivity> movement() {
     return List.of();
   }
 
-  /** People want to know which jobs some jars define. */
+  /** Called when the leader asks which job graphs some jars define. */
   default void questions(List<PlanQuestion> questions) {}
 
-  /** What became of that, for the next heartbeat. */
+  /** Returns the answers to {@link #questions} that are ready. */
   default List<PlanAnswer> answers() {
     return List.of();
   }
 
-  /** Running uploads, for the next heartbeat. */
+  /** Returns the progress of the running uploads. */
   List<UploadProgress> progress();
 }

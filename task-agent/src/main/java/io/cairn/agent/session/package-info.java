@@ -1,12 +1,13 @@
 /**
- * The agent's end of the session with the coordinators.
+ * The agent's side of its session with the leading coordinator.
  *
- * <p>It knows how to find the leader, which reports still wait for a confirmation, and which terms
- * are over. It does not know what a task is, nor what the agent does with a deployment or a job's
- * view: those go to its {@link io.cairn.agent.session.SessionListener}. Begin reading at {@link
- * io.cairn.agent.session.SessionClient}; its two pure parts are {@link
- * io.cairn.agent.session.ReportOutbox} and {@link io.cairn.agent.session.LeaderSearch}. That the
- * agent lives is said also when the session's thread is busy: {@code Heartbeats}.
+ * <p>This package finds the leader, keeps reports until they are confirmed, and drops messages from
+ * older terms. It does not know what a task is. Deployments and job views are passed to a {@link
+ * io.cairn.agent.session.SessionListener}.
+ *
+ * <p>Begin with {@link io.cairn.agent.session.SessionClient}. Its rules are in {@link
+ * io.cairn.agent.session.ReportOutbox} and {@link io.cairn.agent.session.LeaderSearch}, which do no
+ * I/O. {@code Heartbeats} keeps the agent's lease alive while the session's thread is busy.
  */
 @NullMarked
 package io.cairn.agent.session;

@@ -5,7 +5,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
-/** Where the tasks of a part of a job keep their files: fresh for each attempt. Any thread. */
+/**
+ * Names the local directories of the tasks in one failover region of a job. Each attempt gets new
+ * directories. This class is thread-safe.
+ */
 public final class AttemptDirectories implements TaskDirectories {
 
   private final Path root;
@@ -14,18 +17,20 @@ public final class AttemptDirectories implements TaskDirectories {
   private final long attempt;
 
   /**
-   * Names the directories of an attempt; makes none.
+   * Names the directories of an attempt, without creating them.
    *
-   * @param work the agent's directory for running state
+   * @param work the agent's directory for the state of running tasks
    */
-  public AttemptDirectories(Path work, LocalSnapshots local, long jobId, long attempt, int part) {
-    this.root = work.resolve("job-" + jobId + "-a" + attempt + "-p" + part);
+  public AttemptDirectories(Path work, LocalSnapshots local, long jobId, long attempt, int region) {
+    this.root = work.resolve("job-" + jobId + "-a" + attempt + "-p" + region);
     this.local = local;
     this.jobId = jobId;
     this.attempt = attempt;
   }
 
-  /** Holds the state of these tasks; worthless when they are over. */
+  /**
+   * Returns the directory with the state of these tasks. It can be deleted when they have ended.
+   */
   public Path root() {
     return root;
   }

@@ -10,21 +10,21 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Copies and deletes directory trees of this agent. Any thread. */
+/** Copies and deletes local directory trees. This class is thread-safe. */
 public final class Directories {
 
   private Directories() {}
 
-  /** Deletes a directory with all that is in it, without following links; fine if it is missing. */
+  /** Deletes a directory and its content, without following links. The directory may be missing. */
   public static void delete(Path directory) throws IOException {
     try {
       Files.walkFileTree(directory, new Deletion());
     } catch (NoSuchFileException e) {
-      // Somebody deleted it, or a part of it, first.
+      // The directory, or something in it, has already been deleted.
     }
   }
 
-  /** Copies a directory with all that is in it; the target may be there, but none of its files. */
+  /** Copies a directory and its content. The target may exist, but no file is overwritten. */
   public static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {

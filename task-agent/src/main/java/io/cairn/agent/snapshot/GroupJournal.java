@@ -10,19 +10,20 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that takes the small snapshots of many tasks, one after the other. Those who wait for the
- * disk at the same time wait for one sync. Any thread.
+ * An append-only file for the small snapshots of many tasks. It uses group commit: all threads that
+ * wait for the disk at the same time share one sync. This class is thread-safe.
  *
- * <p>After a failed write nobody knows what is in the file, so nothing is added to it any more.
+ * <p>After a failed write, the content of the file is unknown, so all further writes are refused.
  *
- * <p>Its own thread rule for the file: written under the lock, synced by one at a time without it.
- * It is no channel, which an interrupt would close for all.
+ * <p>Writes hold the lock. A sync runs without the lock, in one thread at a time. The file is not
+ * accessed through a {@code FileChannel}, because an interrupt of one thread would close that for
+ * all.
  */
 final class GroupJournal {
 
   private final Path path;
 
-  // Guarded by this.
+  // These fields are guarded by this object's lock.
   private @Nullable RandomAccessFile file;
   private long end;
   private long durable;
@@ -31,7 +32,9 @@ final class GroupJournal {
   private @Nullable IOException failure;
   private boolean deleted;
 
-  /** Adds to a file that has so many bytes; what is behind them is dropped. 0: a new one. */
+  /**
+   * Appends to a file after its first {@code end} bytes, and drops the rest. 0 starts a new file.
+   */
   GroupJournal(Path path, long end) {
     this.path = path;
     this.end = end;
@@ -48,10 +51,11 @@ final class GroupJournal {
   }
 
   /**
-   * Adds bytes, and waits until they are durable.
+   * Appends bytes, and waits until they are durable.
    *
-   * @return where they begin
-   * @throws IOException if they may not be: then this takes no more
+   * @return the offset at which they begin
+   * @throws IOException if they may not be durable; after an error of the disk, the journal refuses
+   *     all further writes
    */
   long append(byte[] bytes) throws IOException {
     long begin = write(bytes);
@@ -75,7 +79,7 @@ final class GroupJournal {
     }
   }
 
-  /** Adds bytes that a kill of this process does not take away, but a loss of power may. */
+  /** Appends bytes without a sync. They survive a kill of this process, but not a power loss. */
   synchronized long write(byte[] bytes) throws IOException {
     check();
     try {
@@ -90,7 +94,7 @@ final class GroupJournal {
     }
   }
 
-  /** Reads what was added. */
+  /** Reads bytes that have been appended. */
   synchronized byte[] read(long begin, int length) throws IOException {
     if (deleted) {
       throw new EOFException(path + " was deleted");

@@ -11,21 +11,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The snapshots that an earlier process of this agent left on this disk. One whose checkpoint still
- * waits for acks is uploaded by this process instead, whatever incarnation it has: the snapshot is
- * the job's, attempt's and checkpoint's, not the process's. Owned by the agent's thread.
+ * The snapshots that an earlier process of this agent has left on the disk. If their checkpoint
+ * still waits for acks, this process uploads them. That is safe because a snapshot belongs to its
+ * job, attempt and checkpoint, and not to the process that took it. Only the agent's thread may use
+ * this class.
  */
 final class InheritedSnapshots {
   private final LocalSnapshots local;
   private final Set<SnapshotId> waiting = new HashSet<>();
 
-  /** All that is here now, before any task of this process has run. */
+  /** Notes all snapshots on the disk. Call it before any task of this process has run. */
   InheritedSnapshots(LocalSnapshots local) {
     this.local = local;
     local.oneOfEachJob().forEach(id -> waiting.addAll(local.ofJob(id.jobId())));
   }
 
-  /** Those whose acks the job waits for; each is given once. */
+  /** Returns the snapshots whose acks the job is waiting for. Each is returned only once. */
   List<JournalEntry> takeWanted(JobView view) {
     List<JournalEntry> wanted = new ArrayList<>();
     for (RunningCheckpoint running : view.getRunningList()) {
@@ -43,7 +44,7 @@ final class InheritedSnapshots {
     return wanted;
   }
 
-  /** What the earlier process had uploaded for a checkpoint; empty if that is not known here. */
+  /** Returns what the earlier process uploaded for a checkpoint, if the journal still has it. */
   Optional<StoredSnapshot> stored(long jobId, int task, long checkpointId) {
     return checkpointId <= 0
         ? Optional.empty()

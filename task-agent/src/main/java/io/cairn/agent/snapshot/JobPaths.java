@@ -2,23 +2,23 @@ package io.cairn.agent.snapshot;
 
 import io.cairn.protocol.v1.RunningCheckpoint;
 
-/** Where things lie in the blob store. Pure. */
+/** Computes the paths of a job's files in the blob store. This class has no side effects. */
 public final class JobPaths {
 
   private JobPaths() {}
 
-  /** The root of a job's files; paths in handles are relative to it. */
+  /** Returns the root of a job's files. The paths in snapshot handles are relative to it. */
   public static String root(long jobId) {
     return "jobs/" + jobId;
   }
 
-  /** What the paths in the handles of a checkpoint are relative to. */
+  /** Returns the root for the files of one checkpoint. A savepoint has a directory of its own. */
   public static String root(long jobId, RunningCheckpoint checkpoint) {
     String savepoint = checkpoint.getSavepoint();
     return savepoint.isEmpty() ? root(jobId) : root(jobId) + "/" + savepoint;
   }
 
-  /** A job's code. */
+  /** Returns the path of the jar with the given hash. */
   public static String jar(String sha256) {
     return "jars/" + sha256 + ".jar";
   }

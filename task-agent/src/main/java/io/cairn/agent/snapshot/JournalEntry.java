@@ -12,18 +12,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the journal says of one local snapshot: a small file beside the snapshot's directory,
- * fsynced before LOCAL is reported and replaced, with the handle and without an fsync, before the
- * ack: a kill keeps it, and after a loss of power the blob store has the snapshot.
+ * The journal's entry for one local snapshot. It is stored in a small file beside the snapshot's
+ * directory. The directory has its own list of files, with their writer, lengths and checksums,
+ * which is made durable first.
  *
- * <p>A small snapshot is itself in a file of {@link SmallSnapshots}, and so is what is said of it.
+ * <p>The entry is written and synced before the task reports LOCAL. Before the ack, it is replaced
+ * by one with the handle of the uploaded snapshot. That write needs no sync: it survives a kill,
+ * and after a power loss the blob store has the snapshot.
  *
- * <p>The snapshot's own list of files, with their writer, lengths and checksums, is in its
- * directory and was made durable before.
+ * <p>A small snapshot has no directory. It is stored with its entry in a file of {@link
+ * SmallSnapshots}.
  *
- * @param directory where its files are, if it has some
- * @param handle of the uploaded snapshot; empty until it is durable in the blob store
- * @param small where a small snapshot is; null: in a directory
+ * @param directory the directory of the snapshot's files, if it has any
+ * @param handle the handle of the uploaded snapshot, or empty until it is durable in the blob store
+ * @param small the location of a small snapshot, or null if the snapshot is in its directory
  */
 public record JournalEntry(
     SnapshotId id,
@@ -33,24 +35,24 @@ public record JournalEntry(
 
   private static final String MAGIC = "CRNJRNL1";
 
-  /** The longest handle: 1 KiB inline or the names of some thousand segments. */
+  /** The limit on a handle, which holds 1 KiB of inline state or some thousand segment names. */
   private static final int MAX_HANDLE_BYTES = 1 << 20;
 
-  /** Of a snapshot in a directory. */
+  /** Creates the entry for a snapshot that is in a directory. */
   JournalEntry(SnapshotId id, Path directory, Optional<SnapshotHandle> handle) {
     this(id, directory, handle, null);
   }
 
-  /** The same snapshot, uploaded. */
+  /** Returns a copy of this entry with the handle of the uploaded snapshot. */
   JournalEntry uploaded(SnapshotHandle as) {
     return new JournalEntry(id, directory, Optional.of(as), small);
   }
 
   /**
-   * Reads an entry.
+   * Reads an entry from its file.
    *
-   * @param directory of the snapshot that it is about
-   * @throws io.cairn.storage.snapshot.CorruptSnapshotException if it is damaged
+   * @param directory the directory of the snapshot that the entry describes
+   * @throws io.cairn.storage.snapshot.CorruptSnapshotException if the file is damaged
    */
   static JournalEntry read(Path file, Path directory) throws IOException {
     SealedBytes.Origin origin = new SealedBytes.Origin(file.toString(), 0, "");
@@ -58,12 +60,12 @@ public record JournalEntry(
         MAGIC, Files.readAllBytes(file), origin, in -> readBody(in, directory));
   }
 
-  /** The bytes of its file. */
+  /** Returns the content of this entry's file. */
   byte[] seal() {
     return SealedBytes.seal(MAGIC, this::writeBody);
   }
 
-  /** The snapshot with its list of files, as the directory has it; or a small one. */
+  /** Reads the snapshot: its list of files, or the whole content of a small snapshot. */
   LocalSnapshot snapshot() throws IOException {
     return small == null
         ? LocalSnapshot.readList(directory)

@@ -8,9 +8,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The stored snapshots of this agent's tasks that later ones may build on: those it acknowledged or
- * restored from. Bounded: what is older than the newest completed one and no running checkpoint's
- * base is forgotten. Not thread-safe.
+ * Remembers the uploaded snapshots on which incremental snapshots may build. These are the ones
+ * that this agent's tasks have acknowledged or restored. A snapshot is forgotten once it is older
+ * than the newest completed checkpoint and than the base of every running one. This class is not
+ * thread-safe.
  */
 final class KnownBases {
 
@@ -22,16 +23,16 @@ final class KnownBases {
     stored.computeIfAbsent(new Task(jobId, task), t -> new TreeMap<>()).put(checkpointId, snapshot);
   }
 
-  /** The base, unless there is none or this agent does not know it: then the snapshot is full. */
+  /** Returns a task's base. If there is none or it is unknown here, the upload must be full. */
   Optional<StoredSnapshot> find(long jobId, int task, long baseCheckpoint) {
     SortedMap<Long, StoredSnapshot> ofTask = stored.get(new Task(jobId, task));
-    // An inline snapshot has no blocks that could be used again.
+    // An inline snapshot has no blocks that could be reused.
     return ofTask == null
         ? Optional.empty()
         : Optional.ofNullable(ofTask.get(baseCheckpoint)).filter(s -> !s.isInline());
   }
 
-  /** Forgets a job's snapshots of checkpoints below this one. */
+  /** Forgets a job's snapshots of all checkpoints before the given one. */
   void forgetBelow(long jobId, long checkpointId) {
     stored.forEach(
         (task, snapshots) -> {

@@ -21,15 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The snapshots on this agent's disk and their journal:
+ * Manages the snapshots on this agent's disk and their journal:
  *
  * <pre>
- * snapshots/job-7/task-3/c31-a2/           files of the snapshot, taken by attempt 2
- * snapshots/job-7/task-3/c31-a2.journal    there once the snapshot may be counted on
+ * snapshots/job-7/task-3/c31-a2/           the snapshot for checkpoint 31, taken by attempt 2
+ * snapshots/job-7/task-3/c31-a2.journal    exists once the snapshot is complete and durable
  * </pre>
  *
- * <p>Small ones are in files that several tasks share, see {@link SmallSnapshots}. A directory
- * without a journal is left over from a crash and is deleted when the agent starts. Any thread.
+ * <p>Small snapshots are in files that several tasks share; see {@link SmallSnapshots}. A directory
+ * without a journal file is left over from a crash, and is deleted when the agent starts. This
+ * class is thread-safe.
  */
 public final class LocalSnapshots {
 
@@ -46,7 +47,7 @@ public final class LocalSnapshots {
     this.small = new SmallSnapshots(root);
   }
 
-  /** Reads the journal and deletes what it does not name. */
+  /** Reads the journal, and deletes all snapshots that it does not list. */
   public static LocalSnapshots open(Path root) throws IOException {
     Files.createDirectories(root);
     LocalSnapshots snapshots = new LocalSnapshots(root);
@@ -94,7 +95,9 @@ public final class LocalSnapshots {
     Directories.delete(directory);
   }
 
-  /** Where a snapshot is to be taken: does not exist, its parent does. */
+  /**
+   * Returns the directory for a new snapshot. The directory does not exist, but its parent does.
+   */
   public Path newDirectory(SnapshotId id) throws IOException {
     Path directory = directoryOf(id);
     Directories.delete(directory);
@@ -105,7 +108,7 @@ public final class LocalSnapshots {
     return directory;
   }
 
-  /** Records, durably, that a snapshot is complete on this disk; or puts a small one there. */
+  /** Records durably that a snapshot is complete. A small one is first written to the disk. */
   public void record(SnapshotId id, LocalSnapshot snapshot) throws IOException {
     if (!snapshot.isInMemory()) {
       record(id);
@@ -117,7 +120,7 @@ public final class LocalSnapshots {
     forget(before);
   }
 
-  /** Records, durably, that a snapshot is complete in its directory. */
+  /** Records durably that a snapshot is complete in its directory. */
   void record(SnapshotId id) throws IOException {
     JournalEntry entry = new JournalEntry(id, directoryOf(id), Optional.empty());
     DurableFiles.write(journalOf(entry.directory()), entry.seal());
@@ -125,9 +128,9 @@ public final class LocalSnapshots {
   }
 
   /**
-   * Records that a snapshot is in the blob store too, so that it is known after a kill of this
-   * process. A loss of power may damage the entry: then the copy here is dropped, for it is not
-   * needed any more. Nothing if it was deleted since.
+   * Records that a snapshot has been uploaded, so that this is known after a kill of the process. A
+   * power loss may damage the entry. The local copy is then dropped, which is safe because the blob
+   * store has the snapshot. This method does nothing if the snapshot has been deleted.
    */
   public void recordHandle(SnapshotId id, SnapshotHandle handle) throws IOException {
     JournalEntry entry = entries.get(id);
@@ -137,13 +140,13 @@ public final class LocalSnapshots {
     JournalEntry uploaded = entry.uploaded(handle);
     if (entry.small() == null) {
       DurableFiles.replace(journalOf(entry.directory()), uploaded.seal());
-    } else if (handle.getInline().isEmpty()) { // else it is the snapshot again
+    } else if (handle.getInline().isEmpty()) { // an inline handle would only repeat the snapshot
       small.addHandle(id, entry.small(), handle);
     }
-    entries.replace(id, entry, uploaded); // it may be deleted by now
+    entries.replace(id, entry, uploaded); // the snapshot may have been deleted by now
   }
 
-  /** A task's snapshot of a checkpoint, if it is here. */
+  /** Returns a task's snapshot for a checkpoint, if it is on this disk. */
   public Optional<JournalEntry> find(long jobId, long checkpointId, int task) {
     return entries.values().stream()
         .filter(e -> e.id().jobId() == jobId && e.id().task() == task)
@@ -151,24 +154,26 @@ public final class LocalSnapshots {
         .findFirst();
   }
 
-  /** What the journal says of this snapshot, if it is here. */
+  /** Returns the journal's entry for a snapshot, if it is on this disk. */
   Optional<JournalEntry> entry(SnapshotId id) {
     return Optional.ofNullable(entries.get(id));
   }
 
-  /** All snapshots of a job that are here. */
+  /** Returns all snapshots of a job that are on this disk. */
   public List<SnapshotId> ofJob(long jobId) {
     return entries.keySet().stream().filter(id -> id.jobId() == jobId).toList();
   }
 
-  /** A snapshot of each job that has some here. */
+  /** Returns one snapshot of each job that has any on this disk. */
   Collection<SnapshotId> oneOfEachJob() {
     Map<Long, SnapshotId> jobs = new TreeMap<>();
     entries.keySet().forEach(id -> jobs.put(id.jobId(), id));
     return jobs.values();
   }
 
-  /** Deletes a snapshot: first its journal, so that half a deletion is seen as one. */
+  /**
+   * Deletes a snapshot. The journal file goes first, so that an interrupted deletion is detected.
+   */
   public void delete(SnapshotId id) {
     JournalEntry entry = entries.remove(id);
     if (entry != null && entry.small() != null) {

@@ -7,16 +7,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A task whose operator had another parallelism in the checkpoint.
+ * Describes a task to restore whose operator had another parallelism in the checkpoint.
  *
- * @param cut which checkpoint it was
- * @param name for people: {@code operator/instance}
- * @param settings with the key groups that the task owns now
- * @param instance its place among its operator's tasks now
- * @param parallelism how many they are now
- * @param old all tasks of the operator in the checkpoint, in the order of their instances
- * @param target does not exist or is empty; beside it a directory for the older state is made and
- *     removed
+ * @param cut the checkpoint to restore
+ * @param name the task's name, as {@code operator/instance}
+ * @param settings the settings of the state store, with the key groups that the task owns now
+ * @param instance the task's index among its operator's tasks now
+ * @param parallelism the operator's parallelism now
+ * @param old all tasks that the operator had in the checkpoint, in the order of their instances
+ * @param target the state directory, which must be missing or empty; a temporary directory for the
+ *     old state is created beside it
  */
 public record RescaledTask(
     TaskRestorer.Cut cut,
@@ -33,11 +33,11 @@ public record RescaledTask(
   }
 
   /**
-   * A task in the checkpoint.
+   * A task as it was in the checkpoint.
    *
-   * @param task its number in the job then
-   * @param name for people: {@code operator/instance}
-   * @param keyGroups that it owned
+   * @param task its number in the job at that time
+   * @param name its name, as {@code operator/instance}
+   * @param keyGroups the key groups that it owned
    */
   public record OldTask(int task, String name, StoredSnapshot snapshot, KeyGroupRange keyGroups) {}
 }

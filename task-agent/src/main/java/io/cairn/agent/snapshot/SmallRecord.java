@@ -8,16 +8,16 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * What stands in a file of {@link SmallSnapshots}: a snapshot, or the handle that it has since its
- * upload. In the file each has its length (4) before it.
+ * One record in a file of {@link SmallSnapshots}: either a snapshot, or the handle of a snapshot
+ * that has been uploaded. In the file, each record is preceded by its length in 4 bytes.
  *
- * @param content the file {@code task-state}, or the protobuf of the handle
+ * @param content the content of the snapshot's file {@code task-state}, or the handle as protobuf
  */
 record SmallRecord(Kind kind, SnapshotId id, Bytes content) {
 
   private static final String MAGIC = "CRNSMAL1";
 
-  /** What it is. */
+  /** The kinds of record, with the numbers that stand for them in the file. */
   enum Kind {
     SNAPSHOT(1),
     HANDLE(2);
@@ -38,7 +38,7 @@ record SmallRecord(Kind kind, SnapshotId id, Bytes content) {
     }
   }
 
-  /** The bytes in the file, with their length. */
+  /** Returns the bytes of this record in the file, including the length. */
   byte[] encode() {
     byte[] sealed =
         SealedBytes.seal(
@@ -59,10 +59,10 @@ record SmallRecord(Kind kind, SnapshotId id, Bytes content) {
   }
 
   /**
-   * Reads what {@link #encode} gave.
+   * Decodes the bytes that {@link #encode} has returned.
    *
-   * @param begin where it stands in the file, for the error
-   * @throws io.cairn.storage.snapshot.CorruptSnapshotException if it is damaged
+   * @param begin the record's offset in the file, for error messages
+   * @throws io.cairn.storage.snapshot.CorruptSnapshotException if the record is damaged
    */
   static SmallRecord read(byte[] bytes, Path file, long begin) throws IOException {
     var origin = new SealedBytes.Origin(file.toString(), begin + Integer.BYTES, "");

@@ -21,15 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The small snapshots on this agent's disk: those of one attempt and checkpoint are in one file, in
- * the order in which they came, so that many become durable with one sync:
+ * Stores the small snapshots on this agent's disk. All snapshots of one attempt and checkpoint are
+ * appended to the same file, so that one sync makes many of them durable:
  *
  * <pre>
  * snapshots/job-7/c31-a2.0.journal
  * </pre>
  *
- * <p>The number counts the files of one checkpoint, as after a failed write another one is begun. A
- * file goes when nothing in it is wanted any more. Any thread.
+ * <p>The last number counts the files of that checkpoint, because a new file is started after a
+ * failed write. A file is deleted when none of its snapshots is needed any more. This class is
+ * thread-safe.
  */
 final class SmallSnapshots {
 
@@ -39,7 +40,7 @@ final class SmallSnapshots {
 
   private final Path root;
 
-  // Guarded by this.
+  // These fields are guarded by this object's lock.
   private final Map<Group, File> newest = new HashMap<>();
   private final Set<Long> namedJobs = new HashSet<>();
 
@@ -49,7 +50,7 @@ final class SmallSnapshots {
     }
   }
 
-  /** A file and how many need it: snapshots in it, and threads that write to it. */
+  /** A file with its reference count. Each snapshot in it and each writing thread counts once. */
   private static final class File {
     private final Group group;
     private final int number;
@@ -63,7 +64,7 @@ final class SmallSnapshots {
     }
   }
 
-  /** Where a snapshot is. */
+  /** The location of a snapshot in a file. */
   static final class Place {
     private final File file;
     private final long begin;
@@ -75,7 +76,7 @@ final class SmallSnapshots {
       this.length = length;
     }
 
-    /** Reads the snapshot's task state, which is all of it. */
+    /** Reads the snapshot. A small snapshot consists only of its file {@code task-state}. */
     Bytes read() throws IOException {
       byte[] bytes = file.journal.read(begin, length);
       return SmallRecord.read(bytes, file.journal.path(), begin).content();
@@ -86,7 +87,7 @@ final class SmallSnapshots {
     this.root = root;
   }
 
-  /** Adds a snapshot, durably. */
+  /** Appends a snapshot, and waits until it is durable. */
   Place add(SnapshotId id, Bytes operatorState) throws IOException {
     byte[] bytes = new SmallRecord(SmallRecord.Kind.SNAPSHOT, id, operatorState).encode();
     File file = acquire(id);
@@ -98,14 +99,14 @@ final class SmallSnapshots {
     }
   }
 
-  /** Notes that a snapshot is uploaded; a kill does not take it away, a loss of power may. */
+  /** Appends the handle of an uploaded snapshot. It survives a kill, but maybe not a power loss. */
   void addHandle(SnapshotId id, Place place, SnapshotHandle handle) throws IOException {
     Bytes bytes = Bytes.copyOf(handle.toByteArray());
     var unused =
         place.file.journal.write(new SmallRecord(SmallRecord.Kind.HANDLE, id, bytes).encode());
   }
 
-  /** A snapshot is not wanted any more. */
+  /** Releases a snapshot that is no longer needed. */
   void drop(Place place) {
     release(place.file);
   }
@@ -136,7 +137,7 @@ final class SmallSnapshots {
     newest.remove(file.group, file);
     long job = file.group.jobId();
     if (newest.keySet().stream().noneMatch(group -> group.jobId() == job)) {
-      namedJobs.remove(job); // or the set would grow with every job that was here
+      namedJobs.remove(job); // otherwise the set would grow with every job
     }
     try {
       file.journal.delete();
@@ -145,12 +146,12 @@ final class SmallSnapshots {
     }
   }
 
-  /** Whether a file among the directories of a job's tasks is one of these. */
+  /** Returns whether a path in a job's directory is a file of small snapshots. */
   static boolean isOne(Path path) {
     return NAME.matcher(path.toAbsolutePath().toString()).matches();
   }
 
-  /** Reads what an earlier process left; a damaged snapshot is left out. */
+  /** Reads a file that an earlier process has left. Damaged snapshots are skipped. */
   void read(Path path, Consumer<Found> entries) throws IOException {
     byte[] bytes = Files.readAllBytes(path);
     ByteBuffer left = ByteBuffer.wrap(bytes);
@@ -160,7 +161,7 @@ final class SmallSnapshots {
     while (left.remaining() >= Integer.BYTES) {
       int length = left.getInt();
       if (length < 0 || length > left.remaining()) {
-        break; // torn, or damaged
+        break; // the write was torn, or the length is damaged
       }
       byte[] sealed = new byte[Integer.BYTES + length];
       System.arraycopy(bytes, end, sealed, 0, sealed.length);
@@ -194,7 +195,7 @@ final class SmallSnapshots {
                     id, new Place(file, at[0], at[1]), Optional.ofNullable(handles.get(id)))));
   }
 
-  /** A snapshot that an earlier process left. */
+  /** A snapshot that an earlier process has left. */
   record Found(SnapshotId id, Place place, Optional<SnapshotHandle> handle) {}
 
   private synchronized void take(File file, int users) {
@@ -215,7 +216,7 @@ final class SmallSnapshots {
               new GroupJournal(path, end))
           : null;
     } catch (NumberFormatException e) {
-      return null; // no name that was given here
+      return null; // this class never gives a file such a name
     }
   }
 }

@@ -5,12 +5,12 @@ import io.cairn.protocol.v1.SnapshotHandle;
 import io.cairn.storage.snapshot.Bytes;
 import io.cairn.storage.snapshot.StoredSnapshot;
 
-/** Translates handles between the wire and the storage. Pure. */
+/** Converts snapshot handles between their protobuf form and the storage module's form. */
 public final class SnapshotHandles {
 
   private SnapshotHandles() {}
 
-  /** The handle as it goes into an ack. */
+  /** Returns the handle to send in an ack. */
   public static SnapshotHandle toWire(StoredSnapshot stored) {
     return SnapshotHandle.newBuilder()
         .setSegment(stored.segment())
@@ -24,9 +24,10 @@ public final class SnapshotHandles {
   }
 
   /**
-   * The snapshot that a handle names; how much was uploaded for it is not known any more.
+   * Returns the snapshot that a handle describes. Handles do not hold the number of uploaded bytes,
+   * so it is 0.
    *
-   * @throws IllegalArgumentException if it is no handle that an agent could have written
+   * @throws IllegalArgumentException if no agent could have written this handle
    */
   public static StoredSnapshot fromWire(SnapshotHandle handle) {
     return new StoredSnapshot(

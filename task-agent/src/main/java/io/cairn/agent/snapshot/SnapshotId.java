@@ -1,9 +1,9 @@
 package io.cairn.agent.snapshot;
 
 /**
- * Which snapshot of which task.
+ * Identifies the snapshot that one task has taken for one checkpoint.
  *
- * @param task dense number of the task in its job
+ * @param task the task's number in its job, starting at 0
  */
 public record SnapshotId(long jobId, long attempt, long checkpointId, int task) {
 
@@ -14,7 +14,7 @@ public record SnapshotId(long jobId, long attempt, long checkpointId, int task) 
     }
   }
 
-  /** As people and file names show it: {@code job-7 attempt 2 checkpoint 31 task 4}. */
+  /** Returns a text for people, such as {@code job-7 attempt 2 checkpoint 31 task 4}. */
   @Override
   public String toString() {
     return "job-" + jobId + " attempt " + attempt + " checkpoint " + checkpointId + " task " + task;

@@ -32,25 +32,25 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes over a snapshot when it is complete on this disk: journal, LOCAL, upload, ack. The forms of
- * a snapshot, in their order:
+ * Handles each snapshot once it is complete on this machine: writes its journal entry, reports
+ * LOCAL, uploads it, and sends the ack. A snapshot takes these forms, in this order:
  *
  * <ol>
- *   <li>{@link PendingSnapshot}: the state as it was at the barrier, while the task goes on
- *   <li>{@link LocalSnapshot}: that in files on this disk, or in memory when it is small
- *   <li>{@link TaskSnapshot}: with how long it took; {@link #taken} gets it
- *   <li>{@link JournalEntry}: what the next process of this agent finds of it
- *   <li>{@link StoredSnapshot}: where it lies in the blob store; later ones may build on it
- *   <li>{@link SnapshotHandle}: the same in the ack, in the log and in the checkpoint's metadata
+ *   <li>{@link PendingSnapshot} is the state as it was at the barrier, while the task continues.
+ *   <li>{@link LocalSnapshot} is that state in files on this disk, or in memory if it is small.
+ *   <li>{@link TaskSnapshot} adds the measurements, and is passed to {@link #taken}.
+ *   <li>{@link JournalEntry} lets the next process of this agent find the snapshot.
+ *   <li>{@link StoredSnapshot} is its location in the blob store. Later snapshots may build on it.
+ *   <li>{@link SnapshotHandle} is that location in the ack, the log and the checkpoint's metadata.
  * </ol>
  *
- * <p>An upload begins once a coordinator has told the checkpoint's base, for the ack may name only
- * segments of that base and its own; the barrier can be faster than that word. What a view says is
- * over is cancelled and deleted.
+ * <p>An upload waits until a job view has named the checkpoint's base, because the ack may refer
+ * only to segments of that base and to its own. The barrier can arrive before that view. When a
+ * view shows that a checkpoint has ended, its uploads are cancelled and its snapshots are deleted.
  *
- * <p>{@link #taken} is called by the threads of the local stage; everything else by the agent's
- * thread, which owns the state. Journal writes after an upload and deletions run on the worker
- * pool.
+ * <p>The threads of the local stage call {@link #taken}. Unless noted otherwise, the other methods
+ * must be called by the agent's thread, which owns the state. Deletions, and journal writes after
+ * an upload, run on the worker pool.
  */
 public final class SnapshotPipeline {
 
@@ -65,15 +65,15 @@ public final class SnapshotPipeline {
   private final InheritedSnapshots inherited;
   private final Map<Long, JobView> views = new HashMap<>();
 
-  /** The highest checkpoint of each job that a coordinator has spoken of. */
-  private final Map<Long, Long> spokenOf = new HashMap<>();
+  /** The highest checkpoint that a view has mentioned, by job. */
+  private final Map<Long, Long> highestAnnounced = new HashMap<>();
 
   private final Map<SnapshotId, Upload> uploads = new LinkedHashMap<>();
 
-  /** Snapshots that are being journalled: not yet among the uploads. */
+  /** The number of snapshots that are being journalled and are not yet in {@link #uploads}. */
   private final AtomicInteger beingTaken = new AtomicInteger();
 
-  /** A snapshot on its way. */
+  /** A snapshot that is being uploaded, or waits for its upload. */
   private static final class Upload implements UploadListener {
     final TaskSnapshot snapshot;
     final String taskName;
@@ -105,10 +105,10 @@ public final class SnapshotPipeline {
   }
 
   /**
-   * Takes its parts; nothing happens before a snapshot is taken.
+   * Creates an idle pipeline.
    *
-   * @param agentThread the one thread that owns this
-   * @param workers for short blocking work
+   * @param agentThread the single thread that owns this pipeline's state
+   * @param workers the threads for short blocking work
    */
   public SnapshotPipeline(
       String agentId,
@@ -127,10 +127,10 @@ public final class SnapshotPipeline {
   }
 
   /**
-   * A task's snapshot is complete on this disk, or in memory and small.
+   * Takes over a snapshot that is complete on this disk, or is small and in memory.
    *
-   * @param taskName for people: {@code operator/instance}
-   * @throws IOException if the journal cannot be written: then it does not count
+   * @param taskName the task's name, as {@code operator/instance}
+   * @throws IOException if the journal cannot be written; the snapshot then does not count
    */
   public void taken(SnapshotId id, String taskName, TaskSnapshot snapshot) throws IOException {
     beingTaken.incrementAndGet();
@@ -151,20 +151,20 @@ public final class SnapshotPipeline {
   }
 
   /**
-   * A task could not take its part of a checkpoint, which cannot complete therefore; the task goes
-   * on. Any thread.
+   * Reports that a task could not take its snapshot, so the checkpoint cannot complete. The task
+   * keeps running. Any thread may call this method.
    */
   public void declined(SnapshotId id, String reason) {
     reports.declined(id, reason);
     workers.execute(() -> local.delete(id));
   }
 
-  /** Of each job with snapshots on this disk one. Any thread. */
+  /** Returns one snapshot of each job that has any on this disk. Any thread may call it. */
   public Collection<SnapshotId> kept() {
     return local.oneOfEachJob();
   }
 
-  /** What is here of the newest completed checkpoint of each job that does not run. */
+  /** Returns the local snapshots of the newest completed checkpoint of each held job. */
   public List<KeptSnapshots> keptOfHeldJobs() {
     List<KeptSnapshots> kept = new ArrayList<>();
     for (JobView view : views.values()) {
@@ -188,12 +188,12 @@ public final class SnapshotPipeline {
     return kept;
   }
 
-  /** A task was restored from this: later snapshots may build on it. */
+  /** Notes that a task has restored this snapshot, so that later snapshots may build on it. */
   public void restored(long jobId, int task, long checkpointId, StoredSnapshot snapshot) {
     bases.put(jobId, task, checkpointId, snapshot);
   }
 
-  /** How the job stands now: begins uploads whose base is known now, drops what is over. */
+  /** Applies a job's new view. It starts uploads whose base is now known, and drops ended ones. */
   public void view(JobView view) {
     long jobId = view.getJobId();
     if (view.getEnded()) {
@@ -205,7 +205,7 @@ public final class SnapshotPipeline {
     for (RunningCheckpoint running : view.getRunningList()) {
       highest = Math.max(highest, running.getCheckpointId());
     }
-    spokenOf.merge(jobId, highest, Math::max);
+    highestAnnounced.merge(jobId, highest, Math::max);
     uploader.cancelAttempts(JobPaths.root(jobId), JobAttempts.oldest(view) - 1);
     for (SnapshotId id : List.copyOf(uploads.keySet())) {
       if (id.jobId() == jobId && isOver(id, view)) {
@@ -226,7 +226,7 @@ public final class SnapshotPipeline {
     }
   }
 
-  /** An earlier process of this agent took it, and ended before its ack was in the log. */
+  /** Continues with a snapshot whose ack an earlier process of this agent did not get logged. */
   private void resume(JournalEntry entry, JobView view) {
     SnapshotId id = entry.id();
     reports.resumed(id);
@@ -245,7 +245,7 @@ public final class SnapshotPipeline {
     workers.execute(() -> readInherited(entry));
   }
 
-  /** On a worker. */
+  /** Reads a snapshot of an earlier process, and queues its upload. This runs on a worker. */
   private void readInherited(JournalEntry entry) {
     SnapshotId id = entry.id();
     try {
@@ -260,12 +260,12 @@ public final class SnapshotPipeline {
     }
   }
 
-  /** Whether nothing is on its way to the blob store, or about to be. */
+  /** Returns whether no snapshot is being uploaded or waits for its upload. */
   public boolean isIdle() {
     return beingTaken.get() == 0 && uploads.isEmpty();
   }
 
-  /** How far the running uploads are. */
+  /** Returns the progress of the running uploads. */
   public List<UploadProgress> progress() {
     List<UploadProgress> running = new ArrayList<>();
     uploads.forEach(
@@ -287,7 +287,7 @@ public final class SnapshotPipeline {
 
   private void dropJob(long jobId) {
     views.remove(jobId);
-    spokenOf.remove(jobId);
+    highestAnnounced.remove(jobId);
     bases.forgetJob(jobId);
     inherited.forgetJob(jobId);
     uploads.keySet().stream().filter(id -> id.jobId() == jobId).toList().forEach(this::drop);
@@ -296,15 +296,16 @@ public final class SnapshotPipeline {
   }
 
   /**
-   * Of the ids that a coordinator has spoken of just the running ones go on: a newer one may end
-   * before an older one. A higher id is one whose barrier was faster than the word of it.
+   * Returns whether a snapshot's checkpoint or attempt has ended. Checkpoints may end in any order,
+   * so each one up to the highest announced id has ended unless the view lists it as running. A
+   * higher id has not ended: its barrier has arrived before the view that announces it.
    */
   private boolean isOver(SnapshotId id, JobView view) {
     long checkpoint = id.checkpointId();
     if (JobAttempts.isOver(view, id.attempt()) || checkpoint <= view.getSettledCheckpoint()) {
       return true;
     }
-    return checkpoint <= spokenOf.getOrDefault(id.jobId(), 0L)
+    return checkpoint <= highestAnnounced.getOrDefault(id.jobId(), 0L)
         && view.getRunningList().stream().noneMatch(r -> r.getCheckpointId() == checkpoint);
   }
 
@@ -315,7 +316,7 @@ public final class SnapshotPipeline {
     }
   }
 
-  /** Of what is settled only the newest completed is kept, for a restart on this machine. */
+  /** Deletes the snapshots of ended checkpoints. It keeps the newest completed one for restarts. */
   private void prune(JobView view) {
     List<SnapshotId> over =
         local.ofJob(view.getJobId()).stream()
@@ -347,7 +348,7 @@ public final class SnapshotPipeline {
     }
   }
 
-  /** On a worker, for the failpoint may hold it up. */
+  /** Starts an upload. This runs on a worker, because the failpoint may block. */
   private void uploadSoon(SnapshotId id, Upload upload, long baseCheckpoint) {
     Failpoint.BEFORE_UPLOAD.reached();
     agentThread.execute(
@@ -384,7 +385,10 @@ public final class SnapshotPipeline {
                 workers);
   }
 
-  /** A future keeps what is thrown to itself, and the checkpoint would wait for its timeout. */
+  /**
+   * Finishes an upload, and declines the checkpoint if that throws. The future would otherwise
+   * swallow the exception, and the checkpoint would wait for its timeout.
+   */
   private void finishOrFail(SnapshotId id, Upload upload, StoredSnapshot stored, Duration took) {
     try {
       finish(id, upload, stored, took);
@@ -393,7 +397,7 @@ public final class SnapshotPipeline {
     }
   }
 
-  /** On a worker: the journal must hold the handle before anyone hears of it. */
+  /** Writes the handle to the journal, which must happen before the ack. This runs on a worker. */
   private void finish(SnapshotId id, Upload upload, StoredSnapshot stored, Duration took) {
     SnapshotHandle handle = SnapshotHandles.toWire(stored);
     Failpoint.AFTER_UPLOAD.reached();
@@ -409,10 +413,10 @@ public final class SnapshotPipeline {
 
   private void acknowledge(SnapshotId id, Upload upload, StoredSnapshot stored, Duration took) {
     if (!uploads.remove(id, upload)) {
-      return; // over meanwhile
+      return; // the checkpoint has ended in the meantime
     }
     if (upload.root.equals(JobPaths.root(id.jobId()))) {
-      bases.put(id.jobId(), id.task(), id.checkpointId(), stored); // a savepoint is never one
+      bases.put(id.jobId(), id.task(), id.checkpointId(), stored); // a savepoint is never a base
     }
     reports.uploaded(id, stored.uploadedBytes(), took);
     SnapshotStats stats =

@@ -3,21 +3,21 @@ package io.cairn.agent.snapshot;
 import io.cairn.protocol.v1.CheckpointComplete;
 import java.time.Duration;
 
-/** Hears what becomes of the snapshots. Any thread; must not block. */
+/** Receives the progress of snapshots. Its methods are called on any thread and must not block. */
 public interface SnapshotReports {
 
-  /** It is durable on this agent's disk and in its journal. */
+  /** Called when a snapshot is durable on this agent's disk and in its journal. */
   void local(SnapshotId id);
 
-  /** An earlier process of this agent took it; this one uploads it, or only says that it was. */
+  /** Called when this process takes over a snapshot of an earlier process, to upload or ack it. */
   void resumed(SnapshotId id);
 
-  /** It is durable in the blob store. */
+  /** Called when a snapshot is durable in the blob store. */
   void uploaded(SnapshotId id, long bytes, Duration took);
 
-  /** The ack for it. */
+  /** Called with the ack to send for an uploaded snapshot. */
   void complete(CheckpointComplete ack);
 
-  /** It cannot be uploaded, ever. */
+  /** Called when a snapshot could not be taken, or can never be uploaded. */
   void declined(SnapshotId id, String reason);
 }

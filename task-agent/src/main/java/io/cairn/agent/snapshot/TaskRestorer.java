@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a task's state back: from the local copy of the very snapshot where its checksums agree,
- * else from the blob store. What that has lost is restored from the local copy alone. Any thread;
- * blocks.
+ * Restores the state of a task. It uses the local copy of the snapshot where the checksums match,
+ * and downloads the rest from the blob store. If the blob store has lost the snapshot, it restores
+ * the local copy alone. This class is thread-safe, and its methods block.
  */
 public final class TaskRestorer {
 
@@ -31,34 +31,36 @@ public final class TaskRestorer {
 
   private final LocalSnapshots local;
   private final SnapshotRestore restore;
-  private final OperatorStateRestore taskStates;
+  private final OperatorStateRestore operatorStates;
 
   /**
+   * Creates a restorer.
+   *
    * @param local the snapshots on this machine
-   * @param store where the others are
+   * @param store the blob store with the uploaded snapshots
    */
   public TaskRestorer(LocalSnapshots local, BlobStore store) {
     this.local = local;
     this.restore = new SnapshotRestore(store);
-    this.taskStates = new OperatorStateRestore(store);
+    this.operatorStates = new OperatorStateRestore(store);
   }
 
   /**
-   * Which checkpoint is restored.
+   * Identifies the checkpoint to restore.
    *
-   * @param jobId of the tasks that restore it
-   * @param root what the paths in its handles are relative to, below the blob store's root
-   * @param ofOtherJob whether another job took it: then nothing of it is here
+   * @param jobId the job whose tasks restore it
+   * @param root the directory in the blob store to which the paths in its handles are relative
+   * @param ofOtherJob whether another job took the checkpoint; no local copy is used then
    */
   public record Cut(long jobId, long checkpointId, String root, boolean ofOtherJob) {}
 
   /**
-   * Places the files of a snapshot.
+   * Writes the files of a snapshot into a directory.
    *
-   * @param taskName for people: {@code operator/instance}
-   * @param target does not exist or is empty
-   * @return where its bytes came from
-   * @throws IOException if neither source has it whole; the message names task and file
+   * @param taskName the task's name, as {@code operator/instance}
+   * @param target the directory, which must be missing or empty
+   * @return how many bytes came from the local copy, and how many from the blob store
+   * @throws IOException if neither has the intact snapshot; the message names the task and the file
    */
   public RestoreResult restore(Cut cut, int task, String taskName, StoredSnapshot from, Path target)
       throws IOException {
@@ -74,13 +76,15 @@ public final class TaskRestorer {
   }
 
   /**
-   * Brings the state of a task back from that of older tasks, at another parallelism: downloads the
-   * older tasks whose key groups it has now, and of the others only the small named state.
+   * Restores a task whose operator had another parallelism in the checkpoint. It downloads the
+   * whole snapshots of the old tasks whose key groups overlap with its own. From the other old
+   * tasks, it downloads only the operator state.
    *
-   * @return bytes that were read from the blob store or a local copy
-   * @throws io.cairn.storage.state.IncompatibleStateException if the older tasks' state cannot be
-   *     shared out
-   * @throws IOException if something cannot be read or written; the message names task and file
+   * @return the number of bytes read from the blob store or a local copy
+   * @throws io.cairn.storage.state.IncompatibleStateException if the old tasks' state cannot be
+   *     redistributed
+   * @throws IOException if a file cannot be read or written; the message names the task and the
+   *     file
    */
   public long rescale(RescaledTask request) throws IOException {
     Path parts = request.target().resolveSibling(request.target().getFileName() + ".parts");
@@ -113,9 +117,11 @@ public final class TaskRestorer {
   private long restorePart(RescaledTask request, RescaledTask.OldTask old, Path part)
       throws IOException {
     Cut cut = request.cut();
-    // Whether the operator has keys does not matter: blocks of output lie in key groups, too.
+    // This also applies to operators without keys, because a sink stores its staged output in key
+    // groups.
     if (!KeyGroups.overlap(old.keyGroups(), request.settings().range())) {
-      taskStates.restore(new RestoreRequest(cut.root(), old.name(), old.snapshot(), part, null));
+      operatorStates.restore(
+          new RestoreRequest(cut.root(), old.name(), old.snapshot(), part, null));
       return 0;
     }
     RestoreResult result = fetch(cut, old.task(), old.name(), old.snapshot(), part);
@@ -138,7 +144,7 @@ public final class TaskRestorer {
     }
   }
 
-  /** What the blob store has lost may be whole on this disk. */
+  /** Restores the local copy alone, which may be intact although the blob store's is not. */
   private Optional<RestoreResult> wholeCopy(Cut cut, int task, Path target) {
     JournalEntry entry =
         cut.ofOtherJob() ? null : local.find(cut.jobId(), cut.checkpointId(), task).orElse(null);
@@ -160,7 +166,10 @@ public final class TaskRestorer {
         : local.find(cut.jobId(), cut.checkpointId(), task).flatMap(TaskRestorer::usable);
   }
 
-  /** A small one is fetched at once, or it is in the handle. */
+  /**
+   * Returns the directory of a local copy. A small snapshot has none, and needs none: it is either
+   * inline in the handle or quick to download.
+   */
   private static Optional<Path> usable(JournalEntry entry) {
     if (entry.small() != null) {
       return Optional.empty();

@@ -1,10 +1,11 @@
 /**
- * What becomes of a task's snapshot on this agent after its barrier: journalled on the local disk,
- * uploaded, acknowledged, kept for a local restart, deleted; and the way back, the restore.
+ * Handles a task's snapshots after the barrier. A snapshot is journalled on the local disk,
+ * uploaded, acknowledged, kept for a local restart, and finally deleted. This package also restores
+ * tasks from snapshots.
  *
- * <p>It knows local directories, the journal, the file that small snapshots share, and handles. It
- * does not know how a task takes a snapshot, nor who the leader is; reports go to a {@link
- * io.cairn.agent.snapshot.SnapshotReports}. Begin reading at {@link
+ * <p>It knows the local directories, the journal, the files that small snapshots share, and
+ * snapshot handles. It does not know how a task takes a snapshot, or which coordinator leads. Its
+ * reports go to a {@link io.cairn.agent.snapshot.SnapshotReports}. Begin with {@link
  * io.cairn.agent.snapshot.SnapshotPipeline}.
  */
 @NullMarked

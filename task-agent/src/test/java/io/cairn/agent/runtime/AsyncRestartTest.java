@@ -79,7 +79,7 @@ class AsyncRestartTest {
         try (LoopbackAgents.Running running = agents.deploy(job(2), attempt, id, cut).start()) {
           assertTrue(asked.tryAcquire(300, 60, TimeUnit.SECONDS));
           id++;
-          cut = attempt == 2 ? running.overtaking(id) : running.checkpoint(id, false);
+          cut = attempt == 2 ? running.unaligned(id) : running.checkpoint(id, false);
           assertTrue(asked.tryAcquire(100, 60, TimeUnit.SECONDS));
         }
       }

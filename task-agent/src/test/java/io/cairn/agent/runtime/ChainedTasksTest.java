@@ -152,7 +152,7 @@ class ChainedTasksTest {
   }
 
   @Test
-  void aJobMayPromiseThatRecordsNeverChange() throws Exception {
+  void aJobMayDeclareThatRecordsNeverChange() throws Exception {
     run(job(JobBuilder::recordsNeverChange, stream -> stream));
     assertEquals(
         Set.of(-(RECORDS - 1L)), Set.copyOf(committed), "each record is the one that is reused");

@@ -42,17 +42,17 @@ class ConsistentCutTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {4, 5, 6})
-  void cutsWhoseBarriersOvertakeRecordsAreConsistentToo(long seed) throws Exception {
-    assertTrue(restart(seed, true) > 0, "nothing was overtaken");
+  void unalignedCheckpointsAreConsistentToo(long seed) throws Exception {
+    assertTrue(restart(seed, true) > 0, "no checkpoint had in-flight records");
   }
 
-  /** Gives how many bytes of records barriers have overtaken. */
-  private long restart(long seed, boolean overtaking) throws Exception {
-    long overtaken = 0;
+  /** Returns how many bytes of in-flight records the checkpoints have held. */
+  private long restart(long seed, boolean unaligned) throws Exception {
+    long inFlightBytes = 0;
     Random random = new Random(seed);
     SequenceJob.Outside outside = new SequenceJob.Outside();
     JobDefinition job =
-        JobDefinition.of(new SequenceJob(seed, outside, overtaking), JobArguments.none());
+        JobDefinition.of(new SequenceJob(seed, outside, unaligned), JobArguments.none());
     try (LoopbackAgents agents = new LoopbackAgents(directory, 2)) {
       long id = 0;
       long restoredFrom = 0;
@@ -74,10 +74,10 @@ class ConsistentCutTest {
                 .recorder()
                 .await(
                     "records",
-                    () -> outside.emittedBeyond(before) && (!overtaking || outside.pileUp()));
+                    () -> outside.emittedBeyond(before) && (!unaligned || outside.pileUp()));
             id++;
-            cut = overtaking ? running.overtaking(id) : running.checkpoint(id, false);
-            overtaken += cut.values().stream().mapToLong(TaskSnapshot::overtakenBytes).sum();
+            cut = unaligned ? running.unaligned(id) : running.checkpoint(id, false);
+            inFlightBytes += cut.values().stream().mapToLong(TaskSnapshot::overtakenBytes).sum();
             restoredFrom = id;
             long now = assertConsistent(agents, job, id, cut);
             assertTrue(now > reached, "no record between two cuts: nothing was tested");
@@ -103,7 +103,7 @@ class ConsistentCutTest {
       }
       assertEquals(expected(last), sorted(outside.all()), "again, seed " + seed);
     }
-    return overtaken;
+    return inFlightBytes;
   }
 
   @Test
@@ -141,27 +141,27 @@ class ConsistentCutTest {
     try (LoopbackAgents agents = new LoopbackAgents(directory, 2);
         LoopbackAgents.Running running = agents.deploy(job, 1, 0, Map.of()).start()) {
       running.recorder().await("records that wait", outside::pileUp);
-      Map<Integer, Long> then = overtaken(running.haltOvertaking(1));
+      Map<Integer, Long> then = inFlightBytes(running.haltUnaligned(1));
       assertTrue(then.values().stream().anyMatch(bytes -> bytes > 0));
-      assertEquals(then, overtaken(running.overtaking(2)), "some were read after the cut");
+      assertEquals(then, inFlightBytes(running.unaligned(2)), "some were read after the cut");
     }
   }
 
-  private static Map<Integer, Long> overtaken(Map<Integer, TaskSnapshot> cut) {
+  private static Map<Integer, Long> inFlightBytes(Map<Integer, TaskSnapshot> cut) {
     Map<Integer, Long> bytes = new TreeMap<>();
     cut.forEach((task, snapshot) -> bytes.put(task, snapshot.overtakenBytes()));
     return bytes;
   }
 
   @Test
-  void whatBarriersHaveOvertakenIsSharedOutAtAnotherParallelism() throws Exception {
+  void inFlightRecordsAreRedistributedAtAnotherParallelism() throws Exception {
     SequenceJob.Outside outside = new SequenceJob.Outside();
     JobDefinition job = JobDefinition.of(new SequenceJob(7, outside, true), JobArguments.none());
     try (LoopbackAgents agents = new LoopbackAgents(directory, 2)) {
       Map<Integer, TaskSnapshot> cut;
       try (LoopbackAgents.Running running = agents.deploy(job, 1, 0, Map.of()).start()) {
         running.recorder().await("records that wait", outside::pileUp);
-        cut = running.overtaking(1);
+        cut = running.unaligned(1);
       }
       assertTrue(cut.values().stream().anyMatch(task -> task.overtakenBytes() > 0));
       long last = assertConsistent(agents, job, 1, cut) + MORE_AT_THE_END;

@@ -36,8 +36,8 @@ class EventTimeTest {
 
   @TempDir Path directory;
 
-  /** What each window was said to have, once the input has ended. */
-  private final Map<String, List<Long>> said = new ConcurrentHashMap<>();
+  /** The counts that were emitted for each window, once the input has ended. */
+  private final Map<String, List<Long>> results = new ConcurrentHashMap<>();
 
   /** Of all attempts, also what a restore has undone. */
   private final Map<String, Long> seen = new ConcurrentHashMap<>();
@@ -53,7 +53,7 @@ class EventTimeTest {
     return click - click * 7 % LATENESS;
   }
 
-  /** Keeps what it is told, and says it in the end. */
+  /** Keeps the counts that it reads, and publishes them at the end of the input. */
   private final class Tally implements KeyedOperator<String, Views, Long> {
     private ListState<Long> counts;
 
@@ -70,7 +70,7 @@ class EventTimeTest {
 
     @Override
     public void endOfInput(Keys<String> keys, Output<Long> out) throws Exception {
-      keys.forEach("counts", name -> said.put(name, counts.get()));
+      keys.forEach("counts", name -> results.put(name, counts.get()));
     }
   }
 
@@ -103,7 +103,7 @@ class EventTimeTest {
     return expected;
   }
 
-  /** The first attempt ends at an overtaking cut, once windows have closed. */
+  /** The first attempt ends at an unaligned checkpoint, once windows have closed. */
   private Map<Integer, TaskSnapshot> cut(LoopbackAgents agents, JobDefinition job)
       throws Exception {
     try (LoopbackAgents.Running first = agents.deploy(job, 1, 0, Map.of()).start()) {
@@ -112,7 +112,7 @@ class EventTimeTest {
         assertTrue(System.nanoTime() - until < 0, "only " + seen.size() + " windows have closed");
         Thread.onSpinWait();
       }
-      assertTrue(said.isEmpty());
+      assertTrue(results.isEmpty());
       List<TaskLoad> loads =
           first.runtimes().stream().flatMap(runtime -> runtime.loads().stream()).toList();
       for (TaskLoad load : loads) {
@@ -121,14 +121,14 @@ class EventTimeTest {
         assertTrue(time != null && time.reached().isTime(), load.toString());
         assertEquals(source, time.heldBy() < 0, load.toString());
       }
-      return first.haltOvertaking(1);
+      return first.haltUnaligned(1);
     }
   }
 
   private void end(LoopbackAgents.Running second, int sources) throws Exception {
     second.awaitEnd(sources);
     assertEquals(second.job().graph().tasks(), second.checkpoint(2, true).size());
-    assertEquals(expected(), new TreeMap<>(said));
+    assertEquals(expected(), new TreeMap<>(results));
   }
 
   @Test

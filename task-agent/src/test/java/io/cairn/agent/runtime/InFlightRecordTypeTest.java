@@ -25,7 +25,7 @@ class InFlightRecordTypeTest {
   @TempDir private Path directory;
 
   @Test
-  void recordsOfAnotherTypeThatABarrierHasOvertakenAreNoReasonToTryAgain() throws Exception {
+  void inFlightRecordsOfAnotherTypeAreNoReasonToTryAgain() throws Exception {
     JobDefinition job =
         JobDefinition.of(
             (graph, arguments) ->

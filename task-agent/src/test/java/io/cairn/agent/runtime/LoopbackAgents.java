@@ -221,7 +221,7 @@ final class LoopbackAgents implements AutoCloseable {
     }
 
     /** The same, with barriers that wait for nothing. */
-    Map<Integer, TaskSnapshot> overtaking(long id) throws InterruptedException {
+    Map<Integer, TaskSnapshot> unaligned(long id) throws InterruptedException {
       runtimes.forEach(runtime -> runtime.tell(Orders.NONE.overtake(id, Duration.ZERO)));
       return checkpoint(id, false);
     }
@@ -243,7 +243,7 @@ final class LoopbackAgents implements AutoCloseable {
     }
 
     /** The same, with barriers that wait for nothing. */
-    Map<Integer, TaskSnapshot> haltOvertaking(long id) throws InterruptedException {
+    Map<Integer, TaskSnapshot> haltUnaligned(long id) throws InterruptedException {
       runtimes.forEach(runtime -> runtime.tell(Orders.NONE.trigger(new Barrier(id, false, true))));
       runtimes.forEach(runtime -> runtime.tell(Orders.NONE.overtake(id, Duration.ZERO)));
       return halt(id);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class ProgressTrackerTest {
   private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
-  private final ProgressTracker movement = new ProgressTracker();
+  private final ProgressTracker tracker = new ProgressTracker();
   private long now;
   private long busy;
   private long blocked;
@@ -28,7 +28,7 @@ final class ProgressTrackerTest {
     TaskLoad read =
         new TaskLoad(1, 0, "read/0", 0, records, 0, blocked, busy + idle, null, null, 0);
     TaskLoad call = new TaskLoad(1, 1, "call/0", records, 0, busy, blocked, idle, null, null, 0);
-    return movement.look(List.of(read, call), inside, now);
+    return tracker.look(List.of(read, call), inside, now);
   }
 
   @Test

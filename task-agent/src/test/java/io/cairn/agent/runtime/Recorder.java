@@ -118,6 +118,6 @@ final class Recorder implements TaskListener {
           "not in time: %s; running %s, ended %s, snapshots %s, committed %s, failures %s"
               .formatted(what, running, ended, snapshots.keySet(), committed, failures));
     }
-    wait(Math.min(restMillis, 20)); // some conditions are told by nobody
+    wait(Math.min(restMillis, 20)); // some conditions change without a notification
   }
 }

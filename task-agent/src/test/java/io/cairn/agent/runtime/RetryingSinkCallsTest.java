@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class RetryingSinkCallsTest {
   private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
-  private final RetryingSinkCalls errands =
+  private final RetryingSinkCalls sinkCalls =
       new RetryingSinkCalls("job-1/results/0", failure::complete);
 
   @AfterEach
   void close() {
-    errands.close();
+    sinkCalls.close();
   }
 
   @Test
@@ -34,7 +34,7 @@ class RetryingSinkCallsTest {
     List<String> made = new CopyOnWriteArrayList<>();
     CountDownLatch back = new CountDownLatch(1);
     CountDownLatch tried = new CountDownLatch(2);
-    errands.add(
+    sinkCalls.add(
         () -> {
           tried.countDown();
           if (back.getCount() > 0) {
@@ -42,15 +42,15 @@ class RetryingSinkCallsTest {
           }
           made.add("first");
         });
-    errands.add(() -> made.add("second"));
-    CompletableFuture<Void> done = errands.done();
+    sinkCalls.add(() -> made.add("second"));
+    CompletableFuture<Void> done = sinkCalls.done();
     tried.await();
-    assertEquals("IOException: no route to the NameNode", errands.trouble());
+    assertEquals("IOException: no route to the NameNode", sinkCalls.trouble());
     assertFalse(done.isDone());
     back.countDown();
     done.get();
     assertEquals(List.of("first", "second"), made);
-    assertEquals("", errands.trouble());
+    assertEquals("", sinkCalls.trouble());
     assertFalse(failure.isDone());
   }
 
@@ -58,12 +58,12 @@ class RetryingSinkCallsTest {
   void whatIsNotThereOrNotAllowedEndsTheTask() throws Exception {
     AtomicInteger tries = new AtomicInteger();
     IOException refusal = new BlobRefusedException("pending/a", new IOException("over quota"));
-    errands.add(
+    sinkCalls.add(
         () -> {
           tries.incrementAndGet();
           throw refusal;
         });
-    CompletableFuture<Void> done = errands.done();
+    CompletableFuture<Void> done = sinkCalls.done();
     assertSame(refusal, failure.get());
     assertEquals(5, tries.get());
     assertFalse(done.isDone(), "the checkpoint never counts");
@@ -82,7 +82,7 @@ class RetryingSinkCallsTest {
   void aCallThatHangsIsInterruptedAtTheEnd() throws Exception {
     CountDownLatch hangs = new CountDownLatch(1);
     CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
-    errands.add(
+    sinkCalls.add(
         () -> {
           hangs.countDown();
           try {
@@ -94,11 +94,11 @@ class RetryingSinkCallsTest {
         });
     hangs.await();
     Thread.currentThread().interrupt(); // as that of a task that is told to stop
-    errands.close();
+    sinkCalls.close();
     assertTrue(Thread.interrupted());
     assertTrue(interrupted.get(0, TimeUnit.SECONDS), "close has waited for it");
     assertFalse(failure.isDone());
-    errands.add(() -> failure.complete(new AssertionError("nothing is done any more")));
-    assertFalse(errands.done().isDone());
+    sinkCalls.add(() -> failure.complete(new AssertionError("nothing is done any more")));
+    assertFalse(sinkCalls.done().isDone());
   }
 }

@@ -109,7 +109,7 @@ class TaskFailureTest {
 
   @Test
   void aFailureIsToldBeforeUserCodeIsClosed() throws Exception {
-    CountDownLatch told = new CountDownLatch(1);
+    CountDownLatch released = new CountDownLatch(1);
     Operator<Long, Long> work =
         new Operator<>() {
           @Override
@@ -119,14 +119,14 @@ class TaskFailureTest {
 
           @Override
           public void close() throws Exception {
-            told.await();
+            released.await();
           }
         };
     try (LoopbackAgents agents = new LoopbackAgents(directory, 1);
         LoopbackAgents.Running running = agents.deploy(define(work), 1, 0, Map.of())) {
       running.runtimes().forEach(AttemptRuntime::start);
       assertEquals("IllegalStateException: no more", running.recorder().awaitFailure().reason());
-      told.countDown();
+      released.countDown();
     }
   }
 

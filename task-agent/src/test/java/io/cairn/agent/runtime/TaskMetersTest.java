@@ -62,13 +62,13 @@ class TaskMetersTest {
   }
 
   private static UserMetrics on(Metrics metrics) {
-    UserMetrics figures = new UserMetrics();
-    metrics.append(figures::page);
-    return figures;
+    UserMetrics userMetrics = new UserMetrics();
+    metrics.append(userMetrics::page);
+    return userMetrics;
   }
 
   @Test
-  void figuresAreOnTheAgentsPageUntilTheTaskEnds() {
+  void metricsAreOnTheAgentsPageUntilTheTaskEnds() {
     try (Metrics metrics = Metrics.ofThisProcess()) {
       try (TaskMeters meters = new TaskMeters(on(metrics), task())) {
         TaskMetrics.Counter late = meters.counter("late_records");
@@ -92,7 +92,7 @@ class TaskMetersTest {
   }
 
   @Test
-  void whatCannotBeAFigureIsRefusedWithItsReason() {
+  void anInvalidMetricIsRefusedWithItsReason() {
     try (Metrics metrics = Metrics.ofThisProcess();
         TaskMeters meters = new TaskMeters(on(metrics), task())) {
       TaskMetrics.Counter seen = meters.counter("seen");
@@ -116,10 +116,10 @@ class TaskMetersTest {
   void jobsThatMeanDifferentThingsByOneNameAreShownAll() {
     try (Metrics metrics = Metrics.ofThisProcess()) {
       String own = metrics.page();
-      UserMetrics figures = on(metrics);
-      try (TaskMeters one = new TaskMeters(figures, task(1));
-          TaskMeters other = new TaskMeters(figures, task(2));
-          TaskMeters third = new TaskMeters(figures, task(3))) {
+      UserMetrics userMetrics = on(metrics);
+      try (TaskMeters one = new TaskMeters(userMetrics, task(1));
+          TaskMeters other = new TaskMeters(userMetrics, task(2));
+          TaskMeters third = new TaskMeters(userMetrics, task(3))) {
         one.counter("seen").add(4);
         other.gauge("seen").set(-0.5);
         third.timer("seen").recordNanos(2_000_000_000L);

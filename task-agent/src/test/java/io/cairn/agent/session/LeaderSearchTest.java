@@ -38,11 +38,11 @@ class LeaderSearchTest {
   @Test
   void aSearchInVainIsWorthAWordEveryTenSeconds() {
     search.begin(0);
-    assertFalse(search.complains(9_999));
-    assertTrue(search.complains(10_000));
-    assertFalse(search.complains(19_999));
-    assertTrue(search.complains(20_000));
-    assertEquals("no leader found for 20 s among [a:1, b:1, c:1]", search.complaint(20_000));
+    assertFalse(search.isWarningDue(9_999));
+    assertTrue(search.isWarningDue(10_000));
+    assertFalse(search.isWarningDue(19_999));
+    assertTrue(search.isWarningDue(20_000));
+    assertEquals("no leader found for 20 s among [a:1, b:1, c:1]", search.warning(20_000));
   }
 
   @Test

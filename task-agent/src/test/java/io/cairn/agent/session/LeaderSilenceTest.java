@@ -16,16 +16,16 @@ class LeaderSilenceTest {
   @Test
   void silenceIsWhatPassesWhileThisAgentListens() {
     silence.tick(now);
-    silence.heard(now);
+    silence.received(now);
     assertEquals(700, listen(700));
-    silence.heard(now);
+    silence.received(now);
     assertEquals(0, silence.tick(now));
   }
 
   @Test
   void aStandstillOfThisAgentIsNoSilenceOfTheLeader() {
     silence.tick(now);
-    silence.heard(now);
+    silence.received(now);
     listen(100);
     now += 5_000;
     assertEquals(100 + 2 * TICK, silence.tick(now));

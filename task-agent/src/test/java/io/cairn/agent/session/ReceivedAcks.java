@@ -65,13 +65,13 @@ public final class ReceivedAcks {
         .build();
   }
 
-  /** Each figure has a column that the message does not list. */
+  /** Each metric has a column that the message does not list. */
   private static SnapshotStats stats(AckRun run, int i) {
     SnapshotStats.Builder stats = SnapshotStats.newBuilder();
-    for (FieldDescriptor figure : SnapshotStats.getDescriptor().getFields()) {
-      int field = AckRun.INLINES_FIELD_NUMBER + figure.getNumber();
+    for (FieldDescriptor metric : SnapshotStats.getDescriptor().getFields()) {
+      int field = AckRun.INLINES_FIELD_NUMBER + metric.getNumber();
       for (ByteString column : run.getUnknownFields().getField(field).getLengthDelimitedList()) {
-        stats.setField(figure, values(column).get(i));
+        stats.setField(metric, values(column).get(i));
       }
     }
     return stats.build();

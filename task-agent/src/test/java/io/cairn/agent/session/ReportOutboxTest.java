@@ -63,7 +63,7 @@ class ReportOutboxTest {
   }
 
   @Test
-  void aFailureDoesNotOvertakeAnAckMadeBeforeIt() {
+  void aFailureStaysBehindAnAckMadeBeforeIt() {
     outbox.add(ack(1, 1, 5));
     Report failed = status(1, 2, 0, TaskPhase.TASK_PHASE_FAILED);
     outbox.add(failed);

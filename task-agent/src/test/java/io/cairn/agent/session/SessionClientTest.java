@@ -37,7 +37,7 @@ class SessionClientTest {
 
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
   private final FramedClient client = new FramedClient(FramedPreamble.SESSION);
-  private final Heard heard = new Heard();
+  private final RecordingListener listener = new RecordingListener();
   private ScriptedCoordinator one;
   private ScriptedCoordinator two;
   private SessionClient session;
@@ -57,7 +57,7 @@ class SessionClientTest {
             Dialer.of(client),
             thread,
             nanoClock,
-            heard);
+            listener);
     begun.start("");
     return begun;
   }
@@ -80,7 +80,7 @@ class SessionClientTest {
       int welcomed = term;
       long ready = System.nanoTime();
       two.lead(term, () -> {});
-      await(() -> heard.welcomes.size() >= welcomed);
+      await(() -> listener.welcomes.size() >= welcomed);
       best = Math.min(best, (System.nanoTime() - ready) / 1_000_000);
       two.role = ScriptedCoordinator.Role.FOLLOWS;
       two.breakSession();
@@ -92,7 +92,7 @@ class SessionClientTest {
   @Test
   void heartbeatsGoOutWhileTheSessionsThreadIsBusy() {
     one.lead(3, () -> {});
-    await(() -> !heard.welcomes.isEmpty());
+    await(() -> !listener.welcomes.isEmpty());
     CompletableFuture<Void> free = new CompletableFuture<>();
     thread.execute(free::join);
     int before = one.heartbeats.get();
@@ -108,7 +108,7 @@ class SessionClientTest {
   void theOthersAreToldWhichLeaderWasLost() {
     await(() -> !two.hellos.isEmpty());
     one.lead(3, () -> {});
-    await(() -> heard.welcomes.size() == 1);
+    await(() -> listener.welcomes.size() == 1);
     one.role = ScriptedCoordinator.Role.FOLLOWS;
     one.breakSession();
     await(() -> two.hellos.stream().anyMatch(hello -> hello.getLostTerm() == 3));
@@ -118,19 +118,19 @@ class SessionClientTest {
   @Test
   void reportsReachTheLeaderAndOnlyUnconfirmedOnesReachTheNext() {
     one.lead(3, () -> {});
-    await(() -> !heard.welcomes.isEmpty());
+    await(() -> !listener.welcomes.isEmpty());
     session.report(ack(1));
-    await(() -> heard.confirmed.size() == 1);
+    await(() -> listener.confirmed.size() == 1);
     one.confirms = false;
     session.report(ack(2));
     await(() -> one.reports.size() == 2);
     one.role = ScriptedCoordinator.Role.FOLLOWS;
     one.breakSession();
     two.lead(4, () -> {});
-    await(() -> heard.confirmed.size() == 2);
+    await(() -> listener.confirmed.size() == 2);
     assertEquals(List.of(ack(2).ack()), two.reports.get(0).getAcksList());
-    assertEquals(List.of(1L, 2L, 2L), heard.sent);
-    assertEquals(1, heard.lost.size());
+    assertEquals(List.of(1L, 2L, 2L), listener.sent);
+    assertEquals(1, listener.lost.size());
   }
 
   @Test
@@ -139,7 +139,7 @@ class SessionClientTest {
     one.lead(3, () -> {});
     AtomicLong clock = new AtomicLong();
     session = begin(clock::get);
-    await(() -> !heard.welcomes.isEmpty());
+    await(() -> !listener.welcomes.isEmpty());
     session.report(status(TaskPhase.TASK_PHASE_STARTED));
     session.report(status(TaskPhase.TASK_PHASE_LOCAL));
     await(() -> !one.reports.isEmpty());
@@ -156,9 +156,9 @@ class SessionClientTest {
     session.close();
     one.lead(3, () -> {});
     AtomicLong clock = new AtomicLong();
-    heard.tasksHere = 2;
+    listener.tasksHere = 2;
     session = begin(clock::get);
-    await(() -> !heard.welcomes.isEmpty());
+    await(() -> !listener.welcomes.isEmpty());
     session.report(status(TaskPhase.TASK_PHASE_LOCAL));
     session.report(ack(0));
     session.report(status(TaskPhase.TASK_PHASE_LOCAL));
@@ -178,9 +178,9 @@ class SessionClientTest {
   void aFailureTakesAlongWhatWaits() {
     session.close();
     one.lead(3, () -> {});
-    heard.tasksHere = 2;
+    listener.tasksHere = 2;
     session = begin(() -> 0); // no heartbeat comes in between
-    await(() -> !heard.welcomes.isEmpty());
+    await(() -> !listener.welcomes.isEmpty());
     session.report(status(TaskPhase.TASK_PHASE_LOCAL));
     session.report(status(TaskPhase.TASK_PHASE_FAILED));
     await(() -> !one.reports.isEmpty());
@@ -196,9 +196,9 @@ class SessionClientTest {
       // The members first: an agent that hears of the leader alone goes there without them.
       one.members = List.of(Member.newBuilder().setSessionAddress(third.address()).build());
       one.leader = third.address();
-      await(() -> !heard.welcomes.isEmpty());
-      assertEquals(9, heard.welcomes.get(0).getTerm());
-      assertEquals(third.address(), heard.members.get(0).getSessionAddress());
+      await(() -> !listener.welcomes.isEmpty());
+      assertEquals(9, listener.welcomes.get(0).getTerm());
+      assertEquals(third.address(), listener.members.get(0).getSessionAddress());
     }
   }
 
@@ -206,56 +206,56 @@ class SessionClientTest {
   void aCoordinatorThatWasAddedDuringTheSessionIsTriedAfterIt() throws IOException {
     try (ScriptedCoordinator added = new ScriptedCoordinator()) {
       one.lead(5, () -> {});
-      await(() -> heard.welcomes.size() == 1);
+      await(() -> listener.welcomes.size() == 1);
       added.lead(6, () -> {});
       Member member = Member.newBuilder().setSessionAddress(added.address()).build();
       one.send(
           CoordinatorMessage.newBuilder()
               .setHeartbeatReply(HeartbeatReply.newBuilder().setTerm(5).addMembers(member))
               .build());
-      await(() -> heard.members.contains(member));
+      await(() -> listener.members.contains(member));
       one.role = ScriptedCoordinator.Role.FOLLOWS;
       one.breakSession();
-      await(() -> heard.welcomes.size() == 2);
-      assertEquals(6, heard.welcomes.get(1).getTerm());
+      await(() -> listener.welcomes.size() == 2);
+      assertEquals(6, listener.welcomes.get(1).getTerm());
     }
   }
 
   @Test
   void whatAnOlderTermSaysIsDropped() {
     one.lead(5, () -> one.send(view(5, 1)));
-    await(() -> heard.views.size() == 1);
+    await(() -> listener.views.size() == 1);
     one.send(view(4, 2));
     one.send(view(5, 3));
-    await(() -> heard.views.size() == 2);
-    assertEquals(3, heard.views.get(1).getJobId());
+    await(() -> listener.views.size() == 2);
+    assertEquals(3, listener.views.get(1).getJobId());
     one.role = ScriptedCoordinator.Role.FOLLOWS;
     one.breakSession();
     two.lead(4, () -> {});
     await(() -> two.hellos.size() > 5);
-    assertEquals(1, heard.welcomes.size(), "term 4 is over");
+    assertEquals(1, listener.welcomes.size(), "term 4 is over");
     two.term = 6;
-    await(() -> heard.welcomes.size() == 2);
+    await(() -> listener.welcomes.size() == 2);
   }
 
   @Test
   void aLeaderThatFallsSilentIsLeft() {
     one.lead(5, () -> {});
-    await(() -> heard.welcomes.size() == 1);
+    await(() -> listener.welcomes.size() == 1);
     one.role = ScriptedCoordinator.Role.SILENT;
     two.lead(6, () -> {});
-    await(() -> heard.welcomes.size() == 2);
-    assertTrue(heard.lost.get(0).contains("no answer"), heard.lost.toString());
+    await(() -> listener.welcomes.size() == 2);
+    assertTrue(listener.lost.get(0).contains("no answer"), listener.lost.toString());
   }
 
   @Test
   void theSuccessorOfASilentLeaderIsFoundHoweverPatientTheAgentHasGrown() {
     one.lead(5, () -> {});
     one.answersHeartbeats = false;
-    await(() -> heard.welcomes.size() == 3); // given up twice though it leads: 2.4 s from now on
+    await(() -> listener.welcomes.size() == 3); // given up twice though it leads: 2.4 s from now on
     two.lead(6, () -> {});
-    await(() -> heard.welcomes.size() == 4);
-    assertEquals("no answer, and " + two.address() + " leads now", heard.lost.get(2));
+    await(() -> listener.welcomes.size() == 4);
+    assertEquals("no answer, and " + two.address() + " leads now", listener.lost.get(2));
   }
 
   @Test
@@ -263,9 +263,9 @@ class SessionClientTest {
     one.refusal =
         Refused.newBuilder().setCode(Refused.Code.CODE_FENCED).setDetail("incarnation 4").build();
     one.role = ScriptedCoordinator.Role.REFUSES;
-    await(() -> !heard.refusals.isEmpty());
-    assertTrue(heard.refusals.get(0).contains("newer process"), heard.refusals.get(0));
-    assertTrue(heard.refusals.get(0).contains("incarnation 4"), heard.refusals.get(0));
+    await(() -> !listener.refusals.isEmpty());
+    assertTrue(listener.refusals.get(0).contains("newer process"), listener.refusals.get(0));
+    assertTrue(listener.refusals.get(0).contains("incarnation 4"), listener.refusals.get(0));
   }
 
   @Test
@@ -278,7 +278,7 @@ class SessionClientTest {
     long millis = (System.nanoTime() - begun) / 1_000_000;
     assertTrue(millis >= 999, "a second's pause, not " + millis + " ms");
     one.lead(2, () -> {});
-    await(() -> heard.welcomes.size() == 1);
+    await(() -> listener.welcomes.size() == 1);
   }
 
   private static CoordinatorMessage view(long term, long job) {
@@ -315,7 +315,7 @@ class SessionClientTest {
   }
 
   /** Keeps what it is told. */
-  private static final class Heard implements SessionListener {
+  private static final class RecordingListener implements SessionListener {
     final List<Welcome> welcomes = new CopyOnWriteArrayList<>();
     final List<Member> members = new CopyOnWriteArrayList<>();
     final List<String> lost = new CopyOnWriteArrayList<>();
@@ -336,8 +336,8 @@ class SessionClientTest {
     }
 
     @Override
-    public void members(List<Member> told) {
-      members.addAll(told);
+    public void members(List<Member> received) {
+      members.addAll(received);
     }
 
     @Override

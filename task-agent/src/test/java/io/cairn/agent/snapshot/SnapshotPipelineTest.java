@@ -47,7 +47,7 @@ class SnapshotPipelineTest {
       pipeline.view(running(1));
       pipeline.taken(id(2), "count/0", snapshot(local, 2));
       assertEquals(List.of(), local.ofJob(JOB), "checkpoint 2 is over");
-      // Its barrier was faster than the word of it.
+      // Its barrier arrived before the view that announces it.
       pipeline.taken(id(3), "count/0", snapshot(local, 3));
       assertEquals(List.of(id(3)), local.ofJob(JOB));
       pipeline.taken(id(1), "count/0", snapshot(local, 1));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every viewer of a cluster sees why a task has failed. */
-class BrokenLineFailureTest {
+class BadRecordFailureTest {
 
   @Test
   void theReasonGivesThePositionOfALineAndNotItsValues(@TempDir Path directory) throws Exception {

@@ -11,11 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The coordinators that are being asked whether they lead, by a connection to each: those that the
- * {@link LeaderSearch} names. Of the session's thread.
+ * Opens a connection to each coordinator that {@link LeaderSearch} selects, to ask whether it is
+ * the leader, and tracks these connections. Only the session's thread may use this class.
  */
-final class Attempts {
-  private static final Logger log = LoggerFactory.getLogger(Attempts.class);
+final class ConnectionAttempts {
+  private static final Logger log = LoggerFactory.getLogger(ConnectionAttempts.class);
 
   private final LeaderSearch search;
   private final Dialer dialer;
@@ -23,15 +23,15 @@ final class Attempts {
   private final LongSupplier millis;
   private final Map<String, CoordinatorLink> links = new HashMap<>();
 
-  /** {@code millis}: of a monotonic clock. */
-  Attempts(LeaderSearch search, Dialer dialer, Executor thread, LongSupplier millis) {
+  /** Creates an instance without connections. {@code millis} must be a monotonic clock. */
+  ConnectionAttempts(LeaderSearch search, Dialer dialer, Executor thread, LongSupplier millis) {
     this.search = search;
     this.dialer = dialer;
     this.thread = thread;
     this.millis = millis;
   }
 
-  /** Asks whoever is due. */
+  /** Connects to each coordinator whose next attempt is due. */
   void dial(AgentHello hello, CoordinatorLink.Events events) {
     search.dial(millis.getAsLong()).forEach(address -> dial(address, hello, events));
   }
@@ -40,9 +40,9 @@ final class Attempts {
     CoordinatorLink before = links.remove(address);
     if (before != null) {
       before.drop();
-      complain(address, "no answer, or it has waited for a leader in vain");
+      warn(address, "no answer; it may be waiting for a leader");
     }
-    Optional<InetSocketAddress> target = CoordinatorWords.target(address);
+    Optional<InetSocketAddress> target = CoordinatorMessages.target(address);
     if (target.isEmpty()) {
       log.warn("'{}' is not an address host:port of a coordinator", address);
       search.refused(address, millis.getAsLong());
@@ -61,23 +61,23 @@ final class Attempts {
                 });
   }
 
-  /** Whether the link is still the one by which its coordinator is asked. */
+  /** Returns whether this link is still the current attempt to reach its coordinator. */
   boolean has(CoordinatorLink link) {
     return links.get(link.address) == link;
   }
 
-  /** The link has become a session. */
+  /** Stops tracking a link, because it has become the session. */
   void succeeded(CoordinatorLink link) {
     links.remove(link.address, link);
   }
 
-  /** The link is over, and its coordinator is to be asked again later. */
+  /** Closes a link, and schedules another attempt to reach its coordinator. */
   void failed(CoordinatorLink link, String reason) {
     link.drop();
     if (links.remove(link.address, link)) {
       log.debug("{}: {}", link.address, reason);
       search.failed(link.address, millis.getAsLong());
-      complain(link.address, reason);
+      warn(link.address, reason);
     }
   }
 
@@ -86,10 +86,10 @@ final class Attempts {
     links.clear();
   }
 
-  private void complain(String address, String reason) {
+  private void warn(String address, String reason) {
     long now = millis.getAsLong();
-    if (search.complains(now)) {
-      log.warn("{}; {}: {}", search.complaint(now), address, reason);
+    if (search.isWarningDue(now)) {
+      log.warn("{}; {}: {}", search.warning(now), address, reason);
     }
   }
 }

@@ -8,11 +8,11 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 
-/** What a coordinator's messages say. Pure. */
-final class CoordinatorWords {
-  private CoordinatorWords() {}
+/** Extracts values and error texts from a coordinator's messages. It has no side effects. */
+final class CoordinatorMessages {
+  private CoordinatorMessages() {}
 
-  /** The term that a message carries; 0 for one that carries none. */
+  /** Returns the Raft term in a message, or 0 if the message has none. */
   static long termOf(CoordinatorMessage message) {
     return switch (message.getMessageCase()) {
       case DEPLOY -> message.getDeploy().getTerm();
@@ -23,23 +23,23 @@ final class CoordinatorWords {
     };
   }
 
-  /** Why this agent will never be taken, for people. */
+  /** Explains to a person why the coordinator has refused this agent permanently. */
   static String refusal(String address, Refused refused) {
     String why =
         switch (refused.getCode()) {
           case CODE_FENCED -> "a newer process runs under its id (fenced). ";
           case CODE_OTHER_CLUSTER -> "it belongs to another cluster. ";
-          default -> "its protocol version is not spoken there. ";
+          default -> "its protocol version is not supported there. ";
         };
     return address + " refused this agent: " + why + refused.getDetail();
   }
 
-  /** Where the members take sessions. */
+  /** Returns the addresses at which the cluster's members accept sessions. */
   static List<String> sessionAddresses(List<Member> members) {
     return members.stream().map(Member::getSessionAddress).filter(a -> !a.isEmpty()).toList();
   }
 
-  /** Where to connect for {@code host:port}; empty if it is no such thing. */
+  /** Parses an address of the form {@code host:port}. Returns nothing if it is malformed. */
   static Optional<InetSocketAddress> target(String address) {
     try {
       HostPort parsed = HostPort.parse(address);
@@ -49,7 +49,7 @@ final class CoordinatorWords {
     }
   }
 
-  /** Why an agent that belongs to a cluster cannot join this one. */
+  /** Explains to a person that this agent belongs to another cluster than the coordinator. */
   static String otherCluster(String address, String theirs, String ours) {
     return address
         + " leads the cluster "
