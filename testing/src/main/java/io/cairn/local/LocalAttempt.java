@@ -10,6 +10,7 @@ import io.cairn.agent.runtime.UserMetrics;
 import io.cairn.agent.task.AttemptSpec;
 import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.TaskPlace;
+import io.cairn.api.Internal;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.process.Daemons;
@@ -26,9 +27,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * One attempt of a job in this process: from its beginning or a checkpoint until the output of all
- * its input is committed, or a task has failed.
+ * One attempt of a job in this process. The attempt starts from the beginning or from a checkpoint.
+ * It runs until all output has been committed or a task has failed. {@link LocalJob} and {@code
+ * JobTrial} are built on this class.
  */
+@Internal
 public final class LocalAttempt implements AutoCloseable {
   private static final String HERE = "local";
   private static final Duration CONNECT_WITHIN = Duration.ofSeconds(10);
@@ -42,11 +45,10 @@ public final class LocalAttempt implements AutoCloseable {
   private final LocalCheckpoints checkpoints;
 
   /**
-   * What runs.
+   * A run of a job, which may take several attempts.
    *
-   * @param run names the run, which may have several attempts: it is in the names of what sinks
-   *     write
-   * @param directory of the run; for checkpoints and the state
+   * @param run the name of the run; sinks use it in the names of what they write
+   * @param directory the directory for the run's state and checkpoints
    * @param checkpointEvery the pause between two checkpoints
    */
   public record Run(
@@ -57,10 +59,10 @@ public final class LocalAttempt implements AutoCloseable {
       Duration checkpointEvery) {}
 
   /**
-   * Prepares an attempt; starts nothing.
+   * Prepares an attempt without starting its tasks.
    *
-   * @param attempt from 1 on
-   * @param restored the checkpoint from which it goes on; 0: none
+   * @param attempt the number of the attempt, starting at 1
+   * @param restored the checkpoint to restore, or 0 to start from the beginning
    */
   public LocalAttempt(Run run, long attempt, long restored) throws IOException {
     JobDefinition job = run.job();
@@ -97,7 +99,7 @@ public final class LocalAttempt implements AutoCloseable {
             checkpoints);
   }
 
-  /** Starts its tasks, and returns. */
+  /** Starts the tasks, and returns at once. */
   public void start() {
     tasks.start();
   }
@@ -105,35 +107,35 @@ public final class LocalAttempt implements AutoCloseable {
   /**
    * Takes checkpoints until the input has ended and all output is committed.
    *
-   * @param within how long to wait for that
-   * @throws LocalJobException if a task fails, or the time is up
+   * @param within the time limit
+   * @throws LocalJobException if a task fails, or the time limit is exceeded
    */
   public void awaitEnd(Duration within) throws LocalJobException, InterruptedException {
     checkpoints.run(tasks, within);
   }
 
-  /** Sources emit no more; what they have emitted is processed and committed. */
+  /** Stops the sources. The records that they have emitted are still processed and committed. */
   public void drain() {
     tasks.tell(Orders.NONE.drain());
   }
 
-  /** Has {@link #awaitEnd} fail at once, as if the process had died. Any thread. */
+  /** Makes {@link #awaitEnd} fail at once, as if the process had died. Any thread may call it. */
   public void kill() {
     checkpoints.failed(new TaskFailure(-1, "killed", false));
   }
 
-  /** The newest checkpoint that is complete, from which another attempt can go on; 0: none. */
+  /** Returns the newest completed checkpoint, which another attempt can restore, or 0 if none. */
   public long newestCheckpoint() {
     return checkpoints.complete();
   }
 
-  /** Ends the tasks, wherever they are. Output since the last checkpoint is not committed. */
+  /** Stops the tasks at once. The output since the last checkpoint is not committed. */
   @Override
   public void close() {
     boolean stopped = tasks.stop(STOP_WITHIN);
     channels.close();
     localStages.shutdownNow();
-    if (stopped) { // else user code may still read its state
+    if (stopped) { // otherwise user code may still be reading its state
       state.close();
     }
   }

@@ -20,8 +20,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What coordinators do for a job, for one that runs in this process: checkpoints in turn, and at
- * the end of the input a last one, after which all output is committed. Tasks call on any thread.
+ * Takes the place of the coordinators for a job that runs in this process. It takes one checkpoint
+ * after another. When the input has ended, it takes a final checkpoint, after which all output is
+ * committed. Tasks may call this class on any thread.
  */
 final class LocalCheckpoints implements TaskListener {
   private final GraphDescription graph;
@@ -39,9 +40,9 @@ final class LocalCheckpoints implements TaskListener {
   private @Nullable TaskFailure failure;
 
   /**
-   * Nothing runs yet.
+   * Prepares the checkpoints of one attempt.
    *
-   * @param restored the checkpoint from which the tasks go on; 0: none
+   * @param restored the checkpoint that the tasks restore, or 0 if there is none
    */
   LocalCheckpoints(
       GraphDescription graph, LocalDirectories directories, long everyMillis, long restored) {
@@ -52,12 +53,12 @@ final class LocalCheckpoints implements TaskListener {
     this.complete = restored;
   }
 
-  /** The newest that is complete; 0: none. */
+  /** Returns the newest completed checkpoint, or 0 if there is none. */
   synchronized long complete() {
     return complete;
   }
 
-  /** Until the input has ended and all sinks have committed. */
+  /** Takes checkpoints until the input has ended and all sinks have committed. */
   void run(AttemptControl tasks, Duration within) throws LocalJobException, InterruptedException {
     patienceMillis = within.toMillis();
     int sources = count(OperatorKind.SOURCE);
@@ -66,7 +67,7 @@ final class LocalCheckpoints implements TaskListener {
       take(tasks, false);
     }
     while (!take(tasks, true)) {
-      // A task could not take its snapshot: it goes on, and is asked again.
+      // A task has declined the final checkpoint. It keeps running, so try again.
     }
     int sinks = count(OperatorKind.SINK);
     await(
@@ -81,8 +82,8 @@ final class LocalCheckpoints implements TaskListener {
         .sum();
   }
 
-  /** Takes a checkpoint; whether it is complete. */
-  private boolean take(AttemptControl tasks, boolean ofTheEnd)
+  /** Takes a checkpoint, and returns whether it has completed. */
+  private boolean take(AttemptControl tasks, boolean isFinal)
       throws LocalJobException, InterruptedException {
     long id;
     synchronized (this) {
@@ -90,7 +91,7 @@ final class LocalCheckpoints implements TaskListener {
       taken.clear();
       declined = false;
     }
-    tasks.tell(Orders.NONE.settle(id - 1, List.of(id)).trigger(new Barrier(id, ofTheEnd)));
+    tasks.tell(Orders.NONE.settle(id - 1, List.of(id)).trigger(new Barrier(id, isFinal)));
     await(() -> declined || taken.size() == graph.tasks(), Long.MAX_VALUE);
     long before;
     boolean whole;
@@ -112,7 +113,7 @@ final class LocalCheckpoints implements TaskListener {
     while (!what.getAsBoolean()) {
       TaskFailure failed = failure;
       if (failed != null) {
-        throw new LocalJobException(told(failed), failed.thrown());
+        throw new LocalJobException(describe(failed), failed.thrown());
       }
       long now = System.nanoTime();
       long rest = millis - TimeUnit.NANOSECONDS.toMillis(now - begun);
@@ -129,7 +130,7 @@ final class LocalCheckpoints implements TaskListener {
     return true;
   }
 
-  private String told(TaskFailure failed) {
+  private String describe(TaskFailure failed) {
     if (failed.task() < 0) {
       return failed.reason();
     }

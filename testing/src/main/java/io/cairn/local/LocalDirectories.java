@@ -9,7 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where the tasks of a run keep their files: {@code attempt-1/task-3}, {@code checkpoint-7/task-3}.
+ * The directories of a local run. A task keeps its state in a directory such as {@code
+ * attempt-1/task-3}, and a snapshot in one such as {@code checkpoint-7/task-3}.
  */
 record LocalDirectories(Path root, long attempt) implements TaskDirectories {
   private Path ofCheckpoint(long checkpointId) {
@@ -30,7 +31,7 @@ record LocalDirectories(Path root, long attempt) implements TaskDirectories {
     }
   }
 
-  /** Writes what is small, and in memory, to where a later attempt looks for it. */
+  /** Writes a small snapshot from memory to its directory, where a later attempt can find it. */
   void keep(LocalSnapshot snapshot) throws IOException {
     if (snapshot.isInMemory()) {
       Path small = Files.createDirectories(snapshot.directory());
@@ -38,7 +39,7 @@ record LocalDirectories(Path root, long attempt) implements TaskDirectories {
     }
   }
 
-  /** Gives a task the state that a checkpoint has of it. */
+  /** Copies a task's snapshot of a checkpoint into the task's state directory. */
   void restore(int task, long checkpointId) throws IOException {
     Directories.copy(ofCheckpoint(checkpointId).resolve("task-" + task), state(task));
   }
@@ -47,7 +48,7 @@ record LocalDirectories(Path root, long attempt) implements TaskDirectories {
     try {
       Directories.delete(ofCheckpoint(checkpointId));
     } catch (IOException e) {
-      // It goes with all the others.
+      // The directory is deleted with the whole run later.
     }
   }
 }

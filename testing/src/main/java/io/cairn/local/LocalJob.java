@@ -16,12 +16,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Runs a job in this process, with the runtime, the state store and the channels of an agent: the
- * same classes see the same calls, on as many threads. A checkpoint is taken each second, in a
- * temporary directory that is deleted at the end, so that sinks commit as they do in a cluster. A
- * failure ends the run, with the exception of the job.
+ * Runs a job in this process, without a cluster. Use it to debug a job in an IDE, or to test a job
+ * from its input to its output:
  *
- * <p>A {@code main} needs no more than {@code LocalJob.run(new WordCount(), Map.of("input", …))}.
+ * <pre>{@code
+ * public static void main(String[] args) throws Exception {
+ *   LocalJob.run(
+ *       new WordCount(),
+ *       Map.of("input", "file:///tmp/words.txt", "output", "file:///tmp/counts"));
+ * }
+ * }</pre>
+ *
+ * <p>The job runs on the same runtime, state store and channels as on an agent, and with as many
+ * threads. A checkpoint is taken every second, so sinks commit as they do in a cluster. State and
+ * checkpoints are kept in a temporary directory, which is deleted at the end.
+ *
+ * <p>The job is not restarted after a failure. The run ends with a {@link LocalJobException}.
  */
 public final class LocalJob implements AutoCloseable {
   private static final Duration CHECKPOINT_EVERY = Duration.ofSeconds(1);
@@ -35,24 +45,24 @@ public final class LocalJob implements AutoCloseable {
 
   private LocalJob(JobDefinition job, JobArguments arguments, Duration every) throws IOException {
     directory = Files.createTempDirectory("cairn-local-");
-    String run = UUID.randomUUID().toString(); // what sinks call their files is of this run alone
+    String run = UUID.randomUUID().toString(); // makes the names of the sinks' files unique
     tasks = new LocalAttempt(new LocalAttempt.Run(run, job, arguments, directory, every), 1, 0);
   }
 
   /**
-   * Runs a job until its input ends and its output is committed.
+   * Runs a job until its input has ended and its output is committed.
    *
-   * @param arguments as they are given with {@code --set} to {@code cairn job submit}
+   * @param arguments the job's arguments, as {@code --set} gives them to {@code cairn job submit}
    * @throws LocalJobException if a task fails
-   * @throws io.cairn.api.JobDefinitionException if the job cannot be defined with them
-   * @throws IOException if there is no room for its files
+   * @throws io.cairn.api.JobDefinitionException if the job cannot be defined with these arguments
+   * @throws IOException if the temporary directory cannot be written
    */
   public static void run(Job job, Map<String, String> arguments)
       throws LocalJobException, IOException, InterruptedException {
     run(job, arguments, CHECKPOINT_EVERY);
   }
 
-  /** The same with a checkpoint that often. */
+  /** Runs a job as {@link #run(Job, Map)} does, with another checkpoint interval. */
   public static void run(Job job, Map<String, String> arguments, Duration checkpointEvery)
       throws LocalJobException, IOException, InterruptedException {
     try (LocalJob running = start(job, arguments, checkpointEvery)) {
@@ -60,7 +70,10 @@ public final class LocalJob implements AutoCloseable {
     }
   }
 
-  /** Starts a job, to be {@link #drain drained} or {@link #close closed}; returns at once. */
+  /**
+   * Starts a job and returns at once. Use it for a job whose input is unbounded, and end the job
+   * with {@link #drain} or {@link #close}. In either case, close it when you are done.
+   */
   public static LocalJob start(Job job, Map<String, String> arguments) throws IOException {
     return start(job, arguments, CHECKPOINT_EVERY);
   }
@@ -88,7 +101,10 @@ public final class LocalJob implements AutoCloseable {
     }
   }
 
-  /** Sources emit no more; what they have emitted is processed and committed. */
+  /**
+   * Stops the sources. The records that they have emitted are still processed and committed; {@link
+   * #awaitEnd} waits for that.
+   */
   public void drain() {
     tasks.drain();
   }
@@ -96,7 +112,7 @@ public final class LocalJob implements AutoCloseable {
   /**
    * Waits until the input has ended and all output is committed.
    *
-   * @throws LocalJobException if a task fails
+   * @throws LocalJobException if a task fails, or the job is closed first
    */
   public void awaitEnd() throws LocalJobException, InterruptedException {
     try {
@@ -111,7 +127,10 @@ public final class LocalJob implements AutoCloseable {
     }
   }
 
-  /** Ends the tasks, wherever they are. Output since the last checkpoint is not committed. */
+  /**
+   * Stops the tasks at once, and deletes their state. The output since the last checkpoint is not
+   * committed.
+   */
   @Override
   public void close() {
     coordinator.interrupt();
@@ -120,7 +139,7 @@ public final class LocalJob implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(cleaner);
     } catch (IllegalStateException e) {
-      // The process ends, and the hook with it.
+      // The JVM is shutting down, so the hook need not be removed.
     }
   }
 
@@ -128,7 +147,7 @@ public final class LocalJob implements AutoCloseable {
     try {
       Directories.delete(directory);
     } catch (IOException e) {
-      // In the directory for temporary files, which somebody clears.
+      // The files are in the temporary directory, which the operating system cleans up.
     }
   }
 }

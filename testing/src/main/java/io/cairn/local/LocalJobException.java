@@ -3,8 +3,8 @@ package io.cairn.local;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job has failed: the message names the task and what it threw, the cause is a copy of that with
- * its stack.
+ * Thrown when a {@link LocalJob} fails. The message names the task and its error. The cause is a
+ * copy of the exception that the task has thrown, with its stack trace.
  */
 public final class LocalJobException extends Exception {
   private static final long serialVersionUID = 1L;

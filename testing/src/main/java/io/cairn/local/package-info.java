@@ -1,9 +1,9 @@
 /**
- * A whole job in one process, for people who write it: in an editor, with breakpoints, or in a
- * test.
+ * Runs a whole job in one process, for debugging in an IDE and for tests. Begin with {@link
+ * io.cairn.local.LocalJob}.
  *
- * <p>It knows the job API and {@code agent.runtime}, which runs the tasks here as on an agent. It
- * must not know coordinators: what they would decide is in {@link io.cairn.local.LocalCheckpoints}.
+ * <p>The tasks run on {@code agent.runtime}, as they do on an agent. This package must not depend
+ * on the coordinators: {@code LocalCheckpoints} makes the few decisions that a local job needs.
  */
 @NullMarked
 package io.cairn.local;

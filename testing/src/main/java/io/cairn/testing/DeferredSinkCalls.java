@@ -6,7 +6,10 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
-/** Calls that wait until they are asked for; some are made again, as after a lost answer. */
+/**
+ * Queues a sink's calls to its store until the test makes them. Some calls are made twice, as they
+ * would be after a lost response.
+ */
 final class DeferredSinkCalls implements SinkCalls {
   private final Queue<Errand> waiting = new ArrayDeque<>();
   private final Random random;
@@ -27,7 +30,7 @@ final class DeferredSinkCalls implements SinkCalls {
     return done;
   }
 
-  /** One that fails stays the next. */
+  /** Makes all queued calls in order. A call that fails stays at the head of the queue. */
   void makeAll() throws Exception {
     for (Errand next = waiting.peek(); next != null; next = waiting.peek()) {
       next.run();

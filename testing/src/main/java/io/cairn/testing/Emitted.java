@@ -5,20 +5,25 @@ import io.cairn.api.SideOutput;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What an operator has emitted, in order, with the side outputs. */
+/**
+ * Collects the records that an operator emits to its main output and its side outputs, in order.
+ */
 final class Emitted<R> extends OperatorOutput<R> {
-  private static final String USUAL = "";
+  private static final String MAIN = "";
 
   private final List<One> all = new ArrayList<>();
 
   private record One(String side, Object record) {}
 
-  /** Of an operator whose calls this thread makes. */
+  /** Creates the output for an operator that the current thread calls. */
   Emitted() {
     super(new TestThread(Thread.currentThread()));
   }
 
-  /** Misuse comes out of the next checkpoint, or the end of the input. */
+  /**
+   * Ignores reports of an emit from a wrong thread. The output itself throws that error at the next
+   * checkpoint or at the end of the input.
+   */
   private record TestThread(Thread own) implements Caller {
     @Override
     public boolean isOwn() {
@@ -31,7 +36,7 @@ final class Emitted<R> extends OperatorOutput<R> {
 
   @Override
   protected void pass(R record) {
-    all.add(new One(USUAL, record));
+    all.add(new One(MAIN, record));
   }
 
   @Override
@@ -43,17 +48,17 @@ final class Emitted<R> extends OperatorOutput<R> {
     return all.size();
   }
 
-  /** Forgets what came after the first so many. */
+  /** Removes all but the first {@code size} records. */
   void forgetAfter(int size) {
     all.subList(size, all.size()).clear();
   }
 
-  @SuppressWarnings("unchecked") // what came through emit(R)
+  @SuppressWarnings("unchecked") // these records were passed to emit(R)
   List<R> records() {
-    return (List<R>) of(USUAL);
+    return (List<R>) of(MAIN);
   }
 
-  @SuppressWarnings("unchecked") // what came through emit(SideOutput<S>, S)
+  @SuppressWarnings("unchecked") // these records were passed to emit(SideOutput<S>, S)
   <S> List<S> records(SideOutput<S> side) {
     return (List<S>) of(side.id());
   }

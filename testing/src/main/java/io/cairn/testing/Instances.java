@@ -32,15 +32,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * All instances of an operator, a source or a sink, each with a store. A checkpoint has a directory
- * for each.
+ * The parallel instances of the operator, source or sink under test. Each instance has its own
+ * state store, and its own directory in a checkpoint.
  *
- * @param <C> how the agent drives one
+ * @param <C> the class through which the runtime calls one instance
  */
 final class Instances<C extends TaskCode> {
   private static final int KEY_GROUPS = JobBuilder.DEFAULT_KEY_GROUPS;
 
-  /** What it is called in the job around it. */
+  /** The id that the code under test has in the job that surrounds it. */
   static final String OPERATOR = "operator";
 
   private final StateResources resources = StateResources.ofDefaultSizes();
@@ -48,18 +48,18 @@ final class Instances<C extends TaskCode> {
   private final List<StoreContext> contexts = new ArrayList<>();
   private final List<C> codes = new ArrayList<>();
 
-  /** Makes the driver of one instance. */
+  /** Creates one instance. */
   @FunctionalInterface
   interface Maker<C> {
     C make(StoreContext context);
   }
 
   /**
-   * Which instances are made.
+   * Describes the instances to create.
    *
-   * @param attempt grows with each restart
-   * @param inherited what becomes of states that the code does not know
-   * @param cluster whose job they belong to
+   * @param attempt the number of the attempt, which grows with each restart
+   * @param inherited what happens to restored states that the code does not declare
+   * @param cluster the id of the cluster that the instances believe they run in
    */
   record Start<C>(
       Path state,
@@ -77,7 +77,7 @@ final class Instances<C extends TaskCode> {
       this(state, maker, parallelism, attempt, inherited, "test");
     }
 
-    /** Of code that has run before, or begins without state. */
+    /** Describes instances whose code has not changed since the checkpoint, if there is one. */
     Start(Path state, Maker<? extends C> maker, int parallelism, long attempt) {
       this(state, maker, parallelism, attempt, InheritedStates.KEPT);
     }
@@ -87,7 +87,7 @@ final class Instances<C extends TaskCode> {
     }
   }
 
-  /** Where the state of an instance is, before it opens. */
+  /** Fills the state directory of an instance before the instance is opened. */
   private interface Place {
     void prepare(int instance, Path state) throws IOException;
   }
@@ -145,7 +145,7 @@ final class Instances<C extends TaskCode> {
     }
   }
 
-  /** A job around the operator: what its context tells it comes from there. */
+  /** Returns a job around the operator. The operator's context takes its answers from this job. */
   private static JobDefinition job(int parallelism) {
     return JobDefinition.of(
         (job, arguments) ->
@@ -175,7 +175,7 @@ final class Instances<C extends TaskCode> {
     }
   }
 
-  /** How many instances a checkpoint is of. */
+  /** Returns the number of instances in a checkpoint. */
   static int count(Path saved) throws IOException {
     try (Stream<Path> instances = Files.list(saved)) {
       return (int) instances.count();
@@ -186,7 +186,7 @@ final class Instances<C extends TaskCode> {
     KeyedStateStore store =
         KeyedStateStore.open(state, new StateSettings(resources, KEY_GROUPS, task.keyGroups()));
     stores.add(store);
-    var unusedWords = task.spec().inherited().drop(OPERATOR, store);
+    var unusedLogLines = task.spec().inherited().drop(OPERATOR, store);
     StoreContext context = new StoreContext(task, store, Map.of(), TaskMetrics.unseen());
     contexts.add(context);
     C code = maker.make(context);
@@ -200,9 +200,13 @@ final class Instances<C extends TaskCode> {
     return codes.size();
   }
 
-  /** How the agent drives them, by instance. */
+  /** Returns the instances in their order. */
   List<C> codes() {
     return codes;
+  }
+
+  StoreContext context(int instance) {
+    return contexts.get(instance);
   }
 
   KeyedStateStore store(int instance) {

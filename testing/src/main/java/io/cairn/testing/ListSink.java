@@ -1,5 +1,6 @@
 package io.cairn.testing;
 
+import io.cairn.api.Internal;
 import io.cairn.api.Sink;
 import io.cairn.api.TaskContext;
 import java.nio.ByteBuffer;
@@ -7,15 +8,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Adds the output of a {@link SteppedJob} to a list of the test; what a failure undoes is taken out
- * again. For a sink of one instance, which {@link io.cairn.api.JobBuilder#keepParallelism} keeps.
+ * A sink that adds the output of a {@link SteppedJob} to a list. After a failure, it removes the
+ * records that were added since the restored checkpoint. It must have exactly one task; {@link
+ * io.cairn.api.JobBuilder#keepParallelism} protects it from a rescale.
  *
  * @param <T> the record type
  */
+@Internal
 public final class ListSink<T> implements Sink<T> {
   private final List<? super T> records;
 
-  /** Of a list that nobody else changes. */
+  /** Creates a sink for a list, which no other code may change. */
   public ListSink(List<? super T> records) {
     this.records = records;
   }

@@ -6,6 +6,7 @@ import io.cairn.agent.task.KeyAddress;
 import io.cairn.agent.task.KeyedTaskCode;
 import io.cairn.agent.task.OperatorTaskCode;
 import io.cairn.agent.task.RecordCode;
+import io.cairn.api.Internal;
 import io.cairn.api.JobBuilder;
 import io.cairn.api.KeyBy;
 import io.cairn.api.KeyedOperator;
@@ -25,25 +26,29 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Runs one operator in a test, in its thread: with the state store of an agent, and a time that
- * only the test moves. Records go to the instance that owns their key, else to each in turn.
+ * A test harness for one operator. The operator runs in the test's thread, with the same state
+ * store as in a cluster. Time advances only when the test advances it.
  *
  * <pre>{@code
- * try (var count = OperatorRun.ofKeyed(Count::new, word -> word, Serializers.string())) {
+ * try (var count = OperatorRun.ofKeyed(Count::new, word -> word, String.class)) {
  *   count.process("to", "be", "to");
  *   count.checkpoint();
  *   count.process("be");
- *   count.fail(); // the last "be" is to come again
+ *   count.fail(); // undoes the last "be"
  *   count.rescale(3);
  *   count.endOfInput();
  *   assertEquals(Set.of("be 1", "to 2"), Set.copyOf(count.emitted()));
  * }
  * }</pre>
  *
- * <p>What the operator throws comes out of the call that made it.
+ * <p>With several instances, a record goes to the instance that owns its key. Records without a key
+ * are distributed round robin. An exception from the operator is thrown by the method that called
+ * the operator.
  *
- * @param <T> what it reads
- * @param <R> what it emits
+ * <p>To test windows, joins, or steps such as {@code map}, use {@link StreamRun}.
+ *
+ * @param <T> the records that the operator reads
+ * @param <R> the records that it emits
  */
 public final class OperatorRun<T, R> implements AutoCloseable {
   private final Path directory;
@@ -60,7 +65,7 @@ public final class OperatorRun<T, R> implements AutoCloseable {
   /**
    * A checkpoint.
    *
-   * @param emitted how much there was of it
+   * @param emitted the number of records that had been emitted when it was taken
    */
   private record Saved(Path directory, int emitted) {}
 
@@ -78,9 +83,11 @@ public final class OperatorRun<T, R> implements AutoCloseable {
   }
 
   /**
-   * An operator with keyed state; one instance, which has none yet.
+   * Opens one instance of a keyed operator, with empty state.
    *
-   * @param key what its stream is keyed by
+   * @param operator makes a new instance each time
+   * @param key returns the key of a record
+   * @param keys the serializer of the keys
    */
   public static <K, T, R> OperatorRun<T, R> ofKeyed(
       Supplier<? extends KeyedOperator<K, T, R>> operator,
@@ -96,7 +103,7 @@ public final class OperatorRun<T, R> implements AutoCloseable {
         Optional.of(address.get()));
   }
 
-  /** Does the same with the class of the key instead of its serializer. */
+  /** Opens one instance of a keyed operator, given the class of its keys. */
   public static <K, T, R> OperatorRun<T, R> ofKeyed(
       Supplier<? extends KeyedOperator<K, T, R>> operator,
       Function<? super T, ? extends K> key,
@@ -105,7 +112,7 @@ public final class OperatorRun<T, R> implements AutoCloseable {
     return ofKeyed(operator, key, Serializers.of(keyType));
   }
 
-  /** An operator without keyed state; one instance. */
+  /** Opens one instance of an operator that has no keyed state. */
   public static <T, R> OperatorRun<T, R> of(Supplier<? extends Operator<T, R>> operator)
       throws Exception {
     Emitted<R> emitted = new Emitted<>();
@@ -116,16 +123,24 @@ public final class OperatorRun<T, R> implements AutoCloseable {
         Optional.empty());
   }
 
-  /** Gives it records, one after the other. */
+  /** Passes records to the operator, in order. */
   @SafeVarargs
   public final void process(T... records) throws Exception {
     for (T record : records) {
-      RecordCode<T> owner = instances.codes().get(ownerOf(record));
-      owner.now(nowMillis);
-      owner.record(record);
-      if (keys.isEmpty()) {
-        fireTimers(); // it has none, but answers that have come
-      }
+      processAt(record, Long.MIN_VALUE);
+    }
+  }
+
+  /** Passes a record to the operator with the timestamp that a window or a join reads. */
+  @Internal
+  public void processAt(T record, long timestampMillis) throws Exception {
+    int instance = ownerOf(record);
+    instances.context(instance).recordTimestamp().set(timestampMillis);
+    RecordCode<T> owner = instances.codes().get(instance);
+    owner.now(nowMillis);
+    owner.record(record);
+    if (keys.isEmpty()) {
+      fireTimers(); // without keys, this only emits the results of asynchronous calls
     }
   }
 
@@ -142,8 +157,11 @@ public final class OperatorRun<T, R> implements AutoCloseable {
   }
 
   /**
-   * Moves the time on, if it is later, and fires the timers that are due by then. Results of {@link
-   * io.cairn.api.AsyncCalls} are emitted that have come.
+   * Advances processing time, and fires the processing-time timers that are due. Also emits the
+   * results of {@link io.cairn.api.AsyncCalls} that have arrived. Processing time starts at 0.
+   *
+   * @param millis the new time, in milliseconds since 1970
+   * @throws IllegalArgumentException if that is earlier than the current time
    */
   public void advanceTo(long millis) throws Exception {
     if (millis < nowMillis) {
@@ -154,8 +172,10 @@ public final class OperatorRun<T, R> implements AutoCloseable {
   }
 
   /**
-   * Has the time of the stream come so far, and fires the timers that go by it and are due then.
-   * Records that are older are late from then on.
+   * Advances the watermark, and fires the event-time timers that are due. Records with an older
+   * timestamp are late from now on.
+   *
+   * @param millis the new watermark, in milliseconds since 1970
    */
   public void timeReaches(long millis) throws Exception {
     for (RecordCode<T> code : instances.codes()) {
@@ -175,27 +195,30 @@ public final class OperatorRun<T, R> implements AutoCloseable {
     }
   }
 
-  /** All input was read. */
+  /** Tells the operator that its input has ended. */
   public void endOfInput() throws Exception {
     for (RecordCode<T> code : instances.codes()) {
       code.endOfInput();
     }
   }
 
-  /** All that it has emitted so far, but for what a failure has undone. */
+  /** Returns the records emitted so far, except those that a {@link #fail failure} has undone. */
   public List<R> emitted() {
     return emitted.records();
   }
 
-  /** The same of a side output. */
+  /** Returns the records emitted to a side output, except those that a failure has undone. */
   public <S> List<S> emitted(SideOutput<S> side) {
     return emitted.records(side);
   }
 
   /**
-   * What a state of one value has for the key of a record.
+   * Returns the content of a {@link io.cairn.api.ValueState} for the key of a record.
    *
-   * @param state as the operator has declared it, with this serializer
+   * @param state the name under which the operator has declared the state
+   * @param record any record that has the key
+   * @param serializer the serializer with which the operator has declared the state
+   * @return the value, or empty if the key has none
    */
   public <V> Optional<V> value(String state, T record, Serializer<V> serializer) throws Exception {
     KeyAddress<T, ?> address =
@@ -205,12 +228,12 @@ public final class OperatorRun<T, R> implements AutoCloseable {
     return Optional.ofNullable(store.value(state, serializer).get());
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /** Returns the content of a value state that the operator has declared with a class. */
   public <V> Optional<V> value(String state, T record, Class<V> type) throws Exception {
     return value(state, record, Serializers.of(type));
   }
 
-  /** Takes a checkpoint, to which a {@link #fail failure} leads back. */
+  /** Takes a checkpoint, which {@link #fail} restores. */
   public void checkpoint() throws Exception {
     checkpoints++;
     Path target = directory.resolve("checkpoint-" + checkpoints);
@@ -218,22 +241,26 @@ public final class OperatorRun<T, R> implements AutoCloseable {
     newest = Optional.of(new Saved(target, emitted.size()));
   }
 
-  /** The operator fails, and goes on from the last checkpoint, or begins anew without one. */
+  /**
+   * Simulates a failure. New instances restore the last checkpoint, or start with empty state if
+   * there is none. The records emitted since then are discarded. The input is not replayed, so the
+   * test must pass those records again if it wants them processed.
+   */
   public void fail() throws Exception {
     int valid = newest.map(Saved::emitted).orElse(0);
     emitted.forgetAfter(valid);
     restart(newest.map(Saved::directory), instances.count());
   }
 
-  /** Goes on with so many instances, from a checkpoint that is taken for it. */
+  /** Takes a checkpoint, and restores it with the given number of instances. */
   public void rescale(int parallelism) throws Exception {
     checkpoint();
     restart(newest.map(Saved::directory), parallelism);
   }
 
   /**
-   * Takes a checkpoint and keeps it in a new directory: for a test of a later version of the
-   * operator, which {@link #restore restores} it.
+   * Takes a checkpoint and copies it to a new directory. The test of a later version of the
+   * operator can {@link #restore restore} it.
    */
   public void save(Path target) throws Exception {
     checkpoint();
@@ -241,10 +268,10 @@ public final class OperatorRun<T, R> implements AutoCloseable {
   }
 
   /**
-   * Goes on from what was {@link #save saved}, perhaps by an older version of the operator. As in a
-   * cluster, this one must declare the states of that one.
+   * Restores a checkpoint that {@link #save} has written, possibly with an older version of the
+   * operator. As in a cluster, the operator must declare every state in the checkpoint.
    *
-   * @param dropStates names of states that it begins without, as with {@code --drop-state}
+   * @param dropStates the names of states to discard, as with {@code --drop-state}
    */
   public void restore(Path saved, String... dropStates) throws Exception {
     Set<String> dropped = new TreeSet<>();
@@ -254,7 +281,7 @@ public final class OperatorRun<T, R> implements AutoCloseable {
     restart(Optional.of(saved), Instances.count(saved), new InheritedStates(true, dropped));
   }
 
-  /** The same for compiled callers of before. */
+  /** Restores a checkpoint that {@link #save} has written, with all its states. */
   public void restore(Path saved) throws Exception {
     restore(saved, new String[0]);
   }
@@ -277,7 +304,7 @@ public final class OperatorRun<T, R> implements AutoCloseable {
   /**
    * Closes the operator and deletes its state.
    *
-   * @throws IOException also for whatever else the operator throws
+   * @throws IOException if the state cannot be deleted, or the operator throws a checked exception
    */
   @Override
   public void close() throws IOException {

@@ -18,17 +18,19 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
- * Checks what a {@link Sink} promises, for whoever writes one: that each record becomes visible
- * once, when its checkpoint is complete and not before. Records, checkpoints, failures and changes
- * of the parallelism come at random; a failure may come between a checkpoint's completion and the
- * sink's hearing of it, so that it commits when it is restored, and perhaps again. A {@link
- * SpoolingSink} is asked now to spool and now not to.
+ * Tests that a {@link Sink} of your own delivers exactly once. Each record must become visible
+ * once, and only after its checkpoint has completed.
  *
  * <pre>{@code
  * SinkContract.check(() -> new MySink(table), i -> "row " + i, () -> selectAllFrom(table));
  * }</pre>
  *
- * <p>Records are compared by {@code equals}, their order is open.
+ * <p>The test writes records, takes checkpoints, simulates failures and changes the parallelism, in
+ * a random but repeatable order. A failure may come after a checkpoint has completed and before the
+ * sink is notified. The sink must then commit when it is restored, and may be asked to commit the
+ * same transaction again. A {@link SpoolingSink} is tested with and without spooling.
+ *
+ * <p>Records are compared with {@code equals}, in any order.
  */
 public final class SinkContract {
   private static final int STEPS = 300;
@@ -37,12 +39,12 @@ public final class SinkContract {
   private SinkContract() {}
 
   /**
-   * Checks a sink that nobody has used before.
+   * Tests a sink whose destination is empty.
    *
-   * @param sink a new instance each time, all of the same place
-   * @param record a different one for each number
-   * @param visible reads what others can see there
-   * @throws AssertionError if it does not keep its promise
+   * @param sink makes a new instance each time; all instances write to the same destination
+   * @param record returns a different record for each number
+   * @param visible reads the records that a consumer of the destination can see
+   * @throws AssertionError if a record is missing, duplicated, or visible too early
    */
   public static <T> void check(
       Supplier<? extends Sink<T>> sink,
@@ -53,10 +55,9 @@ public final class SinkContract {
   }
 
   /**
-   * Checks that also jobs of two clusters keep it in one place, though they have the same number:
-   * see {@link io.cairn.api.TaskContext#clusterId}.
-   *
-   * @param sink as for {@link #check}, and so are the others
+   * Tests a sink as {@link #check} does, while jobs of two clusters write to the same destination.
+   * Both jobs have the same job id, so the sink must tell them apart by {@link
+   * io.cairn.api.TaskContext#clusterId}.
    */
   public static <T> void checkTwoClusters(
       Supplier<? extends Sink<T>> sink,
@@ -112,13 +113,13 @@ public final class SinkContract {
   }
 
   /**
-   * A checkpoint, and what must be visible once it is complete.
+   * A checkpoint.
    *
-   * @param output all records up to it
+   * @param output all records written before it, which must be visible once it has completed
    */
   private record Saved<T>(long id, Path directory, List<T> output) {}
 
-  /** The sink, and what it must have made visible. */
+  /** Drives the sink of one job, and tracks which records must be visible. */
   private static final class Writing<T> {
     private final String cluster;
     private final Path directory;
@@ -132,8 +133,8 @@ public final class SinkContract {
     private long attempt = 1;
     private String last = "the start";
 
-    /** What sinks that spool have to do outside. */
-    private final List<DeferredSinkCalls> errands = new ArrayList<>();
+    /** The queued calls to the store, for each instance that spools. */
+    private final List<DeferredSinkCalls> deferredCalls = new ArrayList<>();
 
     private final Random calls = new Random(2);
 
@@ -148,7 +149,7 @@ public final class SinkContract {
       long restored = complete.map(Saved::id).orElse(0L);
       Path state = Files.createTempDirectory(directory, "state-");
       boolean spools = calls.nextBoolean();
-      errands.clear();
+      deferredCalls.clear();
       Instances.Start<SinkTaskCode<T>> any =
           new Instances.Start<>(
               state,
@@ -169,12 +170,12 @@ public final class SinkContract {
 
     private SinkTaskCode.Beside beside(Path spool) {
       DeferredSinkCalls late = new DeferredSinkCalls(calls);
-      errands.add(late);
+      deferredCalls.add(late);
       return new SinkTaskCode.Beside(spool, late);
     }
 
-    private void makeErrands() throws Exception {
-      for (DeferredSinkCalls late : errands) {
+    private void makeDeferredCalls() throws Exception {
+      for (DeferredSinkCalls late : deferredCalls) {
         late.makeAll();
       }
     }
@@ -203,19 +204,19 @@ public final class SinkContract {
     }
 
     /**
-     * The newest checkpoint is complete.
+     * Completes the newest checkpoint.
      *
-     * @param told whether the sink hears of it before something else happens
+     * @param notified whether the sink is notified before the next step
      */
-    private void complete(boolean told) throws Exception {
-      makeErrands();
+    private void complete(boolean notified) throws Exception {
+      makeDeferredCalls();
       complete = newest;
-      if (told && newest.isPresent()) {
+      if (notified && newest.isPresent()) {
         last = "commit";
         for (SinkTaskCode<T> code : instances.codes()) {
           code.completed(newest.get().id());
         }
-        makeErrands();
+        makeDeferredCalls();
         expected = newest.get().output();
       }
     }
@@ -228,7 +229,7 @@ public final class SinkContract {
           complete.isEmpty()
               ? Instances.fresh(start(parallelism))
               : Instances.restored(start(parallelism), complete.get().directory());
-      makeErrands();
+      makeDeferredCalls();
       expected = complete.map(Saved::output).orElse(List.of());
       written.clear();
       written.addAll(expected);

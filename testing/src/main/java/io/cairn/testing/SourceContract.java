@@ -3,6 +3,7 @@ package io.cairn.testing;
 import io.cairn.agent.snapshot.Directories;
 import io.cairn.agent.task.SourceCode;
 import io.cairn.agent.task.SourceReport;
+import io.cairn.api.Internal;
 import io.cairn.api.Poll;
 import io.cairn.api.Source;
 import io.cairn.api.SplitSource;
@@ -14,19 +15,21 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Checks what a {@link Source} promises, for whoever writes one: that it goes back to each position
- * exactly. It is read once without a failure, then many times with failures at random moments,
- * after each of which a new instance goes on from the last checkpoint. A {@link SplitSource} also
- * changes its parallelism, if its input ends.
+ * Tests that a {@link Source} of your own resumes exactly at the position in a checkpoint.
  *
  * <pre>{@code
  * SourceContract.check(() -> new MySource(address), 10_000);
  * }</pre>
  *
- * <p>Its records are compared by {@code equals}.
+ * <p>The test reads the source once without failures. It then reads it many times with failures at
+ * random moments. After each failure, a new instance restores the last checkpoint. A {@link
+ * SplitSource} whose input is bounded is also restored at other parallelisms.
+ *
+ * <p>Records are compared with {@code equals}.
  */
 public final class SourceContract {
   private static final int RUNS = 20;
@@ -34,7 +37,7 @@ public final class SourceContract {
   private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private static final SourceReport NOBODY =
+  private static final SourceReport IGNORED =
       new SourceReport() {
         @Override
         public void endOfInput() {}
@@ -45,7 +48,7 @@ public final class SourceContract {
 
   private SourceContract() {}
 
-  /** What one instance reads; a failure forgets what came after the checkpoint. */
+  /** One pass over the input. A failure discards the records emitted since the last checkpoint. */
   private static final class Reading<T> {
     private final Path directory;
     private final Instances.Maker<SourceCode<T>> maker;
@@ -61,7 +64,7 @@ public final class SourceContract {
       this.most = most;
       this.maker =
           context ->
-              new SourceCode<>(source, context, context.store().operatorState(), emitted, NOBODY);
+              new SourceCode<>(source, context, context.store().operatorState(), emitted, IGNORED);
       this.instances = Instances.fresh(start(1));
       this.ended = new boolean[1];
     }
@@ -69,6 +72,10 @@ public final class SourceContract {
     private Instances.Start<SourceCode<T>> start(int parallelism) throws Exception {
       Path state = Files.createTempDirectory(directory, "state-");
       return new Instances.Start<>(state, maker, parallelism, attempt);
+    }
+
+    List<Object> records(Function<? super T, ?> compared) {
+      return emitted.records().stream().<Object>map(compared).toList();
     }
 
     boolean isOver() {
@@ -79,7 +86,7 @@ public final class SourceContract {
       return over || emitted.size() >= most;
     }
 
-    /** Polls an instance that has not ended, and waits as it says. */
+    /** Polls an instance unless it has ended, and pauses briefly if it is idle. */
     void poll(int turn) throws Exception {
       int instance = turn % ended.length;
       if (!ended[instance]) {
@@ -93,24 +100,24 @@ public final class SourceContract {
     }
 
     void toTheEnd() throws Exception {
-      long heard = System.nanoTime();
+      long lastRecordNanos = System.nanoTime();
       int before = emitted.size();
       for (int turn = 0; !isOver(); turn++) {
         poll(turn);
         if (emitted.size() > before) {
-          heard = System.nanoTime();
+          lastRecordNanos = System.nanoTime();
           before = emitted.size();
-        } else if (System.nanoTime() - heard > PATIENCE_NANOS) {
+        } else if (System.nanoTime() - lastRecordNanos > PATIENCE_NANOS) {
           throw new AssertionError("no record for 30 s, and no end, after " + before);
         }
       }
     }
 
     /**
-     * Reads to the end.
+     * Reads the input to its end, with failures at random moments.
      *
-     * @param most how many instances there may be after a failure
-     * @param usual how many polls that takes without one
+     * @param most the greatest parallelism after a failure
+     * @param usual the number of polls that a pass without failures takes
      */
     void failNowAndThen(Random random, int most, int usual) throws Exception {
       for (int failures = random.nextInt(6); failures >= 0 && !isOver(); failures--) {
@@ -123,7 +130,7 @@ public final class SourceContract {
       instances.close();
     }
 
-    /** Takes a checkpoint, reads on, and loses that by a failure. */
+    /** Takes a checkpoint, polls a few more times, and then restores that checkpoint. */
     void fail(Random random, int parallelism) throws Exception {
       Path saved = Files.createTempDirectory(directory, "checkpoint-").resolve("all");
       instances.save(attempt, saved);
@@ -140,29 +147,38 @@ public final class SourceContract {
   }
 
   /**
-   * Checks a source.
+   * Tests a source.
    *
-   * @param source a new instance each time, of the same input
-   * @param records so many are read, or all if the input ends before
-   * @throws AssertionError if it does not keep its promise
+   * @param source makes a new instance each time; all instances read the same input
+   * @param records how many records to read, unless the input ends earlier
+   * @throws AssertionError if the source emits other records after a failure than without one
    */
   public static <T> void check(Supplier<? extends Source<T>> source, int records) throws Exception {
+    check(source, records, record -> record);
+  }
+
+  /** Tests a source, and compares the values that {@code compared} makes of its records. */
+  @Internal
+  public static <T> void check(
+      Supplier<? extends Source<T>> source, int records, Function<? super T, ?> compared)
+      throws Exception {
     Path directory = Files.createTempDirectory("cairn-test-");
     try {
-      Reading<T> sound = new Reading<>(directory, source, records);
-      sound.toTheEnd();
-      sound.instances.close();
-      boolean ends = sound.emitted.size() < records;
+      Reading<T> baseline = new Reading<>(directory, source, records);
+      baseline.toTheEnd();
+      baseline.instances.close();
+      List<Object> expected = baseline.records(compared);
+      boolean ends = baseline.emitted.size() < records;
       boolean divides = source.get() instanceof SplitSource<?>;
       for (long seed = 1; seed <= RUNS; seed++) {
         Random random = new Random(seed);
         Reading<T> alone = new Reading<>(directory, source, records);
-        alone.failNowAndThen(random, 1, sound.polls);
-        compare(sound.emitted.records(), alone.emitted.records(), seed);
+        alone.failNowAndThen(random, 1, baseline.polls);
+        compare(expected, alone.records(compared), seed);
         if (ends && divides) {
           Reading<T> several = new Reading<>(directory, source, records);
-          several.failNowAndThen(random, MOST_INSTANCES, sound.polls);
-          compareInAnyOrder(sound.emitted.records(), several.emitted.records(), seed);
+          several.failNowAndThen(random, MOST_INSTANCES, baseline.polls);
+          compareInAnyOrder(expected, several.records(compared), seed);
         }
       }
     } finally {

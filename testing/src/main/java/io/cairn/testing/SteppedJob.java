@@ -9,6 +9,7 @@ import io.cairn.agent.task.Barrier;
 import io.cairn.agent.task.InheritedStates;
 import io.cairn.agent.task.TaskException;
 import io.cairn.agent.task.TaskPlace;
+import io.cairn.api.Internal;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
 import io.cairn.protocol.FormatLevel;
@@ -26,18 +27,22 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * Runs a whole job in a test, in its thread, and in a time that only the test moves: with the
- * tasks, the channels and the state store of an agent. {@link StreamRun} is simpler where a part of
- * the job is enough.
+ * Runs a whole job in the test's thread, with the same tasks, channels and state store as on an
+ * agent. Time advances only when the test advances it. {@link StreamRun} is built on this class,
+ * and Cairn's own randomized tests use it directly.
  *
- * <p>What a task throws comes out of the call that made it work.
+ * <p>An exception from a task is thrown by the method that made the task work.
  */
+@Internal
 public final class SteppedJob implements AutoCloseable {
-  /** Longer than any task waits before it sends what it has. */
-  private static final Duration QUIET = Duration.ofSeconds(1);
+  /** A pause that is longer than any task waits before it flushes its buffers. */
+  private static final Duration FLUSH_PAUSE = Duration.ofSeconds(1);
 
-  /** A source is polled, then sends what it has, then tells the time. */
-  private static final int QUIET_ROUNDS = 4;
+  /**
+   * How many rounds without work show that the job has settled. A source needs one round each to be
+   * polled, to flush its records, and to send its watermark.
+   */
+  private static final int IDLE_ROUNDS = 4;
 
   private static final int RECORDS_AT_ONCE = 1_000;
 
@@ -59,7 +64,7 @@ public final class SteppedJob implements AutoCloseable {
     this.tasks = start(job, InheritedStates.KEPT);
   }
 
-  /** A job that begins. */
+  /** Starts a job with empty state. */
   public static SteppedJob start(JobDefinition job) throws Exception {
     return new SteppedJob(job);
   }
@@ -96,13 +101,13 @@ public final class SteppedJob implements AutoCloseable {
     }
   }
 
-  /** Lets all tasks work until there is nothing to do. */
+  /** Lets all tasks work until none has anything left to do. */
   public void settle() throws Exception {
-    for (int quiet = 0; quiet < QUIET_ROUNDS; quiet++) {
-      if (work() && !clockRuns) { // with a running clock, idle sources always have news
-        quiet = 0;
+    for (int idle = 0; idle < IDLE_ROUNDS; idle++) {
+      if (work() && !clockRuns) { // with a running clock, idle sources never stop reporting
+        idle = 0;
       }
-      pass(QUIET);
+      pass(FLUSH_PAUSE);
     }
   }
 
@@ -115,9 +120,9 @@ public final class SteppedJob implements AutoCloseable {
   }
 
   /**
-   * Sets the clock of the machine, and from now on lets it run while tasks work: by 4 seconds in
-   * {@link #settle}, and by up to 100 ms for each turn in {@link #work(Random)}. For tests of idle
-   * input and of timestamps that are ahead of the clock.
+   * Sets processing time, and lets it advance while tasks work from now on. It advances by 4
+   * seconds in {@link #settle}, and by up to 100 ms for each turn in {@link #work(Random)}. Use it
+   * to test idle inputs, and timestamps that lie in the future.
    */
   public void startClock(long millis) {
     clockRuns = true;
@@ -125,7 +130,7 @@ public final class SteppedJob implements AutoCloseable {
     tasks.clock(millis);
   }
 
-  /** The clock of the machine, in milliseconds since 1970. */
+  /** Returns the processing time, in milliseconds since 1970. */
   public long nowMillis() {
     return nowMillis;
   }
@@ -143,15 +148,16 @@ public final class SteppedJob implements AutoCloseable {
     return worked;
   }
 
-  /** Lets some tasks work a little, in an order drawn at random. */
+  /** Lets some tasks process a few records, in a random order. */
   public void work(Random random) throws Exception {
     work(random, chain -> false);
   }
 
   /**
-   * The same while some tasks stand still, as they do behind a slow operator or a slow network.
+   * Lets some tasks process a few records while others stall, as they would behind a slow operator
+   * or a slow network.
    *
-   * @param stalled is given the number, from 0, of each group of tasks that share a thread
+   * @param stalled returns whether the operator chain with a given index is stalled
    */
   public void work(Random random, IntPredicate stalled) throws Exception {
     for (int left = random.nextInt(4 * tasks.chains()); left > 0; left--) {
@@ -172,7 +178,7 @@ public final class SteppedJob implements AutoCloseable {
     }
   }
 
-  /** Moves the clock of the machine on; timers that go by it fire. */
+  /** Advances processing time, and fires the processing-time timers that are due. */
   public void advanceTo(long millis) throws Exception {
     if (millis < nowMillis) {
       throw new IllegalArgumentException("it is " + nowMillis + " already, not " + millis);
@@ -182,14 +188,14 @@ public final class SteppedJob implements AutoCloseable {
     settle();
   }
 
-  /** Takes a checkpoint, to which a {@link #fail failure} leads back, and completes it. */
+  /** Takes and completes a checkpoint, which {@link #fail} restores. */
   public void checkpoint() throws Exception {
     take(false, false);
   }
 
   /**
-   * Takes one in the middle of the tasks' work, in an order drawn at random; now and then its
-   * barriers overtake records.
+   * Takes and completes a checkpoint while the tasks work in a random order. About half of these
+   * checkpoints are unaligned.
    */
   public void checkpoint(Random random) throws Exception {
     begin(new Barrier(checkpoints + 1, false));
@@ -219,15 +225,15 @@ public final class SteppedJob implements AutoCloseable {
     tasks.tell(Orders.NONE.settle(checkpoints, List.of()).complete(checkpoints));
   }
 
-  /** All tasks fail, and go on from the last checkpoint, or begin anew without one. */
+  /** Simulates a failure. All tasks restore the last checkpoint, or start empty without one. */
   public void fail() throws Exception {
     tasks.stop();
     tasks = start(job, InheritedStates.KEPT);
   }
 
   /**
-   * Goes on with another definition, from a checkpoint that is taken for it: at another
-   * parallelism, or with a new version, which must declare the states of the old one.
+   * Takes a checkpoint, and restores it with another definition of the job. That may have another
+   * parallelism, or be a new version that declares all states of the old one.
    */
   public void goOn(JobDefinition next) throws Exception {
     take(false, true);
@@ -236,7 +242,7 @@ public final class SteppedJob implements AutoCloseable {
     job = next;
   }
 
-  /** All input was read: operators see the end of it, and sinks commit. */
+  /** Takes the final checkpoint, so that operators see the end of the input and sinks commit. */
   public void end() throws Exception {
     settle();
     take(true, false);
@@ -250,7 +256,7 @@ public final class SteppedJob implements AutoCloseable {
   /**
    * Closes the code of all tasks and deletes their state.
    *
-   * @throws IOException also for whatever else the code throws
+   * @throws IOException if the state cannot be deleted, or the code throws a checked exception
    */
   @Override
   public void close() throws IOException {

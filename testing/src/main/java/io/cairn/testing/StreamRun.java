@@ -26,31 +26,41 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Runs a part of a job in a test, in its thread: a function from one stream to another, such as
- * windows. Tasks, channels and state are those of an agent; the time is that of the test.
+ * A test harness for a pipeline: a function from one stream to another, with any steps, windows and
+ * operators in between. The pipeline runs in the test's thread, with the same tasks, channels and
+ * state store as in a cluster. Time advances only when the test advances it.
  *
  * <pre>{@code
- * try (var run = StreamRun.of(records(Click.class), Pages::hourly)) {
+ * static Stream<Views> hourly(Stream<Click> clicks) {
+ *   return clicks
+ *       .withWatermarks(Click::at, ofMinutes(1))
+ *       .keyBy(Click::page, String.class)
+ *       .window(Windows.tumbling(ofHours(1)))
+ *       .aggregate("hourly", count(), Views::of, Views.class);
+ * }
+ *
+ * try (var run = StreamRun.of(Click.class, Pages::hourly)) {
  *   run.process(new Click("/", at("12:10")), new Click("/", at("12:50")));
  *   run.checkpoint();
  *   run.process(new Click("/", at("12:55")));
- *   run.fail(); // what came since the checkpoint is read again
- *   run.timeReaches(at("13:00"));
+ *   run.fail(); // replays the click at 12:55
+ *   run.timeReaches(at("13:01"));
  *   assertEquals(List.of(new Views("/", at("12:00"), 3)), run.emitted());
  * }
  * }</pre>
  *
- * <p>What the code throws comes out of the call that made it work.
+ * <p>Each method returns when the pipeline has processed everything that it can. An exception from
+ * the pipeline is thrown by the method that made the pipeline work.
  *
- * @param <T> what the part reads
- * @param <R> what it emits
+ * @param <T> the records that the pipeline reads
+ * @param <R> the records that it emits
  */
 public final class StreamRun<T, R> implements AutoCloseable {
   private static final String INPUT = "test-input";
   private static final String OUTPUT = "test-output";
 
   private final Serializer<T> serializer;
-  private final List<Said<T>> input = new ArrayList<>();
+  private final List<Element<T>> input = new ArrayList<>();
   private final List<R> emitted = new ArrayList<>();
   private final Map<String, List<Object>> sides = new TreeMap<>();
   private final List<SideOutput<?>> read;
@@ -58,45 +68,48 @@ public final class StreamRun<T, R> implements AutoCloseable {
   private final SteppedJob job;
 
   /**
-   * What the input says next.
+   * An element of the input: a record or a watermark.
    *
-   * @param record empty: that a time has come
+   * @param record the record, or empty if the element is a watermark
+   * @param reached the watermark, in milliseconds since 1970
    */
-  private record Said<T>(Optional<T> record, long reached) {}
+  private record Element<T>(Optional<T> record, long reached) {}
 
   private StreamRun(
-      Serializer<T> serializer, Function<Stream<T>, Stream<R>> part, List<SideOutput<?>> read)
+      Serializer<T> serializer, Function<Stream<T>, Stream<R>> pipeline, List<SideOutput<?>> read)
       throws Exception {
     this.serializer = serializer;
     this.read = List.copyOf(read);
-    this.job = SteppedJob.start(definition(part));
+    this.job = SteppedJob.start(definition(pipeline));
   }
 
   /**
-   * A part that begins.
+   * Starts a pipeline with empty state.
    *
-   * @param serializer of what it reads
-   * @param part from its input, of which it may say {@link Stream#withWatermarks}, to its output
-   * @param sides of the last operator, to be looked at by {@link #emitted(SideOutput)}; {@link
-   *     DeadLetter#OUTPUT} collects the dead letters of all operators
+   * @param serializer the serializer of the input records
+   * @param pipeline builds the pipeline on the input stream; it may call {@link
+   *     Stream#withWatermarks} on that stream
+   * @param sides the side outputs of the last operator that {@link #emitted(SideOutput)} is to
+   *     return; {@link DeadLetter#OUTPUT} collects the dead letters of all operators
    */
   public static <T, R> StreamRun<T, R> of(
-      Serializer<T> serializer, Function<Stream<T>, Stream<R>> part, SideOutput<?>... sides)
+      Serializer<T> serializer, Function<Stream<T>, Stream<R>> pipeline, SideOutput<?>... sides)
       throws Exception {
-    return new StreamRun<>(serializer, part, List.of(sides));
+    return new StreamRun<>(serializer, pipeline, List.of(sides));
   }
 
-  /** Does the same with a class instead of its serializer. */
+  /** Starts a pipeline with empty state, given the class of its input records. */
   public static <T, R> StreamRun<T, R> of(
-      Class<T> type, Function<Stream<T>, Stream<R>> part, SideOutput<?>... sides) throws Exception {
-    return of(Serializers.of(type), part, sides);
+      Class<T> type, Function<Stream<T>, Stream<R>> pipeline, SideOutput<?>... sides)
+      throws Exception {
+    return of(Serializers.of(type), pipeline, sides);
   }
 
-  private JobDefinition definition(Function<Stream<T>, Stream<R>> part) {
+  private JobDefinition definition(Function<Stream<T>, Stream<R>> pipeline) {
     return JobDefinition.of(
         (builder, arguments) -> {
           Stream<T> records = builder.source(INPUT, 1, Input::new, serializer).rebalance();
-          Stream<R> result = part.apply(records);
+          Stream<R> result = pipeline.apply(records);
           result.rebalance().sink(OUTPUT, 1, () -> new ListSink<>(emitted));
           builder.keepParallelism(INPUT, OUTPUT);
           for (SideOutput<?> side : read) {
@@ -113,15 +126,15 @@ public final class StreamRun<T, R> implements AutoCloseable {
         JobArguments.none());
   }
 
-  /** Reads what the test has said so far, and waits. */
+  /** A source that emits what the test has passed in so far, and then waits for more. */
   private final class Input implements Source<T> {
     private int next;
-    private InputSplit part = InputSplit.untimed();
+    private InputSplit split = InputSplit.untimed();
 
     @Override
     public void open(TaskContext context) {
       next = context.restored().map(bytes -> ByteBuffer.wrap(bytes).getInt()).orElse(0);
-      part = context.inputSplit(INPUT);
+      split = context.inputSplit(INPUT);
     }
 
     @Override
@@ -129,16 +142,16 @@ public final class StreamRun<T, R> implements AutoCloseable {
       if (next == input.size()) {
         return ended ? Poll.end() : Poll.idle(Duration.ofMillis(1));
       }
-      Said<T> said = input.get(next++);
-      if (said.record().isPresent()) {
-        out.emit(said.record().get());
+      Element<T> element = input.get(next++);
+      if (element.record().isPresent()) {
+        out.emit(element.record().get());
       } else {
-        part.reached(said.reached());
+        split.reached(element.reached());
       }
       return Poll.more();
     }
 
-    /** There is always something left, so that time does not go on by itself. */
+    /** Always reports unread input, so that the watermark does not advance by itself. */
     @Override
     public Optional<InputProgress> inputProgress() {
       return Optional.of(new InputProgress(next, 1));
@@ -150,60 +163,70 @@ public final class StreamRun<T, R> implements AutoCloseable {
     }
   }
 
-  /** Gives it records, one after the other. */
+  /** Passes records to the pipeline, in order. */
   @SafeVarargs
   public final void process(T... records) throws Exception {
     for (T record : records) {
-      input.add(new Said<>(Optional.of(record), 0));
+      input.add(new Element<>(Optional.of(record), 0));
     }
     job.settle();
   }
 
-  /** Has the time of the stream come so far: what is older is late from then on. */
+  /**
+   * Advances the watermark, which closes windows and fires event-time timers. Records with an older
+   * timestamp are late from now on.
+   */
   public void timeReaches(Instant time) throws Exception {
-    input.add(new Said<>(Optional.empty(), time.toEpochMilli()));
+    input.add(new Element<>(Optional.empty(), time.toEpochMilli()));
     job.settle();
   }
 
-  /** Moves the machine's clock on, for what goes by that. */
+  /** Advances processing time, which fires processing-time timers and closes such windows. */
   public void clockReaches(Instant time) throws Exception {
     job.advanceTo(time.toEpochMilli());
   }
 
-  /** All input was read; time ends, and all windows close. */
+  /** Ends the input. The watermark advances to its maximum, so all windows close. */
   public void endOfInput() throws Exception {
     ended = true;
     job.end();
   }
 
-  /** All that was emitted so far, but for what a failure has undone. */
+  /** Returns the records emitted so far, except those that a {@link #fail failure} has undone. */
   public List<R> emitted() {
     return List.copyOf(emitted);
   }
 
-  /** The same of a side output that was named at the start. */
-  @SuppressWarnings("unchecked") // as it was read by the serializer of this output
+  /**
+   * Returns the records emitted to a side output, except those that a failure has undone.
+   *
+   * @throws IllegalArgumentException if the side output was not passed to {@code of}
+   */
+  @SuppressWarnings("unchecked") // the records were read by this side output's serializer
   public <S> List<S> emitted(SideOutput<S> side) {
     List<Object> there = sides.get(side.id());
     if (there == null) {
       throw new IllegalArgumentException(
-          "side output '" + side.id() + "': name it where the run begins, behind the part");
+          "side output '" + side.id() + "': pass it to StreamRun.of, after the pipeline");
     }
     return (List<S>) List.copyOf(there);
   }
 
-  /** Takes a checkpoint, to which a {@link #fail failure} leads back. */
+  /** Takes a checkpoint, which {@link #fail} restores. */
   public void checkpoint() throws Exception {
     job.checkpoint();
   }
 
-  /** All tasks fail, go on from the last checkpoint, and read again what came since. */
+  /**
+   * Simulates a failure. All tasks restore the last checkpoint, and the input since that checkpoint
+   * is replayed.
+   */
   public void fail() throws Exception {
     job.fail();
     job.settle();
   }
 
-  /** Goes on with so many instances of each operator. */
+  /** Takes a checkpoint, and restores it with the given parallelism for each operator. */
   public void rescale(int parallelism) throws Exception {
     JobDefinition now = job.job();
     List<Integer> all = new ArrayList<>();
@@ -214,9 +237,12 @@ public final class StreamRun<T, R> implements AutoCloseable {
     job.settle();
   }
 
-  /** Goes on with a new version, which must declare the states of the old one. */
-  public void upgrade(Function<Stream<T>, Stream<R>> part) throws Exception {
-    job.goOn(definition(part));
+  /**
+   * Takes a checkpoint, and restores it with a new version of the pipeline. As in a cluster, the
+   * new version must declare all states of the old one.
+   */
+  public void upgrade(Function<Stream<T>, Stream<R>> pipeline) throws Exception {
+    job.goOn(definition(pipeline));
     job.settle();
   }
 

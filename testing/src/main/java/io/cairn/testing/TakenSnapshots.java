@@ -25,7 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The state of an attempt's tasks, and the snapshots that they take; what others go on from. */
+/**
+ * Provides the directories for one attempt of a {@link SteppedJob}, and collects the snapshots that
+ * its tasks take. A later attempt restores its state from them.
+ */
 final class TakenSnapshots implements TaskDirectories, TaskListener {
   private final Path directory;
   private final JobDefinition job;
@@ -50,7 +53,7 @@ final class TakenSnapshots implements TaskDirectories, TaskListener {
     return taken.size() == job.graph().tasks();
   }
 
-  /** A copy, which is left alone by the next checkpoint. */
+  /** Returns a copy of the completed checkpoint, which the next checkpoint does not change. */
   TakenSnapshots whole() {
     if (!isWhole()) {
       throw new IllegalStateException("only " + taken.keySet() + " have taken a snapshot");
@@ -61,7 +64,10 @@ final class TakenSnapshots implements TaskDirectories, TaskListener {
     return whole;
   }
 
-  /** Puts into a directory what the tasks of a job begin with; operators are known by their ids. */
+  /**
+   * Writes the initial state of the next attempt's tasks below {@code target}. Operators are
+   * matched by their ids, and their state is redistributed if their parallelism has changed.
+   */
   void restore(JobDefinition next, StateResources resources, Path target) throws IOException {
     GraphDescription before = job.graph();
     GraphDescription now = next.graph();

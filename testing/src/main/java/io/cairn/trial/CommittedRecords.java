@@ -3,15 +3,18 @@ package io.cairn.trial;
 import java.util.List;
 import java.util.Map;
 
-/** Reads what a job has committed, as others can see it. */
+/**
+ * Reads the output that a job has committed, as a consumer of that output would see it. Pass one to
+ * {@link JobTrial#committedBy} if the trial cannot read the job's output by itself.
+ */
 @FunctionalInterface
 public interface CommittedRecords {
 
   /**
-   * Called when a run has ended.
+   * Returns the committed records of one run. The trial calls this method after the run has ended.
    *
-   * @param arguments those of the run: they say where its output is
-   * @return a text for each record, in any order
+   * @param arguments the job's arguments in that run, which say where its output is
+   * @return one string for each record, in any order
    */
   List<String> read(Map<String, String> arguments) throws Exception;
 }

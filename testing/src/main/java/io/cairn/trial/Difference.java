@@ -7,11 +7,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * How the output of two runs differs, whatever the order.
+ * The difference between the expected output and the output of a run. The order of the records is
+ * ignored.
  *
- * @param missing records that only the run without failures has, or that has them more often
- * @param additional the other way round
- * @param doubled how many of those additional are there in the run without failures too
+ * @param missing the records that the run has written less often than expected
+ * @param additional the records that the run has written more often than expected
+ * @param doubled how many of the additional records are duplicates of expected records
  */
 record Difference(List<String> missing, List<String> additional, long doubled) {
   private static final int SHOWN = 3;
@@ -37,17 +38,17 @@ record Difference(List<String> missing, List<String> additional, long doubled) {
     return missing.isEmpty() && additional.isEmpty();
   }
 
-  /** A line for each kind. */
-  String told() {
-    StringBuilder told = new StringBuilder();
+  /** Returns one line about the missing records and one about the additional records. */
+  String describe() {
+    StringBuilder text = new StringBuilder();
     if (!missing.isEmpty()) {
-      told.append("%n  missing: %s".formatted(some(missing)));
+      text.append("%n  missing: %s".formatted(some(missing)));
     }
     if (!additional.isEmpty()) {
       String twice = doubled == 0 ? "" : " (%,d of them are written twice)".formatted(doubled);
-      told.append("%n  too much: %s%s".formatted(some(additional), twice));
+      text.append("%n  too much: %s%s".formatted(some(additional), twice));
     }
-    return told.toString();
+    return text.toString();
   }
 
   private static String some(List<String> records) {

@@ -13,11 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The lines of all files that sinks have committed in a directory or below. Titles, which each file
- * of a table repeats, count once.
+ * Reads the lines of all files that sinks have committed in or below a directory. The header that
+ * all CSV files of one directory repeat is left out, because the number of files varies by run.
  */
 record FileLines(String argument) implements CommittedRecords {
   private static final String TABLE = ".csv";
@@ -26,21 +27,25 @@ record FileLines(String argument) implements CommittedRecords {
   public List<String> read(Map<String, String> arguments) throws IOException {
     Path directory = Path.of(URI.create(String.valueOf(arguments.get(argument))));
     List<String> lines = new ArrayList<>();
-    List<String> titles = new ArrayList<>();
+    Map<Path, List<String>> headers = new TreeMap<>();
     if (Files.isDirectory(directory)) {
       try (Stream<Path> all = Files.walk(directory)) {
         for (Path file : all.filter(FileLines::isCommitted).toList()) {
           List<String> own = lines(file);
           if (file.toString().endsWith(TABLE) && !own.isEmpty()) {
-            titles.add(own.get(0));
+            headers
+                .computeIfAbsent(file.resolveSibling(""), any -> new ArrayList<>())
+                .add(own.get(0));
             own = own.subList(1, own.size());
           }
           lines.addAll(own);
         }
       }
     }
-    if (titles.stream().distinct().count() > 1) {
-      lines.addAll(titles); // they are rows
+    for (List<String> firstLines : headers.values()) {
+      if (firstLines.stream().distinct().count() > 1) {
+        lines.addAll(firstLines); // these files have no header, so their first lines are rows
+      }
     }
     return lines;
   }
@@ -65,8 +70,7 @@ record FileLines(String argument) implements CommittedRecords {
     try {
       return Files.readAllLines(file);
     } catch (CharacterCodingException e) {
-      throw new IOException(
-          file + " is no text; say how to read the job's output with committedBy(…)", e);
+      throw new IOException(file + " is not text; use committedBy(…) to read the job's output", e);
     }
   }
 }

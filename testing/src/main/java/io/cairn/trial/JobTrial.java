@@ -14,17 +14,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proves that a job's output is exact when its tasks die. The whole job runs in the process of the
- * test: once without failures, then again and again with failures at random moments, each time into
- * a directory of its own. What is committed must be the same, in any order.
+ * Tests that a job commits the same output with and without failures.
+ *
+ * <p>The whole job runs in the process of the test. It first runs without failures, to find the
+ * expected output. It then runs ten more times while its tasks are killed at random moments and
+ * restored from checkpoints. Each run writes to a directory of its own, and every run must commit
+ * the same records, in any order.
  *
  * <pre>{@code
  * JobTrial.of(new WordCount()).set("input", Path.of("data/words.txt")).check();
  * }</pre>
  *
- * <p>If it is not, the error names records that differ, the failure that is enough for it, the seed
- * that repeats it, and what is likely to be wrong in the job. Its input must have an end, and a few
- * thousand records show as much as a million.
+ * <p>If the output differs, the error names some of the records, the failure that causes the
+ * difference, and the seed that repeats it. Where it can, it also names the source, operator, step
+ * or sink that is likely to be wrong.
+ *
+ * <p>The job's input must be bounded. A few thousand records reveal as many mistakes as a million.
+ * Dead letters are compared too, if the job writes them to files below its output directory.
  */
 public final class JobTrial {
   private static final Logger log = LoggerFactory.getLogger(JobTrial.class);
@@ -44,23 +50,29 @@ public final class JobTrial {
     ofEachRun.put("output", run -> "");
   }
 
-  /** A job that writes files where its argument {@code output} says. */
+  /**
+   * Returns a trial of a job. Unless you configure something else, the job must write files to the
+   * directory that its argument {@code output} names.
+   */
   public static JobTrial of(Job job) {
     return new JobTrial(job);
   }
 
-  /** Gives the job an argument, as {@code --set} does for {@code cairn job submit}. */
+  /** Sets an argument of the job, as {@code --set} does for {@code cairn job submit}. */
   public JobTrial set(String name, String value) {
     arguments.put(name, value);
     return this;
   }
 
-  /** Gives it a file or a directory, also one that is named from here. */
+  /**
+   * Sets an argument to the URI of a file or a directory. A relative path is resolved against the
+   * working directory.
+   */
   public JobTrial set(String name, Path place) {
     return set(name, place.toAbsolutePath().toUri().toString());
   }
 
-  /** Names the argument that says where the job writes its files, if it is not {@code output}. */
+  /** Names the argument that holds the job's output directory. The default is {@code output}. */
   public JobTrial outputArgument(String name) {
     ofEachRun.clear();
     ofEachRun.put(name, run -> "");
@@ -69,23 +81,25 @@ public final class JobTrial {
   }
 
   /**
-   * For a job that writes to a topic, a table or another {@link io.cairn.api.ReadableOutput}. Each
-   * run writes to a new one beside it, which is removed afterwards.
+   * Configures the trial for a job that writes to a topic, a table or another {@link
+   * io.cairn.api.ReadableOutput}. Each run writes to a new topic or table, which is removed
+   * afterwards.
    *
-   * @param argument names it
-   * @param model one that is there; it stays as it is
+   * @param argument the name of the job's argument that names the topic or table
+   * @param model an existing topic or table whose structure the new ones copy; it is not changed
    */
   public JobTrial outputLike(String argument, String model) {
-    ConnectorPlaces places = new ConnectorPlaces(job, arguments, argument, model);
+    ConnectorOutputs places = new ConnectorOutputs(job, arguments, argument, model);
     return committedBy(argument, places, places);
   }
 
   /**
-   * For output that the test reads itself.
+   * Configures the trial for output that the test reads itself.
    *
-   * @param argument says where the job writes; no two runs may share a place
-   * @param place the value of that argument for each run, by its number
-   * @param records reads what is there
+   * @param argument the name of the job's argument that says where the job writes
+   * @param place returns the value of that argument for the number of a run; no two runs may get
+   *     the same value
+   * @param records reads the committed output of a run
    */
   public JobTrial committedBy(
       String argument, IntFunction<String> place, CommittedRecords records) {
@@ -95,19 +109,22 @@ public final class JobTrial {
     return this;
   }
 
-  /** Compares only what this makes of a record: one without the time in it, for example. */
-  public JobTrial comparing(Function<String, String> part) {
-    compared = part;
+  /**
+   * Applies a function to the text of each record, and compares only its results. Use it to remove
+   * what may differ between runs, such as the current time.
+   */
+  public JobTrial comparing(Function<String, String> relevant) {
+    compared = relevant;
     return this;
   }
 
-  /** How many runs with failures there are, if not ten. */
+  /** Sets the number of runs with failures. The default is 10. */
   public JobTrial runs(int count) {
     seeds = count;
     return this;
   }
 
-  /** Repeats the failures that an error has named, and no others. */
+  /** Makes only one run with failures, with the seed that an earlier error has named. */
   public JobTrial seed(long seed) {
     firstSeed = seed;
     seeds = 1;
@@ -115,94 +132,100 @@ public final class JobTrial {
   }
 
   /**
-   * Runs it.
+   * Runs the trial.
    *
-   * @return what it has shown
-   * @throws AssertionError if the output was not the same each time
+   * @return a summary of the runs
+   * @throws AssertionError if the runs have not all committed the same output, or if the job has
+   *     failed or committed nothing
    */
   public Proof check() throws Exception {
     Runs.Settings settings = new Runs.Settings(arguments, ofEachRun, committed, compared);
     try (Runs runs = new Runs(job, settings)) {
-      Peace peace = inPeace(runs);
+      Baseline baseline = findBaseline(runs);
       int failures = 0;
       for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
         Runs.Outcome outcome =
-            runs.run(strikes(new Random(seed), peace.outcome().calls()), Samples.none());
-        failures += outcome.struck().size();
-        Optional<String> wrong = wrong(peace.outcome(), outcome);
+            runs.run(kills(new Random(seed), baseline.outcome().calls()), Samples.none());
+        failures += outcome.killed().size();
+        Optional<String> wrong = wrong(baseline.outcome(), outcome);
         if (wrong.isPresent()) {
           throw new AssertionError(
-              "seed %d: %s%s".formatted(seed, wrong.get(), new Verdict(runs, peace).why(outcome)));
+              "seed %d: %s%s"
+                  .formatted(seed, wrong.get(), new Diagnosis(runs, baseline).why(outcome)));
         }
       }
       Proof proof =
-          new Proof(settings, peace.outcome().output(), seeds, failures, runs.areOperatorsAlone());
+          new Proof(
+              settings, baseline.outcome().output(), seeds, failures, runs.usesParallelismOne());
       log.info("{}", proof);
       return proof;
     }
   }
 
   /**
-   * The run to which the others are compared.
+   * The run without failures, to which the other runs are compared.
    *
-   * @param samples what its operators have read
+   * @param samples the records that its operators have read and emitted
    */
-  record Peace(Runs.Outcome outcome, Samples samples) {}
+  record Baseline(Runs.Outcome outcome, Samples samples) {}
 
-  /** Two runs must be the same. If several tasks of an operator forbid that, it has only one. */
-  private Peace inPeace(Runs runs) throws Exception {
-    Peace first = once(runs);
+  /**
+   * Runs the job twice without failures, and demands the same output. If the output differs, this
+   * method tries again with one task for each operator.
+   */
+  private Baseline findBaseline(Runs runs) throws Exception {
+    Baseline first = once(runs);
     if (wrong(first.outcome(), once(runs).outcome()).isEmpty()) {
       return first;
     }
-    log.info("the output depends on the order in which records meet: one task for each operator");
-    runs.letOperatorsBeAlone();
-    Peace alone = once(runs);
-    Optional<String> wrong = wrong(alone.outcome(), once(runs).outcome());
+    log.info("two runs without failures differ; trying again with one task for each operator");
+    runs.useParallelismOne();
+    Baseline singleTasks = once(runs);
+    Optional<String> wrong = wrong(singleTasks.outcome(), once(runs).outcome());
     if (wrong.isPresent()) {
       throw new AssertionError(
           "%s%n  it differs without failures, too: from one run to the next%s"
-              .formatted(wrong.get(), new Verdict(runs, alone).reasonOrHint()));
+              .formatted(wrong.get(), new Diagnosis(runs, singleTasks).reasonOrHint()));
     }
-    return alone;
+    return singleTasks;
   }
 
-  private static Peace once(Runs runs) throws Exception {
+  private static Baseline once(Runs runs) throws Exception {
     Samples samples = Samples.of(runs.definition());
     Runs.Outcome outcome = runs.run(List.of(), samples);
     if (!outcome.failed().isEmpty()) {
-      throw new AssertionError("without any failure of the trial: " + outcome.failed());
+      throw new AssertionError("the job fails even without injected faults: " + outcome.failed());
     }
     if (outcome.output().isEmpty()) {
       throw new AssertionError(
           "the job has committed nothing where the trial looks, so it proves nothing; see"
               + " outputArgument(…), outputLike(…) and committedBy(…)");
     }
-    return new Peace(outcome, samples);
+    return new Baseline(outcome, samples);
   }
 
-  /** What is wrong with a run, in some lines. */
-  static Optional<String> wrong(Runs.Outcome peace, Runs.Outcome outcome) {
+  /** Describes in a few lines what is wrong with a run, or returns nothing if it is correct. */
+  static Optional<String> wrong(Runs.Outcome baseline, Runs.Outcome outcome) {
     if (!outcome.failed().isEmpty()) {
-      return Optional.of("after a failure the job cannot go on: " + outcome.failed());
+      return Optional.of("the job cannot recover from a failure: " + outcome.failed());
     }
-    Difference difference = Difference.between(peace.output(), outcome.output());
+    Difference difference = Difference.between(baseline.output(), outcome.output());
     return difference.isNone()
         ? Optional.empty()
-        : Optional.of("the output is not the same" + difference.told());
+        : Optional.of("the output is not the same" + difference.describe());
   }
 
-  /** Each method is as likely as another, however often it is called. */
-  private static List<Strike> strikes(Random random, Map<Strike.Call, Long> calls) {
-    List<Strike.Call> all = List.copyOf(calls.keySet());
-    List<Strike> strikes = new ArrayList<>();
+  /** Draws the kills of a run. All methods are equally likely, however often they are called. */
+  private static List<Kill> kills(Random random, Map<Kill.Call, Long> calls) {
+    List<Kill.Call> all = List.copyOf(calls.keySet());
+    List<Kill> kills = new ArrayList<>();
     int count = 1 + random.nextInt(MOST_FAILURES);
     for (int i = 0; i < count; i++) {
-      Strike.Call call = all.get(random.nextInt(all.size()));
-      // What is behind the last checkpoint does not come again.
+      Kill.Call call = all.get(random.nextInt(all.size()));
+      // A later attempt resumes from a checkpoint, so it makes fewer calls.
       long left = Math.max(1, calls.getOrDefault(call, 1L) / (i + 1));
-      strikes.add(new Strike(call, 1 + (long) (random.nextDouble() * left), random.nextBoolean()));
+      kills.add(new Kill(call, 1 + (long) (random.nextDouble() * left), random.nextBoolean()));
     }
-    return strikes;
+    return kills;
   }
 }

@@ -1,65 +1,61 @@
 package io.cairn.trial;
 
+import io.cairn.api.DeadLetter;
+import io.cairn.api.Serializer;
 import io.cairn.testing.OperatorRun;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An operator that reads the same records again, alone.
+ * Runs one operator in isolation, on the records that it has read in the job.
  *
- * @param <T> what it reads
- * @param <R> what it emits
+ * @param results the serializer of the operator's main output, or null if nothing reads it
  */
-record Repeated<T, R>(Maker<T, R> maker, List<T> records) {
+record OperatorReplay(Maker maker, List<Samples.Timed> records, @Nullable Serializer<?> results) {
 
-  /** Makes a new one. */
-  interface Maker<T, R> {
-    OperatorRun<T, R> make() throws Exception;
+  /** Opens a new instance of the operator. */
+  interface Maker {
+    OperatorRun<Object, Object> make() throws Exception;
   }
 
-  /** What it emits if nothing happens. */
-  List<String> straight() throws Exception {
-    try (OperatorRun<T, R> run = maker.make()) {
+  /** Returns what the operator emits without a failure. */
+  List<Sample> withoutFailure() throws Exception {
+    try (OperatorRun<Object, Object> run = maker.make()) {
       process(run, records);
-      run.endOfInput();
-      return shown(run);
+      return finish(run);
     }
   }
 
-  /** What it emits if it goes on from a checkpoint in the middle. */
-  List<String> withFailure() throws Exception {
+  /** Returns what the operator emits if it is restored from a checkpoint in mid-input. */
+  List<Sample> withFailure() throws Exception {
     int middle = records.size() / 2;
-    try (OperatorRun<T, R> run = maker.make()) {
+    try (OperatorRun<Object, Object> run = maker.make()) {
       process(run, records.subList(0, middle));
       run.checkpoint();
       process(run, records.subList(middle, middle + (records.size() - middle) / 2));
       run.fail();
       process(run, records.subList(middle, records.size()));
-      run.endOfInput();
-      return shown(run);
+      return finish(run);
     }
   }
 
-  @SuppressWarnings("unchecked")
-  private void process(OperatorRun<T, R> run, List<T> some) throws Exception {
-    for (T record : some) {
-      run.process(record);
+  private static void process(OperatorRun<Object, Object> run, List<Samples.Timed> some)
+      throws Exception {
+    for (Samples.Timed record : some) {
+      run.processAt(record.sample().record(), record.timestampMillis());
     }
   }
 
-  private List<String> shown(OperatorRun<T, R> run) {
-    return run.emitted().stream().map(String::valueOf).toList();
-  }
-
-  /** The first place where two runs differ. */
-  static Optional<String> difference(List<String> one, List<String> other) {
-    for (int i = 0; i < Math.max(one.size(), other.size()); i++) {
-      String first = i < one.size() ? "'" + one.get(i) + "'" : "nothing";
-      String second = i < other.size() ? "'" + other.get(i) + "'" : "nothing";
-      if (!first.equals(second)) {
-        return Optional.of("once " + first + ", once " + second);
-      }
-    }
-    return Optional.empty();
+  /** Ends the input, which closes all windows. Returns the results, and then the dead letters. */
+  private List<Sample> finish(OperatorRun<Object, Object> run) throws Exception {
+    run.timeReaches(Long.MAX_VALUE);
+    run.endOfInput();
+    List<Sample> all = new ArrayList<>();
+    run.emitted().forEach(record -> all.add(Sample.of(record, results)));
+    // The text of a letter is the record's toString, which may hold an identity hash code.
+    run.emitted(DeadLetter.OUTPUT)
+        .forEach(letter -> all.add(Sample.of("rejected: " + letter.reason())));
+    return all;
   }
 }

@@ -1,53 +1,63 @@
 package io.cairn.trial;
 
+import io.cairn.api.Internal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a {@link JobTrial} has shown: the job's output does not depend on failures. */
+/**
+ * The result of a {@link JobTrial} that has passed: the job committed the same output in every run.
+ * Its {@code toString} gives the numbers of records, runs and failures.
+ */
 public final class Proof {
   private final Runs.Settings settings;
   private final List<String> output;
   private final int runs;
   private final int failures;
-  private final boolean alone;
+  private final boolean singleTasks;
 
-  Proof(Runs.Settings settings, List<String> output, int runs, int failures, boolean alone) {
+  Proof(Runs.Settings settings, List<String> output, int runs, int failures, boolean singleTasks) {
     this.settings = settings;
     this.output = output;
     this.runs = runs;
     this.failures = failures;
-    this.alone = alone;
+    this.singleTasks = singleTasks;
   }
 
-  /** How many records the job commits. */
+  /** Returns the number of records that the job committed in each run. */
   public int records() {
     return output.size();
   }
 
-  /** Whether each operator had one task: with several, the output depends on who is first. */
+  /**
+   * Returns whether the trial had to give each operator a single task. It does so if the output
+   * depends on the order in which the records of parallel tasks arrive.
+   */
+  @Internal
   public boolean isOfOneTaskEach() {
-    return alone;
+    return singleTasks;
   }
 
   /**
-   * Compares what the job has committed elsewhere, as on a cluster.
+   * Compares the expected output with that of a run outside the trial, such as one on a cluster.
    *
-   * @param arguments those of that run, which say where it is
-   * @return how it differs, in some lines; empty if it does not
+   * @param arguments the job's arguments in that run, which say where its output is
+   * @return a description of the difference in a few lines, or empty if there is none
    */
+  @Internal
   public Optional<String> differs(Map<String, String> arguments) throws Exception {
     Difference difference = Difference.between(output, settings.output(arguments));
-    return difference.isNone() ? Optional.empty() : Optional.of(difference.told());
+    return difference.isNone() ? Optional.empty() : Optional.of(difference.describe());
   }
 
   /**
-   * The arguments for a further run, with a new place for its output.
+   * Returns the job's arguments for a run outside the trial, with a new place for its output.
    *
-   * @param run its number, from 1
-   * @param directory is that place, if the job writes files
+   * @param run the number of the run, starting at 1
+   * @param directory the output directory, which is used if the job writes files
    */
+  @Internal
   public Map<String, String> argumentsOf(int run, Path directory) {
     return settings.of(run, directory);
   }
@@ -55,6 +65,7 @@ public final class Proof {
   @Override
   public String toString() {
     return "the same %,d records in %,d runs with %,d failures%s"
-        .formatted(output.size(), runs, failures, alone ? ", one task for each operator" : "");
+        .formatted(
+            output.size(), runs, failures, singleTasks ? ", one task for each operator" : "");
   }
 }

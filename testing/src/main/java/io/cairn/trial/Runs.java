@@ -4,6 +4,7 @@ import io.cairn.agent.snapshot.Directories;
 import io.cairn.api.Job;
 import io.cairn.api.JobArguments;
 import io.cairn.api.JobDefinition;
+import io.cairn.api.OperatorCode;
 import io.cairn.local.LocalAttempt;
 import io.cairn.local.LocalJobException;
 import java.io.IOException;
@@ -17,29 +18,31 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
-/** Runs the job, each time into a place of its own. */
+/** Runs the job of a trial any number of times. Each run writes its output to a new place. */
 final class Runs implements AutoCloseable {
-  /** As often as it goes: the more cuts there are, the more can go wrong between them. */
+  /** Checkpoints are taken as often as possible, because each one can reveal a mistake. */
   private static final Duration CHECKPOINT_EVERY = Duration.ofMillis(1);
 
-  /** For one attempt. Whoever writes a test waits no longer for an input that has no end. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  /** The time limit for one attempt. It ends the trial of a job whose input is unbounded. */
+  private static final Duration TIME_LIMIT = Duration.ofMinutes(1);
 
   private final Job job;
   private final Settings settings;
   private final Path directory;
   private int runs;
-  private boolean alone;
+  private boolean singleTasks;
 
   /**
-   * What the job is given.
+   * The configuration of a trial.
    *
-   * @param ofEachRun arguments that each run has for itself, by the run's number
-   * @param committed reads its output
-   * @param compared what counts of a record
+   * @param ofEachRun the arguments that differ between runs, as functions of the run's number
+   * @param committed reads the output of a run
+   * @param compared returns the part of a record's text that is compared
    */
   record Settings(
       Map<String, String> arguments,
@@ -47,8 +50,7 @@ final class Runs implements AutoCloseable {
       CommittedRecords committed,
       Function<String, String> compared) {
 
-    /** What of the output of a run counts. */
-    /** The arguments of a run; files that it writes are in {@code directory}. */
+    /** Returns the job's arguments for a run. A job that writes files gets {@code directory}. */
     Map<String, String> of(int run, Path directory) {
       Map<String, String> all = new TreeMap<>(arguments);
       ofEachRun.forEach(
@@ -65,14 +67,14 @@ final class Runs implements AutoCloseable {
   }
 
   /**
-   * What became of a run.
+   * The result of a run.
    *
-   * @param struck the failures that there were, in their order
-   * @param calls of the last attempt, by method
-   * @param failed why the job could not go on; empty: it came to its end
+   * @param killed the kills that took place, in their order
+   * @param calls how often each method was called in the last attempt
+   * @param failed why the job failed, or empty if it ran to its end
    */
   record Outcome(
-      List<String> output, List<Strike> struck, Map<Strike.Call, Long> calls, String failed) {}
+      List<String> output, List<Kill> killed, Map<Kill.Call, Long> calls, String failed) {}
 
   Runs(Job job, Settings settings) throws IOException {
     this.job = job;
@@ -80,23 +82,27 @@ final class Runs implements AutoCloseable {
     this.directory = Files.createTempDirectory("cairn-trial-");
   }
 
-  /** From now on each operator has one task, so that records meet in one order. */
-  void letOperatorsBeAlone() {
-    alone = true;
+  /** Gives each operator one task in all later runs, so that parallel tasks cannot race. */
+  void useParallelismOne() {
+    singleTasks = true;
   }
 
-  boolean areOperatorsAlone() {
-    return alone;
+  boolean usesParallelismOne() {
+    return singleTasks;
   }
 
-  /** The job as it is run. */
+  /** Defines the job again, so that the result shares no objects with an earlier definition. */
   JobDefinition definition() {
     return defined(JobArguments.of(arguments(0)));
   }
 
+  Class<?> jobClass() {
+    return job.getClass();
+  }
+
   private JobDefinition defined(JobArguments given) {
     JobDefinition defined = JobDefinition.of(job, given);
-    return alone
+    return singleTasks
         ? defined.withParallelism(Collections.nCopies(defined.plan().nodes().size(), 1))
         : defined;
   }
@@ -106,75 +112,99 @@ final class Runs implements AutoCloseable {
   }
 
   /**
-   * Runs it; after each failure another attempt goes on from the newest checkpoint.
+   * Runs the job to its end. After each kill, a new attempt resumes from the newest checkpoint.
    *
-   * @param strikes one for each attempt; those after them are left in peace
+   * @param kills one kill for each of the first attempts; later attempts are not killed
    */
-  Outcome run(List<Strike> strikes, Samples samples) throws Exception {
-    Started run = start(CHECKPOINT_EVERY, samples);
-    List<Strike> struck = new ArrayList<>();
+  Outcome run(List<Kill> kills, Samples samples) throws Exception {
+    Started run = start(CHECKPOINT_EVERY, samples, operator -> false);
+    List<Kill> killed = new ArrayList<>();
     Optional<String> end = Optional.empty();
     for (long restored = 0; end.isEmpty(); ) {
-      Optional<Strike> next =
-          struck.size() < strikes.size()
-              ? Optional.of(strikes.get(struck.size()))
-              : Optional.empty();
-      try (LocalAttempt attempt = new LocalAttempt(run.it(), struck.size() + 1, restored)) {
-        run.moments().begin(next, next.isPresent() || strikes.isEmpty(), attempt::kill);
-        end = end(attempt, run.moments());
+      Optional<Kill> next =
+          killed.size() < kills.size() ? Optional.of(kills.get(killed.size())) : Optional.empty();
+      try (LocalAttempt attempt = attempt(run, killed.size() + 1, restored)) {
+        run.killSwitch().begin(next, next.isPresent() || kills.isEmpty(), attempt::kill);
+        end = end(attempt, run.killSwitch());
         restored = attempt.newestCheckpoint();
       }
       if (end.isEmpty()) {
-        struck.add(next.orElseThrow());
+        killed.add(next.orElseThrow());
       }
     }
-    return new Outcome(run.output(), struck, run.moments().counted(), end.get());
+    return new Outcome(output(run), killed, run.killSwitch().counted(), end.get());
   }
 
   /**
-   * What others see of a run that has no checkpoint but that of the end, which fails.
+   * Returns the output of one sink that is visible before any checkpoint has completed. The run
+   * takes only the final checkpoint, and is killed during it. The job's other sinks get no records.
    *
-   * @param strike in that checkpoint
+   * @param kill a kill of the sink during that checkpoint
    */
-  List<String> withoutCheckpoint(Strike strike) throws Exception {
-    Started run = start(PATIENCE, Samples.none());
-    try (LocalAttempt attempt = new LocalAttempt(run.it(), 1, 0)) {
-      run.moments().begin(Optional.of(strike), false, attempt::kill);
-      return end(attempt, run.moments()).isEmpty() ? run.output() : List.of();
+  List<String> withoutCheckpoint(Kill kill) throws Exception {
+    String sink = kill.call().operator();
+    Started run = start(TIME_LIMIT, Samples.none(), operator -> !operator.equals(sink));
+    try (LocalAttempt attempt = attempt(run, 1, 0)) {
+      run.killSwitch().begin(Optional.of(kill), false, attempt::kill);
+      return end(attempt, run.killSwitch()).isEmpty() ? output(run) : List.of();
     }
   }
 
-  /** A run with its own place. */
-  private record Started(LocalAttempt.Run it, Moments moments, Settings settings) {
-    List<String> output() throws Exception {
-      return settings.output(it.arguments().asMap());
-    }
-  }
+  /** A run that has been given its directory and its arguments. */
+  private record Started(
+      String name,
+      JobArguments arguments,
+      Path directory,
+      Duration checkpointEvery,
+      KillSwitch killSwitch,
+      BiFunction<String, OperatorCode, OperatorCode> proxies) {}
 
-  private Started start(Duration checkpointEvery, Samples samples) {
+  private Started start(Duration checkpointEvery, Samples samples, Predicate<String> dropsWrites) {
     int run = ++runs;
-    JobArguments given = JobArguments.of(arguments(run));
-    Moments moments = new Moments();
-    JobDefinition watched =
-        defined(given)
-            .withCode(
-                (operator, code) ->
-                    Watched.watch(code, new Watched.By(operator, moments, samples)));
-    String name = UUID.randomUUID().toString();
-    Path files = directory.resolve("run-" + run);
+    KillSwitch killSwitch = new KillSwitch();
     return new Started(
-        new LocalAttempt.Run(name, watched, given, files, checkpointEvery), moments, settings);
+        UUID.randomUUID().toString(),
+        JobArguments.of(arguments(run)),
+        directory.resolve("run-" + run),
+        checkpointEvery,
+        killSwitch,
+        (operator, code) ->
+            CodeProxy.watch(
+                code,
+                new CodeProxy.Watchers(operator, killSwitch, samples, dropsWrites.test(operator))));
   }
 
-  /** Why the attempt has ended, empty if there is no more to do; nothing if it was struck. */
-  private static Optional<String> end(LocalAttempt attempt, Moments moments)
+  /**
+   * Prepares an attempt. Like an agent, it defines the job again, so that whatever the job's
+   * functions have kept in their fields is lost.
+   */
+  private LocalAttempt attempt(Started run, long attempt, long restored) throws IOException {
+    JobDefinition definition = defined(run.arguments()).withCode(run.proxies());
+    return new LocalAttempt(
+        new LocalAttempt.Run(
+            run.name(), definition, run.arguments(), run.directory(), run.checkpointEvery()),
+        attempt,
+        restored);
+  }
+
+  private List<String> output(Started run) throws Exception {
+    return settings.output(run.arguments().asMap());
+  }
+
+  /**
+   * Runs an attempt. Returns an empty string if the job has finished, the reason if it has failed,
+   * and nothing if it was killed on purpose.
+   */
+  private static Optional<String> end(LocalAttempt attempt, KillSwitch killSwitch)
       throws InterruptedException {
     attempt.start();
     try {
-      attempt.awaitEnd(PATIENCE);
+      attempt.awaitEnd(TIME_LIMIT);
       return Optional.of("");
     } catch (LocalJobException e) {
-      return moments.hasStruck() ? Optional.empty() : Optional.of(String.valueOf(e.getMessage()));
+      return killSwitch.hasKilled()
+          ? Optional.empty()
+          : Optional.of(String.valueOf(e.getMessage()));
     }
   }
 

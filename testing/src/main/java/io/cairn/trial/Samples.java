@@ -2,81 +2,131 @@ package io.cairn.trial;
 
 import io.cairn.api.JobDefinition;
 import io.cairn.api.JobPlan;
+import io.cairn.api.OperatorKind;
+import io.cairn.api.Output;
 import io.cairn.api.Serializer;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.cairn.api.SideOutput;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The first records that each operator has read: with them a suspect is run alone. */
+/**
+ * The first records that each operator has read during a run, and the first that it has emitted to
+ * stateless steps. {@link Suspects} replays them. This class is thread-safe.
+ */
 final class Samples {
-  /** Enough to show most mistakes, and little enough for any heap. */
+  /** The limit for each input and output. It reveals most mistakes, and fits into any heap. */
   private static final int MOST = 2_000;
 
-  private final Map<String, Serializer<?>> serializers = new HashMap<>();
-  private final Map<String, List<Object>> records = new HashMap<>();
+  private final Map<String, Buffer> inputs = new HashMap<>();
+  private final Map<Port, Buffer> outputs = new HashMap<>();
 
-  /** Takes none. */
+  /** A sampled record with its timestamp, which is only valid if the operator needs it. */
+  record Timed(Sample sample, long timestampMillis) {}
+
+  /** An output of an operator. The side of the main output is the empty string. */
+  private record Port(String operator, String side) {}
+
+  private static final class Buffer {
+    private final @Nullable Serializer<?> serializer;
+    private final List<Timed> records = new ArrayList<>();
+
+    Buffer(@Nullable Serializer<?> serializer) {
+      this.serializer = serializer;
+    }
+
+    synchronized void add(Object record, long timestampMillis) {
+      if (records.size() < MOST) {
+        records.add(new Timed(Sample.of(record, serializer), timestampMillis));
+      }
+    }
+
+    synchronized List<Timed> records() {
+      return List.copyOf(records);
+    }
+  }
+
+  private Samples() {}
+
+  /** Returns an instance that keeps no records. */
   static Samples none() {
     return new Samples();
   }
 
-  /** Takes those that come to the operators of a job. */
+  /** Returns an instance that keeps the records of all operators of a job. */
   static Samples of(JobDefinition job) {
     Samples samples = new Samples();
-    for (JobPlan.Edge<?> way : job.plan().edges()) {
-      String to = job.plan().nodes().get(way.to()).id();
-      if (way.entry().isPlain()) { // else nobody can copy them, as they are of two streams
-        samples.serializers.put(to, way.serializer());
+    JobPlan plan = job.plan();
+    for (JobPlan.Edge<?> edge : plan.edges()) {
+      EdgeSteps steps = EdgeSteps.of(edge);
+      JobPlan.Node receiver = plan.nodes().get(edge.to());
+      if (receiver.kind() != OperatorKind.SINK) {
+        // An operator with two inputs gets its records in a wrapper that has no serializer.
+        boolean twoInputs =
+            plan.edges().stream().anyMatch(any -> any.to() == edge.to() && any.entry().input() > 0);
+        samples.inputs.put(receiver.id(), new Buffer(twoInputs ? null : steps.received()));
       }
-      samples.records.put(to, new ArrayList<>());
+      if (!steps.steps().isEmpty()) {
+        Port port = new Port(plan.nodes().get(edge.from()).id(), edge.side());
+        samples.outputs.put(port, new Buffer(steps.emitted()));
+      }
     }
     return samples;
   }
 
-  /** A method of an operator is called. */
-  void see(String operator, String method, Object @Nullable [] arguments) {
-    List<Object> seen = records.get(operator);
-    if (seen == null || arguments == null) {
-      return;
+  /** Keeps a record that an operator is about to process. */
+  void addInput(String operator, Object record, long timestampMillis) {
+    Buffer buffer = inputs.get(operator);
+    if (buffer != null) {
+      buffer.add(record, timestampMillis);
     }
-    if (method.equals("process") || method.equals("write")) {
-      Object record = arguments[arguments.length == 3 ? 1 : 0]; // behind its key, if it has one
-      synchronized (seen) {
-        if (seen.size() < MOST) {
-          seen.add(copy(serializers.get(operator), record));
-        }
+  }
+
+  /** Returns an output that keeps what an operator emits, and passes it on to {@code out}. */
+  <R> Output<R> sampling(String operator, Output<R> out) {
+    if (outputs.isEmpty()) {
+      return out;
+    }
+    return new Output<>() {
+      @Override
+      public void emit(R record) throws Exception {
+        addOutput(new Port(operator, ""), record);
+        out.emit(record);
       }
+
+      @Override
+      public <S> void emit(SideOutput<S> side, S record) throws Exception {
+        addOutput(new Port(operator, side.id()), record);
+        out.emit(side, record);
+      }
+
+      @Override
+      public boolean takesMore() {
+        return out.takesMore();
+      }
+    };
+  }
+
+  private void addOutput(Port port, @Nullable Object record) {
+    Buffer buffer = outputs.get(port);
+    if (buffer != null && record != null) { // the runtime reports a null record
+      buffer.add(record, Long.MIN_VALUE);
     }
   }
 
-  /** The operator may change what it has got. */
-  @SuppressWarnings("unchecked") // the records of an edge are of its serializer's type
-  private static <T> Object copy(@Nullable Serializer<T> serializer, Object record) {
-    if (serializer == null) {
-      return record;
-    }
-    try {
-      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-      serializer.write((T) record, new DataOutputStream(bytes));
-      return serializer.read(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** Returns the records that an operator has read, in their order. */
+  List<Timed> inputOf(String operator) {
+    return recordsIn(inputs.get(operator));
   }
 
-  /** What an operator has read, in the order in which it came. */
-  List<Object> of(String operator) {
-    List<Object> seen = records.getOrDefault(operator, List.of());
-    synchronized (seen) {
-      return List.copyOf(seen);
-    }
+  /** Returns the records that an operator has emitted to the steps behind one of its outputs. */
+  List<Sample> outputOf(String operator, String side) {
+    return recordsIn(outputs.get(new Port(operator, side))).stream().map(Timed::sample).toList();
+  }
+
+  private static List<Timed> recordsIn(@Nullable Buffer buffer) {
+    return buffer == null ? List.of() : buffer.records();
   }
 }

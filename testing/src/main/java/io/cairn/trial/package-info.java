@@ -1,11 +1,10 @@
 /**
- * Whether the output of a job is exact when its tasks die: the whole job runs in the process of a
- * test, once without failures and then again and again with them, and what it has committed is
- * compared.
+ * Tests that a job commits the same output with and without failures. The whole job runs in the
+ * process of a test: first without failures, then several times while its tasks are killed. Begin
+ * with {@link io.cairn.trial.JobTrial}.
  *
- * <p>It stands in front of the job's code, which alone it lets fail, and knows nothing of how
- * attempts run: that is {@link io.cairn.local.LocalAttempt}. Begin with {@link
- * io.cairn.trial.JobTrial}.
+ * <p>This package injects faults only around calls to the job's own code. It leaves the running of
+ * attempts to {@code io.cairn.local}.
  */
 @NullMarked
 package io.cairn.trial;

@@ -34,7 +34,7 @@ class ContractsTest {
   @TempDir Path directory;
 
   @Test
-  void ourOwnConnectorsKeepTheirPromise() throws Exception {
+  void ourOwnConnectorsKeepTheirContracts() throws Exception {
     List<String> lines = IntStream.range(0, 5_000).mapToObj(i -> "line " + i).toList();
     URI file = Files.write(directory.resolve("lines.txt"), lines).toUri();
     SourceContract.check(() -> FileSource.lines(file, line -> line).repeat(2).build(), 100_000);

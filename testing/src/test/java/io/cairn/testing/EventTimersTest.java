@@ -39,7 +39,7 @@ class EventTimersTest {
     @Override
     public void onTimer(String key, String timer, long atMillis, Output<String> out)
         throws Exception {
-      out.emit(key + " is silent at " + atMillis);
+      out.emit(key + " is idle at " + atMillis);
       silence.set(atMillis + 1_000); // for ever, but for the end of time
     }
   }
@@ -57,7 +57,7 @@ class EventTimersTest {
       run.timeReaches(110);
       assertEquals(List.of(), run.emitted());
       run.timeReaches(118);
-      assertEquals(List.of("b is silent at 115", "a is silent at 118"), run.emitted());
+      assertEquals(List.of("b is idle at 115", "a is idle at 118"), run.emitted());
     }
   }
 
@@ -85,7 +85,7 @@ class EventTimersTest {
     try (OperatorRun<String, String> run = run()) {
       run.process("a@100", "b@5000");
       run.timeReaches(Long.MAX_VALUE);
-      assertEquals(List.of("a is silent at 110", "b is silent at 5010"), run.emitted());
+      assertEquals(List.of("a is idle at 110", "b is idle at 5010"), run.emitted());
     }
   }
 }

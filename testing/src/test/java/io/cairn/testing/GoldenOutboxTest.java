@@ -32,8 +32,8 @@ class GoldenOutboxTest {
     }
 
     @Override
-    public void write(String outbox, long part, Iterable<String> records) {
-      records.forEach(record -> taken.add(outbox + " " + part + " " + record));
+    public void write(String outbox, long batch, Iterable<String> records) {
+      records.forEach(record -> taken.add(outbox + " " + batch + " " + record));
     }
 
     @Override

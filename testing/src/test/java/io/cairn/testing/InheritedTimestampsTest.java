@@ -31,14 +31,14 @@ class InheritedTimestampsTest {
     return records.keyBy(record -> 0, Integer.class);
   }
 
-  /** Returns "START=COUNT" for each window of ten seconds behind the given part of a job. */
+  /** Returns "START=COUNT" for each window of ten seconds behind the given pipeline. */
   private static <T> List<String> windowsBehind(
-      Function<Stream<Long>, Stream<T>> part, Long... seconds) throws Exception {
+      Function<Stream<Long>, Stream<T>> pipeline, Long... seconds) throws Exception {
     try (var run =
         StreamRun.of(
             Long.class,
             input ->
-                oneKey(part.apply(input))
+                oneKey(pipeline.apply(input))
                     .window(Windows.tumbling(ofSeconds(10)))
                     .aggregate(
                         "count",

@@ -112,7 +112,7 @@ class NewVersionTest {
   private static final class Listed implements Operator<Integer, Integer> {
     private final String name;
     private final boolean late;
-    private TaskContext told;
+    private TaskContext opened;
 
     Listed(String name, boolean late) {
       this.name = name;
@@ -121,7 +121,7 @@ class NewVersionTest {
 
     @Override
     public void open(TaskContext context) {
-      told = context;
+      opened = context;
       if (!late) {
         declare();
       }
@@ -137,7 +137,7 @@ class NewVersionTest {
     }
 
     private OperatorState<Integer> declare() {
-      return told.operatorState(name, Serializers.integers(), OperatorState.Redistribution.SPLIT);
+      return opened.operatorState(name, Serializers.integers(), OperatorState.Redistribution.SPLIT);
     }
   }
 

@@ -22,7 +22,7 @@ class OutboxBehindTest {
 
   @TempDir Path directory;
   private final List<List<String>> transactions = new ArrayList<>();
-  private final DeferredSinkCalls errands = new DeferredSinkCalls(new Random(1));
+  private final DeferredSinkCalls sinkCalls = new DeferredSinkCalls(new Random(1));
 
   /** Notes each transaction. */
   private final class Noting implements OutboxStore<String> {
@@ -32,7 +32,7 @@ class OutboxBehindTest {
     }
 
     @Override
-    public void write(String outbox, long part, Iterable<String> records) {
+    public void write(String outbox, long batch, Iterable<String> records) {
       List<String> taken = new ArrayList<>();
       records.forEach(taken::add);
       transactions.add(taken);
@@ -53,7 +53,7 @@ class OutboxBehindTest {
                     context.store().operatorState(),
                     0,
                     committed -> {},
-                    Optional.of(new SinkTaskCode.Beside(directory.resolve("spool"), errands))),
+                    Optional.of(new SinkTaskCode.Beside(directory.resolve("spool"), sinkCalls))),
             1,
             1));
   }
@@ -71,7 +71,7 @@ class OutboxBehindTest {
       sink.record("of a checkpoint that may yet be aborted");
       sink.prepare(COMPLETE + 1);
 
-      errands.makeAll();
+      sinkCalls.makeAll();
     } finally {
       instances.close();
     }

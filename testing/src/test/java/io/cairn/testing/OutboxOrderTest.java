@@ -28,7 +28,7 @@ class OutboxOrderTest {
   private final Map<String, Long> marks = new HashMap<>();
 
   /** What the instances of the newest attempt have to do at the store. */
-  private final List<DeferredSinkCalls> errands = new ArrayList<>();
+  private final List<DeferredSinkCalls> sinkCalls = new ArrayList<>();
 
   private int checkpoints;
 
@@ -39,15 +39,15 @@ class OutboxOrderTest {
     }
 
     @Override
-    public boolean has(Map<String, Long> parts) {
-      return parts.entrySet().stream()
-          .allMatch(part -> marks.getOrDefault(part.getKey(), 0L) >= part.getValue());
+    public boolean has(Map<String, Long> batches) {
+      return batches.entrySet().stream()
+          .allMatch(batch -> marks.getOrDefault(batch.getKey(), 0L) >= batch.getValue());
     }
 
     @Override
-    public void write(String outbox, long part, Iterable<String> records) {
+    public void write(String outbox, long batch, Iterable<String> records) {
       records.forEach(taken::add);
-      marks.put(outbox, part);
+      marks.put(outbox, batch);
     }
 
     @Override
@@ -62,13 +62,13 @@ class OutboxOrderTest {
 
   private Instances<SinkTaskCode<String>> start(
       String cluster, long attempt, int parallelism, InheritedStates inherited) throws Exception {
-    errands.clear();
+    sinkCalls.clear();
     Instances.Start<SinkTaskCode<String>> start =
         new Instances.Start<>(
             directory.resolve("state-" + checkpoints),
             context -> {
               DeferredSinkCalls late = new DeferredSinkCalls(new Random(1));
-              errands.add(late);
+              sinkCalls.add(late);
               return new SinkTaskCode<>(
                   () -> new Outbox<>(record -> record, Serializers.string(), new Noting()),
                   context,
@@ -110,7 +110,7 @@ class OutboxOrderTest {
 
     Instances<SinkTaskCode<String>> last = start("north", 2, 1);
     stage(last, 0, "fifth");
-    errands.get(0).makeAll();
+    sinkCalls.get(0).makeAll();
     last.close();
 
     assertEquals(List.of("first", "second", "third", "fourth", "fifth"), taken);
@@ -123,10 +123,10 @@ class OutboxOrderTest {
 
     Instances<SinkTaskCode<String>> last = start("west", 3, 2);
     stage(last, 1, "third");
-    assertThrows(IOException.class, errands.get(1)::makeAll);
+    assertThrows(IOException.class, sinkCalls.get(1)::makeAll);
     assertEquals(List.of(), taken);
-    errands.get(0).makeAll();
-    errands.get(1).makeAll();
+    sinkCalls.get(0).makeAll();
+    sinkCalls.get(1).makeAll();
     last.close();
 
     assertEquals(List.of("first", "second", "third"), taken);
@@ -139,7 +139,7 @@ class OutboxOrderTest {
     var dropping = new InheritedStates(true, Set.of(Instances.OPERATOR + "/outbox"));
     Instances<SinkTaskCode<String>> last = start("west", 2, 1, dropping);
     stage(last, 0, "new");
-    errands.get(0).makeAll();
+    sinkCalls.get(0).makeAll();
     last.close();
 
     assertEquals(List.of("new"), taken);
@@ -152,7 +152,7 @@ class OutboxOrderTest {
     stageAndEnd(start("west", 3, 2), 1, "third");
 
     Instances<SinkTaskCode<String>> last = start("west", 4, 1);
-    errands.get(0).makeAll();
+    sinkCalls.get(0).makeAll();
     last.close();
 
     assertEquals(List.of("first", "second", "third"), taken);

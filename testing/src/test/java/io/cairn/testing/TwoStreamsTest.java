@@ -37,11 +37,11 @@ import org.junit.jupiter.api.Test;
 /** Operators that read two streams, and state that is kept for a time. */
 class TwoStreamsTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
-  private static final SideOutput<Said> LATE_ORDERS = new SideOutput<>("o", records(Said.class));
-  private static final SideOutput<Said> LATE_RATES = new SideOutput<>("r", records(Said.class));
+  private static final SideOutput<Event> LATE_ORDERS = new SideOutput<>("o", records(Event.class));
+  private static final SideOutput<Event> LATE_RATES = new SideOutput<>("r", records(Event.class));
 
   /** A record of either stream: what it is about, and when it happened in minutes. */
-  record Said(boolean rate, String about, long minute, String text) {
+  record Event(boolean rate, String about, long minute, String text) {
     Instant at() {
       return moment(minute);
     }
@@ -51,38 +51,38 @@ class TwoStreamsTest {
     return Instant.ofEpochSecond(1_000_000_020 + 60 * minute); // a full minute
   }
 
-  private static Said order(String about, long minute, String text) {
-    return new Said(false, about, minute, text);
+  private static Event order(String about, long minute, String text) {
+    return new Event(false, about, minute, text);
   }
 
-  private static Said rate(String about, long minute, String text) {
-    return new Said(true, about, minute, text);
+  private static Event rate(String about, long minute, String text) {
+    return new Event(true, about, minute, text);
   }
 
-  private static Stream<Said> only(Stream<Said> all, boolean rates) {
+  private static Stream<Event> only(Stream<Event> all, boolean rates) {
     return all.process(
             rates ? "rates" : "orders",
             1,
             () ->
-                (said, out) -> {
-                  if (said.rate() == rates) {
-                    out.emit(said);
+                (event, out) -> {
+                  if (event.rate() == rates) {
+                    out.emit(event);
                   }
                 },
-            records(Said.class))
-        .withTimestamps(Said::at);
+            records(Event.class))
+        .withTimestamps(Event::at);
   }
 
-  private static Stream<String> priced(Stream<Said> said) {
-    Stream<Said> all = said.withWatermarks(Said::at, MINUTE);
+  private static Stream<String> priced(Stream<Event> event) {
+    Stream<Event> all = event.withWatermarks(Event::at, MINUTE);
     return only(all, false)
-        .keyBy(Said::about, string())
-        .asOf(only(all, true).keyBy(Said::about, string()))
+        .keyBy(Event::about, string())
+        .asOf(only(all, true).keyBy(Event::about, string()))
         .lateTo(LATE_ORDERS, LATE_RATES)
         .mapAll(
             "priced",
             2,
-            (order, rate) -> order.text() + " " + rate.map(Said::text).orElse("?"),
+            (order, rate) -> order.text() + " " + rate.map(Event::text).orElse("?"),
             string());
   }
 
@@ -138,7 +138,7 @@ class TwoStreamsTest {
   @Test
   void aTableAnswersAsItWasThen() throws Exception {
     try (var run =
-        StreamRun.of(records(Said.class), TwoStreamsTest::priced, LATE_ORDERS, LATE_RATES)) {
+        StreamRun.of(records(Event.class), TwoStreamsTest::priced, LATE_ORDERS, LATE_RATES)) {
       run.process(rate("usd", 0, "1.1"), order("usd", 3, "a"), order("chf", 3, "b"));
       run.checkpoint();
       run.process(rate("usd", 3, "1.2"));
@@ -163,13 +163,14 @@ class TwoStreamsTest {
             JobDefinitionException.class,
             () ->
                 StreamRun.of(
-                    records(Said.class),
-                    said ->
-                        said.keyBy(Said::about, string())
+                    records(Event.class),
+                    event ->
+                        event
+                            .keyBy(Event::about, string())
                             .joinAll(
                                 "both",
                                 1,
-                                only(said, true).keyBy(Said::about, other),
+                                only(event, true).keyBy(Event::about, other),
                                 (one, two) -> "",
                                 string())));
     assertTrue(refused.getMessage().contains("make them alike"), refused.getMessage());
@@ -179,10 +180,11 @@ class TwoStreamsTest {
   void theFirstOfEachKeyPassesAndLaterOnesOnceTimeHasGoneBy() throws Exception {
     try (var run =
         StreamRun.of(
-            records(Said.class),
-            (Stream<Said> said) ->
-                said.withWatermarks(Said::at, MINUTE)
-                    .keyBy(Said::about, string())
+            records(Event.class),
+            (Stream<Event> event) ->
+                event
+                    .withWatermarks(Event::at, MINUTE)
+                    .keyBy(Event::about, string())
                     .deduplicate("once", 2, Duration.ofMinutes(10)))) {
       run.process(order("a", 0, "1"), order("b", 1, "2"), order("a", 9, "again"));
       run.checkpoint();
@@ -193,43 +195,44 @@ class TwoStreamsTest {
       run.process(order("a", 19, "again"), order("b", 12, "4"), order("a", 20, "5"));
       assertEquals(
           List.of("1", "2", "3", "4", "5"),
-          run.emitted().stream().map(Said::text).sorted().toList());
+          run.emitted().stream().map(Event::text).sorted().toList());
     }
   }
 
   /** Says what it knew, and remembers what comes for ten minutes. */
-  private static final class Memory implements KeyedOperator<String, Said, String> {
-    private final Ttl expiry;
+  private static final class Memory implements KeyedOperator<String, Event, String> {
+    private final Ttl ttl;
 
     @SuppressWarnings("NullAway.Init") // set by open, before all else
     private ValueState<String> last;
 
-    Memory(Ttl expiry) {
-      this.expiry = expiry;
+    Memory(Ttl ttl) {
+      this.ttl = ttl;
     }
 
     @Override
     public void open(KeyedContext context) {
-      last = context.value("last", string(), expiry);
+      last = context.value("last", string(), ttl);
     }
 
     @Override
-    public void process(String key, Said said, Output<String> out) throws Exception {
-      out.emit(said.text() + "<" + last.getOr("-"));
-      last.put(said.text());
+    public void process(String key, Event event, Output<String> out) throws Exception {
+      out.emit(event.text() + "<" + last.getOr("-"));
+      last.put(event.text());
     }
   }
 
   @Test
   void aStateIsThereForATimeOfTheStream() throws Exception {
-    Ttl expiry = Ttl.of(Duration.ofMinutes(10));
+    Ttl ttl = Ttl.of(Duration.ofMinutes(10));
     try (var run =
         StreamRun.of(
-            records(Said.class),
-            (Stream<Said> said) ->
-                said.withWatermarks(Said::at, Duration.ZERO)
-                    .keyBy(Said::about, string())
-                    .process("memory", 2, () -> new Memory(expiry), string()))) {
+            records(Event.class),
+            (Stream<Event> event) ->
+                event
+                    .withWatermarks(Event::at, Duration.ZERO)
+                    .keyBy(Event::about, string())
+                    .process("memory", 2, () -> new Memory(ttl), string()))) {
       run.process(order("a", 0, "1"), order("a", 1, "2"));
       run.timeReaches(moment(9));
       run.checkpoint();
@@ -245,8 +248,8 @@ class TwoStreamsTest {
 
   @Test
   void aStateIsThereForATimeOfTheClock() throws Exception {
-    Ttl expiry = Ttl.of(Duration.ofMinutes(10)).processingTime();
-    try (var run = OperatorRun.ofKeyed(() -> new Memory(expiry), Said::about, string())) {
+    Ttl ttl = Ttl.of(Duration.ofMinutes(10)).processingTime();
+    try (var run = OperatorRun.ofKeyed(() -> new Memory(ttl), Event::about, string())) {
       run.advanceTo(1_000_000);
       run.process(order("a", 0, "1"));
       run.advanceTo(1_599_999);
@@ -260,7 +263,7 @@ class TwoStreamsTest {
   }
 
   /** Writes behind each order what all rates were. */
-  private static final class AllRates implements BroadcastOperator<Said, Said, String> {
+  private static final class AllRates implements BroadcastOperator<Event, Event, String> {
     @SuppressWarnings("NullAway.Init") // set by open, before all else
     private OperatorState<String> known;
 
@@ -270,12 +273,12 @@ class TwoStreamsTest {
     }
 
     @Override
-    public void process(Said order, Output<String> out) throws Exception {
+    public void process(Event order, Output<String> out) throws Exception {
       out.emit(order.text() + known.get());
     }
 
     @Override
-    public void processBroadcast(Said rate, Output<String> out) {
+    public void processBroadcast(Event rate, Output<String> out) {
       known.add(rate.text());
     }
   }
@@ -284,10 +287,10 @@ class TwoStreamsTest {
   void whatAllInstancesAreToldEachKnowsOnceAlsoAfterARescale() throws Exception {
     try (var run =
         StreamRun.of(
-            records(Said.class),
-            (Stream<Said> said) ->
-                only(said, false)
-                    .processBroadcast("told", 3, only(said, true), AllRates::new, string()))) {
+            records(Event.class),
+            (Stream<Event> event) ->
+                only(event, false)
+                    .processBroadcast("told", 3, only(event, true), AllRates::new, string()))) {
       run.process(rate("", 0, "x"), rate("", 0, "y"));
       run.process(order("", 0, "1"), order("", 0, "2"), order("", 0, "3"));
       run.checkpoint();
@@ -384,7 +387,7 @@ class TwoStreamsTest {
             },
             JobArguments.none());
     try (SteppedJob running = SteppedJob.start(job)) {
-      running.settle(); // now both have said their time
+      running.settle(); // now both have sent their watermarks
       fast.set(100_000);
       running.settle();
       long waiting = count.get();

@@ -40,7 +40,7 @@ class JobTrialTest {
     return new GeneratorSource<Long>(number -> number, RECORDS, 0);
   }
 
-  /** Counts in the middle what a source says, and writes each count. */
+  /** Returns a job that passes numbers through an operator, counts them, and writes them. */
   private static Job job(
       Supplier<Source<Long>> source,
       Supplier<Operator<Long, String>> middle,
@@ -104,7 +104,7 @@ class JobTrialTest {
         "likely reason: operator 'middle' does not say the same of the same records");
   }
 
-  /** Of the whole process, and in no checkpoint. */
+  /** Shared by the whole process, and stored in no checkpoint. */
   private static final AtomicLong SEEN = new AtomicLong();
 
   @Test
@@ -115,7 +115,7 @@ class JobTrialTest {
             JobTrialTest::numbers,
             () -> (number, out) -> out.emit(number + " is number " + SEEN.incrementAndGet()),
             null),
-        "likely reason: operator 'middle' keeps something in the static field JobTrialTest.SEEN");
+        "likely reason: operator 'middle' keeps state in the static field JobTrialTest.SEEN");
   }
 
   @Test
@@ -140,10 +140,10 @@ class JobTrialTest {
                   }
                 },
             null),
-        "likely reason: operator 'middle' does not go on as it was after a restart");
+        "likely reason: operator 'middle' gives different results after a restart");
   }
 
-  /** Begins anew after each failure. */
+  /** Starts from the beginning after each failure. */
   private static final class Forgetful implements Source<Long> {
     private long next;
 
@@ -168,11 +168,11 @@ class JobTrialTest {
   void aSourceThatForgetsItsPositionIsNamed() {
     assertFound(
         job(Forgetful::new, JobTrialTest::honest, null),
-        "likely reason: source 'numbers' does not go on where the checkpoint was");
+        "likely reason: source 'numbers' does not resume at the position in the checkpoint");
   }
 
   /** Writes at once. */
-  private record Hasty(Path file) implements Sink<String> {
+  record Hasty(Path file) implements Sink<String> {
     @Override
     public void open(TaskContext context) throws Exception {
       Files.createDirectories(file.getParent());

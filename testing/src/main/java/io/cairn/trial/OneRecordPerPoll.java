@@ -3,8 +3,11 @@ package io.cairn.trial;
 import io.cairn.api.Output;
 import io.cairn.api.SideOutput;
 
-/** Lets a source end its poll after each record, so that a checkpoint can come behind any. */
-record OneByOne<T>(Output<T> output) implements Output<T> {
+/**
+ * An output that asks a source to end its poll after each record, so that a checkpoint can fall
+ * between any two records.
+ */
+record OneRecordPerPoll<T>(Output<T> output) implements Output<T> {
   @Override
   public void emit(T record) throws Exception {
     output.emit(record);

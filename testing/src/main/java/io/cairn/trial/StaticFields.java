@@ -6,25 +6,34 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The static fields of an operator's class and of those around it, as they were. */
-final class Statics {
+/**
+ * Remembers the values of the static fields of some classes and of their enclosing classes, to find
+ * out later whether the job's code has changed one.
+ */
+final class StaticFields {
   private final Map<Field, String> before = new LinkedHashMap<>();
 
-  private Statics() {}
+  private StaticFields() {}
 
-  static Statics of(Class<?> code) {
-    Statics statics = new Statics();
-    for (Class<?> one = written(code); one != null; one = one.getEnclosingClass()) {
-      for (Field field : one.getDeclaredFields()) {
-        if (Modifier.isStatic(field.getModifiers()) && !field.isSynthetic()) {
-          value(field).ifPresent(value -> statics.before.put(field, value));
-        }
+  static StaticFields of(Class<?>... classes) {
+    StaticFields statics = new StaticFields();
+    for (Class<?> code : classes) {
+      for (Class<?> one = written(code); one != null; one = one.getEnclosingClass()) {
+        statics.remember(one);
       }
     }
     return statics;
   }
 
-  /** A lambda has a class of its own; somebody wrote it in another one. */
+  private void remember(Class<?> type) {
+    for (Field field : type.getDeclaredFields()) {
+      if (Modifier.isStatic(field.getModifiers()) && !field.isSynthetic()) {
+        value(field).ifPresent(value -> before.put(field, value));
+      }
+    }
+  }
+
+  /** Returns the class in whose source the code stands. For a lambda, that is not its own class. */
   private static Class<?> written(Class<?> code) {
     int lambda = code.getName().indexOf("$$Lambda");
     if (lambda < 0) {
@@ -37,7 +46,7 @@ final class Statics {
     }
   }
 
-  /** The first whose value has another text now. */
+  /** Names the first field whose value has a different {@code toString} now, if there is one. */
   Optional<String> changed() {
     return before.entrySet().stream()
         .filter(one -> !value(one.getKey()).equals(Optional.of(one.getValue())))
@@ -56,7 +65,7 @@ final class Statics {
       field.setAccessible(true);
       return Optional.of(String.valueOf(field.get(null)));
     } catch (ReflectiveOperationException | RuntimeException e) {
-      return Optional.empty(); // of a module that does not show it
+      return Optional.empty(); // the field's module does not allow access
     }
   }
 }

@@ -13,22 +13,33 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.IntFunction;
 
-/** Gives each run a topic or table of its own, and reads it, by the connector of the job's sink. */
-final class ConnectorPlaces implements IntFunction<String>, CommittedRecords {
+/**
+ * Creates a new topic or table for each run of a trial, reads it back after the run, and removes
+ * it. The connector of the job's sink does this work, through {@link ReadableOutput}.
+ */
+final class ConnectorOutputs implements IntFunction<String>, CommittedRecords {
   private final Job job;
   private final Map<String, String> arguments;
   private final String argument;
   private final String model;
 
-  /** {@code argument} says where the job writes; outside of trials that is {@code model}. */
-  ConnectorPlaces(Job job, Map<String, String> arguments, String argument, String model) {
+  /**
+   * Prepares the outputs of one trial.
+   *
+   * @param argument the name of the job's argument that says where the job writes
+   * @param model the existing topic or table whose structure each new one copies
+   */
+  ConnectorOutputs(Job job, Map<String, String> arguments, String argument, String model) {
     this.job = job;
     this.arguments = arguments;
     this.argument = argument;
     this.model = model;
   }
 
-  /** Makes the place of a run. Run 0 is only defined, and needs none. */
+  /**
+   * Creates the topic or table for a run, and returns its name. Run 0 is defined but never started,
+   * so nothing is created for it.
+   */
   @Override
   public String apply(int run) {
     String place = model + "_trial_" + UUID.randomUUID().toString().substring(0, 8);
@@ -37,9 +48,12 @@ final class ConnectorPlaces implements IntFunction<String>, CommittedRecords {
       if (run > 0) {
         output.makeLike(model);
       }
-    } catch (Exception e) { // each connector has its own
+    } catch (Exception e) { // each connector throws its own exception types
       throw new JobDefinitionException(
-          "a trial needs a place like '" + model + "', and cannot make one: " + e.getMessage());
+          "a trial needs a topic or table like '"
+              + model
+              + "', and cannot make one: "
+              + e.getMessage());
     }
     return place;
   }

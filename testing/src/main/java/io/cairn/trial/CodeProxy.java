@@ -1,13 +1,16 @@
 package io.cairn.trial;
 
+import io.cairn.api.KeyedContext;
 import io.cairn.api.KeyedOperator;
 import io.cairn.api.Operator;
 import io.cairn.api.OperatorCode;
 import io.cairn.api.Output;
 import io.cairn.api.Poll;
+import io.cairn.api.RecordTimestamp;
 import io.cairn.api.Sink;
 import io.cairn.api.Source;
 import io.cairn.api.TaskContext;
+import io.cairn.api.outbox.IdempotentWriter;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -19,12 +22,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in front of the code of one task: the runtime calls this, and it the code. It has every
- * interface of the job API that the code has, as the runtime looks for some of them.
+ * A proxy between the runtime and the job's code in one task. It counts the calls, lets the trial
+ * kill the task at one of them, throttles sources, and takes samples of the records.
+ *
+ * <p>The proxy implements the same sub-interfaces of the job API as the code does, because the
+ * runtime tests for some of them.
  */
-final class Watched implements InvocationHandler {
-  /** What a failure can strike; the rest are questions, and the end. */
-  private static final Set<String> STRUCK =
+final class CodeProxy implements InvocationHandler {
+  /** The methods at which a task can be killed. The others only answer questions, or close. */
+  private static final Set<String> KILLABLE =
       Set.of(
           "open",
           "restore",
@@ -40,23 +46,28 @@ final class Watched implements InvocationHandler {
           "persist",
           "commit");
 
-  private static final Set<String> CUTS = Set.of("snapshot", "splits");
+  private static final Set<String> SNAPSHOTS = Set.of("snapshot", "splits");
 
   private final Object code;
-  private final By by;
-  private final Pace pace = new Pace();
+  private final Watchers by;
+  private final SourceThrottle throttle = new SourceThrottle();
   private volatile int instance;
+  private volatile RecordTimestamp timestamp = new RecordTimestamp();
 
-  /** Who watches it. */
-  record By(String operator, Moments moments, Samples samples) {}
+  /**
+   * The parts of the trial that watch one operator.
+   *
+   * @param dropsWrites whether the records that are written to this sink are dropped
+   */
+  record Watchers(String operator, KillSwitch killSwitch, Samples samples, boolean dropsWrites) {}
 
-  private Watched(Object code, By by) {
+  private CodeProxy(Object code, Watchers by) {
     this.code = code;
     this.by = by;
   }
 
-  /** The same code, watched. */
-  static OperatorCode watch(OperatorCode code, By by) {
+  /** Returns the same code with a proxy around each instance of it. */
+  static OperatorCode watch(OperatorCode code, Watchers by) {
     return code.match(
         new OperatorCode.Cases<OperatorCode>() {
           private <C> Supplier<C> watched(Supplier<? extends C> maker, Class<?> type) {
@@ -86,15 +97,20 @@ final class Watched implements InvocationHandler {
         });
   }
 
-  @SuppressWarnings("unchecked") // it has the interface of C that the runtime knows
-  private static <C> C watch(C code, Class<?> type, By by) {
+  // the proxy implements the interface through which the runtime uses C
+  @SuppressWarnings("unchecked")
+  private static <C> C watch(C code, Class<?> type, Watchers by) {
     Set<Class<?>> interfaces = new LinkedHashSet<>();
     for (Class<?> of = code.getClass(); of != null; of = of.getSuperclass()) {
       collect(of, type, interfaces);
     }
+    if (code instanceof IdempotentWriter.Provider<?>) {
+      // Other sinks write the records that their stores refuse through this interface.
+      interfaces.add(IdempotentWriter.Provider.class);
+    }
     return (C)
         Proxy.newProxyInstance(
-            type.getClassLoader(), interfaces.toArray(Class<?>[]::new), new Watched(code, by));
+            type.getClassLoader(), interfaces.toArray(Class<?>[]::new), new CodeProxy(code, by));
   }
 
   private static void collect(Class<?> from, Class<?> type, Set<Class<?>> into) {
@@ -112,26 +128,45 @@ final class Watched implements InvocationHandler {
     String name = method.getName();
     if (arguments != null && name.equals("open")) {
       instance = ((TaskContext) arguments[0]).instance();
+      if (arguments[0] instanceof KeyedContext context) {
+        timestamp = context.recordTimestamp();
+      }
     }
-    if (by.moments().isHeld() && name.equals("poll") && pace.isHeld()) {
-      LockSupport.parkNanos(Pace.PAUSE_NANOS);
+    if (by.killSwitch().isThrottled() && name.equals("poll") && throttle.isThrottled()) {
+      LockSupport.parkNanos(SourceThrottle.PAUSE_NANOS);
       return Poll.more();
     }
-    if (!STRUCK.contains(name)) {
+    if (by.dropsWrites() && name.equals("write")) {
+      return null;
+    }
+    if (!KILLABLE.contains(name)) {
       return call(method, arguments);
     }
-    if (CUTS.contains(name)) {
-      pace.cut();
+    if (SNAPSHOTS.contains(name)) {
+      throttle.checkpointTaken();
     }
-    by.samples().see(by.operator(), name, arguments);
-    Strike.Call call = new Strike.Call(by.operator(), instance, name);
-    long number = by.moments().before(call);
+    if (arguments != null) {
+      sample(name, arguments);
+    }
+    Kill.Call call = new Kill.Call(by.operator(), instance, name);
+    long number = by.killSwitch().before(call);
     if (name.equals("poll") && arguments != null) {
-      arguments[0] = new OneByOne<>((Output<?>) arguments[0]);
+      arguments[0] = new OneRecordPerPoll<>((Output<?>) arguments[0]);
     }
     Object result = call(method, arguments);
-    by.moments().after(call, number);
+    by.killSwitch().after(call, number);
     return result;
+  }
+
+  /** Samples the record that a call processes, and replaces its output by one that samples. */
+  private void sample(String method, Object[] arguments) {
+    int last = arguments.length - 1;
+    if (method.equals("process")) {
+      by.samples().addInput(by.operator(), arguments[last - 1], timestamp.get());
+    }
+    if (arguments[last] instanceof Output<?> out) {
+      arguments[last] = by.samples().sampling(by.operator(), out);
+    }
   }
 
   private @Nullable Object call(Method method, Object @Nullable [] arguments) throws Throwable {
