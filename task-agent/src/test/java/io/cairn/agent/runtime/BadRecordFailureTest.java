@@ -47,6 +47,7 @@ class BadRecordFailureTest {
                   case "operatorId" -> "in";
                   case "instance" -> 0;
                   case "parallelism", "formatLevel" -> 1;
+                  case "hasDeadLetterSink" -> false;
                   case "metrics" -> TaskMetrics.unseen();
                   case "openBlobStore" -> BlobStores.open((URI) arguments[0], Map.of());
                   default -> Optional.empty();
