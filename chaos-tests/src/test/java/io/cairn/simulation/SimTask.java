@@ -59,7 +59,7 @@ final class SimTask implements TaskSnapshots {
     SimulatedTime.restore(flow.splitWatermarks(), state);
     if (!flow.inFlight().isEmpty()) {
       state.putList(
-          OperatorStateNames.OVERTAKEN, OperatorStateStore.Redistribution.UNION, flow.inFlight());
+          OperatorStateNames.IN_FLIGHT, OperatorStateStore.Redistribution.UNION, flow.inFlight());
     }
     if (restored.state().ended()) {
       state.put(OperatorStateNames.ENDED, new byte[] {1});
@@ -168,7 +168,7 @@ final class SimTask implements TaskSnapshots {
       attempt.report(task, TaskPhase.TASK_PHASE_DECLINED, checkpointId);
       return;
     }
-    List<byte[]> inFlight = state.getList(OperatorStateNames.OVERTAKEN);
+    List<byte[]> inFlight = state.getList(OperatorStateNames.IN_FLIGHT);
     if (inFlight != null) {
       world.count("in-flight records in a snapshot");
     }

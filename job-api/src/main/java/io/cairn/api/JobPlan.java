@@ -79,7 +79,7 @@ public record JobPlan(
      * Returns the partitioning that is reported to the coordinators. They treat broadcast and
      * pointwise edges like round robin edges, and know only the last kind.
      */
-    public Partitioning told() {
+    public Partitioning coordinatorPartitioning() {
       return isBroadcast() || partitioning == Partitioning.POINTWISE
           ? Partitioning.REBALANCE
           : partitioning;

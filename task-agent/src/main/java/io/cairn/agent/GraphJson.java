@@ -40,7 +40,7 @@ public final class GraphJson {
               .addObject()
               .put("from", plan.nodes().get(edge.from()).id())
               .put("to", plan.nodes().get(edge.to()).id())
-              .put("partitioning", edge.told().name());
+              .put("partitioning", edge.coordinatorPartitioning().name());
       if (edge.partitioning() == Partitioning.FORWARD && !edge.isChained()) {
         written.put(UNCHAINED, true);
       }

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
  * would be after a lost response.
  */
 final class DeferredSinkCalls implements SinkCalls {
-  private final Queue<Errand> waiting = new ArrayDeque<>();
+  private final Queue<Call> waiting = new ArrayDeque<>();
   private final Random random;
 
   DeferredSinkCalls(Random random) {
@@ -19,7 +19,7 @@ final class DeferredSinkCalls implements SinkCalls {
   }
 
   @Override
-  public void add(Errand errand) {
+  public void add(Call errand) {
     waiting.add(errand);
   }
 
@@ -32,7 +32,7 @@ final class DeferredSinkCalls implements SinkCalls {
 
   /** Makes all queued calls in order. A call that fails stays at the head of the queue. */
   void makeAll() throws Exception {
-    for (Errand next = waiting.peek(); next != null; next = waiting.peek()) {
+    for (Call next = waiting.peek(); next != null; next = waiting.peek()) {
       next.run();
       waiting.remove();
       if (random.nextInt(4) == 0) {

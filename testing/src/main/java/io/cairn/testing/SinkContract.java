@@ -168,10 +168,10 @@ public final class SinkContract {
       return any.ofCluster(cluster);
     }
 
-    private SinkTaskCode.Beside beside(Path spool) {
+    private SinkTaskCode.Spooling beside(Path spool) {
       DeferredSinkCalls late = new DeferredSinkCalls(calls);
       deferredCalls.add(late);
-      return new SinkTaskCode.Beside(spool, late);
+      return new SinkTaskCode.Spooling(spool, late);
     }
 
     private void makeDeferredCalls() throws Exception {

@@ -200,7 +200,7 @@ public final class SteppedJob implements AutoCloseable {
   public void checkpoint(Random random) throws Exception {
     begin(new Barrier(checkpoints + 1, false));
     if (random.nextBoolean()) {
-      tasks.tell(Orders.NONE.overtake(checkpoints, Duration.ZERO));
+      tasks.tell(Orders.NONE.unalignAfter(checkpoints, Duration.ZERO));
     }
     while (!running.isWhole()) {
       work(random);

@@ -223,7 +223,8 @@ final class Suspects {
         Optional<String> varies = Sample.firstDifference(first, replay.withoutFailure());
         if (varies.isPresent()) {
           return Optional.of(
-              ("operator '%s' does not say the same of the same records: %s; it may read the clock,"
+              ("operator '%s' gives different results for the same records: %s; it may"
+                      + " read the clock,"
                       + " draw random numbers, or depend on the order of a hash map")
                   .formatted(operator, varies.get()));
         }

@@ -134,7 +134,7 @@ class LargeRecordsTest {
           assertThrows(
               IllegalArgumentException.class, () -> run.process("0123456789".repeat(1_000_000)));
       assertEquals(
-          "a record has 70,000,004 bytes, more than 67,108,864: emit its parts one by one",
+          "a record has 70,000,004 bytes, more than 67,108,864: split it into smaller records",
           refused.getMessage());
     }
   }

@@ -53,7 +53,7 @@ class OutboxBehindTest {
                     context.store().operatorState(),
                     0,
                     committed -> {},
-                    Optional.of(new SinkTaskCode.Beside(directory.resolve("spool"), sinkCalls))),
+                    Optional.of(new SinkTaskCode.Spooling(directory.resolve("spool"), sinkCalls))),
             1,
             1));
   }

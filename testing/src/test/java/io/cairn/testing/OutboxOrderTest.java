@@ -75,7 +75,7 @@ class OutboxOrderTest {
                   context.store().operatorState(),
                   0,
                   committed -> {},
-                  Optional.of(new SinkTaskCode.Beside(directory.resolve("spool"), late)));
+                  Optional.of(new SinkTaskCode.Spooling(directory.resolve("spool"), late)));
             },
             parallelism,
             attempt,

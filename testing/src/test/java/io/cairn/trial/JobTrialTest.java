@@ -101,7 +101,7 @@ class JobTrialTest {
             JobTrialTest::numbers,
             () -> (number, out) -> out.emit(number + " at " + Instant.now().getEpochSecond()),
             null),
-        "likely reason: operator 'middle' does not say the same of the same records");
+        "likely reason: operator 'middle' gives different results for the same records");
   }
 
   /** Shared by the whole process, and stored in no checkpoint. */

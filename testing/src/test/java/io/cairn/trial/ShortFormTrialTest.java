@@ -197,7 +197,7 @@ class ShortFormTrialTest {
                     .map(box -> box.value, Long.class),
             sum -> sum + random());
 
-    assertBlames(job, "operator 'sums' does not say the same of the same records");
+    assertBlames(job, "operator 'sums' gives different results for the same records");
   }
 
   @Test

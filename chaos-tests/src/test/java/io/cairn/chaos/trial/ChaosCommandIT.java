@@ -75,7 +75,7 @@ class ChaosCommandIT {
   void whoeverDrawsRandomNumbersIsNamed() throws Exception {
     assertEquals(1, chaos(Lottery.class), output::toString);
     assertTrue(
-        output.toString().contains("operator 'draw' does not say the same of the same records"),
+        output.toString().contains("operator 'draw' gives different results for the same records"),
         output::toString);
     output.getBuffer().setLength(0);
     assertEquals(0, chaos(Lottery.class, "--ignore=wins .*", "--minutes=0"), output::toString);

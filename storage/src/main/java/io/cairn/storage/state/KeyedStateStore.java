@@ -314,7 +314,7 @@ public final class KeyedStateStore implements AutoCloseable {
   }
 
   /** Returns the current metrics of this store's RocksDB. This takes a few microseconds. */
-  public StateMetrics figures() {
+  public StateMetrics metrics() {
     checkOpen();
     return database == null ? StateMetrics.NONE : database.metrics();
   }

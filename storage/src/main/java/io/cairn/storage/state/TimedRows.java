@@ -64,7 +64,7 @@ public final class TimedRows {
 
   /** A timer that was due and has been removed. */
   @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-  public record Due(long time, byte[] key, String word) {}
+  public record Due(long time, byte[] key, String tag) {}
 
   /** Opens the timers. It only checks whether any exist, and loads them later on demand. */
   TimedRows(StateFamily family, CurrentKey currentKey) {

@@ -118,7 +118,7 @@ final class TimedRowsTest {
         assertTrue(model.isEmpty() || first > now, () -> "seed " + seed + ": by " + now);
         return false;
       }
-      Entry entry = new Entry(due.time(), ByteBuffer.wrap(due.key()).getInt(), due.word());
+      Entry entry = new Entry(due.time(), ByteBuffer.wrap(due.key()).getInt(), due.tag());
       assertTrue(model.remove(entry), () -> "seed " + seed + ": " + entry);
       int group = KeyGroups.ofKey(due.key(), KEY_GROUPS);
       for (Entry earlier : model.headSet(new Entry(due.time(), 0, ""))) {

@@ -58,7 +58,7 @@ final class AgentMeters {
 
   /** Returns the task's watermark, or NaN if it has none. */
   private static double timeOf(TaskLoad task) {
-    TaskLoad.StreamClock time = task.time();
+    TaskLoad.TaskWatermark time = task.time();
     return time == null || !time.reached().isTime() ? Double.NaN : time.reached().millis();
   }
 
@@ -75,7 +75,7 @@ final class AgentMeters {
   /** A running task, and its newest snapshot on this agent if it has one. */
   private record Shown(TaskLoad load, @Nullable TaskSnapshot newest) {
     StateMetrics state() {
-      return newest == null ? StateMetrics.NONE : newest.figures();
+      return newest == null ? StateMetrics.NONE : newest.metrics();
     }
   }
 

@@ -58,7 +58,7 @@ final class AgentSessionListener implements SessionListener {
   private final PeerGrace grace;
   private final UnsentLogLines lines;
   private final Consumer<AgentEnd> end;
-  private final ProgressToReport movement;
+  private final ProgressToReport activity;
   private final JobQuestions questions;
 
   /**
@@ -92,7 +92,7 @@ final class AgentSessionListener implements SessionListener {
     this.grace = services.grace();
     this.lines = services.lines();
     this.end = end;
-    this.movement = new ProgressToReport(System::nanoTime, jobs::movement);
+    this.activity = new ProgressToReport(System::nanoTime, jobs::activity);
     this.questions = new JobQuestions(services.jars());
   }
 
@@ -230,8 +230,8 @@ final class AgentSessionListener implements SessionListener {
   }
 
   @Override
-  public List<TaskActivity> movement() {
-    return movement.next();
+  public List<TaskActivity> activity() {
+    return activity.next();
   }
 
   @Override

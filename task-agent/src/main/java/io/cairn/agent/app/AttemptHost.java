@@ -262,11 +262,11 @@ final class AttemptHost implements HostedJobs.Host {
   }
 
   @Override
-  public List<io.cairn.protocol.v1.TaskActivity> movement() {
+  public List<io.cairn.protocol.v1.TaskActivity> activity() {
     AttemptRuntime running = runtime;
     return running == null || state != State.RUNNING
         ? List.of()
-        : running.movement().stream().map(task -> ProgressMessages.of(task, attempt())).toList();
+        : running.activity().stream().map(task -> ProgressMessages.of(task, attempt())).toList();
   }
 
   @Override

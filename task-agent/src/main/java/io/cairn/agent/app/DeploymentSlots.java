@@ -48,13 +48,7 @@ final class DeploymentSlots {
   }
 
   private static boolean allowsChaining(Edge edge) {
-    return edge.getPartitioning() == Partitioning.PARTITIONING_FORWARD && !isUnchained(edge);
-  }
-
-  /** Reads the field {@code unchained} by its number in job.proto. */
-  private static boolean isUnchained(Edge edge) {
-    return edge.getUnknownFields().hasField(4)
-        || edge.getAllFields().keySet().stream().anyMatch(field -> field.getNumber() == 4);
+    return edge.getPartitioning() == Partitioning.PARTITIONING_FORWARD && !edge.getUnchained();
   }
 
   private static boolean isOn(String agentId, Deploy deploy, int task) {

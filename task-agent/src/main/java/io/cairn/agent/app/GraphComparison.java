@@ -62,6 +62,6 @@ final class GraphComparison {
 
   private static String describe(JobPlan plan, JobPlan.Edge<?> edge) {
     String from = plan.nodes().get(edge.from()).id();
-    return from + "-" + edge.told() + "->" + plan.nodes().get(edge.to()).id();
+    return from + "-" + edge.coordinatorPartitioning() + "->" + plan.nodes().get(edge.to()).id();
   }
 }

@@ -73,7 +73,7 @@ public final class HostedJobs {
     }
 
     /** Returns the progress of the tasks. */
-    default List<TaskActivity> movement() {
+    default List<TaskActivity> activity() {
       return List.of();
     }
 
@@ -214,8 +214,8 @@ public final class HostedJobs {
   }
 
   /** Returns the progress of the tasks on this agent. */
-  public List<TaskActivity> movement() {
-    return all().flatMap(host -> host.movement().stream()).toList();
+  public List<TaskActivity> activity() {
+    return all().flatMap(host -> host.activity().stream()).toList();
   }
 
   /** Returns the errors of sinks on this agent whose stores do not accept their output. */

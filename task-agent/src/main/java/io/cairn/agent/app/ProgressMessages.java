@@ -49,13 +49,13 @@ final class ProgressMessages {
     if (input != null) {
       message.setInput(InputLeft.newBuilder().setRead(input.read()).setLeft(input.left()));
     }
-    TaskLoad.StreamClock time = load.time();
+    TaskLoad.TaskWatermark time = load.time();
     if (time != null) {
       message.setTime(
           WatermarkValues.newBuilder()
               .setMillis(time.reached().millis())
               .setHeldBy(time.heldBy() + 1)
-              .setPart(time.reached().part())
+              .setPart(time.reached().split())
               .setIdle(time.reached().idle())
               .setFutureAllowed(time.reached().maxAheadMillis() == Long.MAX_VALUE));
     }

@@ -30,7 +30,7 @@ public final class ViewRules {
         orders = orders.trigger(new Barrier(running.getCheckpointId(), last, halts));
         if (running.hasOvertakeAfterMillis()) {
           orders =
-              orders.overtake(
+              orders.unalignAfter(
                   running.getCheckpointId(), Duration.ofMillis(running.getOvertakeAfterMillis()));
         }
       }

@@ -31,9 +31,9 @@ final class Watchdog {
 
   /** Checks all tasks once. A thread is reported only once, until it has responded again. */
   void look(long jobId, long attempt, AttemptRuntime runtime) {
-    List<Thread> deaf = runtime.deaf(DEAF_MILLIS);
-    reported.retainAll(deaf);
-    for (Thread thread : deaf) {
+    List<Thread> unresponsive = runtime.unresponsive(DEAF_MILLIS);
+    reported.retainAll(unresponsive);
+    for (Thread thread : unresponsive) {
       if (reported.add(thread)) {
         log.warn(
             "job-{} attempt {}: a task has not reacted for {} s: {}",

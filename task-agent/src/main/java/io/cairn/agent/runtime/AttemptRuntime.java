@@ -95,7 +95,7 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   }
 
   /** Returns the progress and health of each running task. Always call it from the same thread. */
-  public List<TaskActivity> movement() {
+  public List<TaskActivity> activity() {
     return chains.stream().flatMap(chain -> chain.activity().stream()).toList();
   }
 
@@ -238,14 +238,14 @@ public final class AttemptRuntime implements AttemptControl, ChainThread.Owner {
   }
 
   /** Returns the threads that have left their orders unread for more than {@code millis}. */
-  public List<Thread> deaf(long millis) {
-    List<Thread> deaf = new ArrayList<>();
+  public List<Thread> unresponsive(long millis) {
+    List<Thread> unresponsive = new ArrayList<>();
     for (int i = 0; i < threads.size(); i++) {
       if (threads.get(i).isAlive() && chains.get(i).tasks().inbox().unreadOrdersMillis() > millis) {
-        deaf.add(threads.get(i));
+        unresponsive.add(threads.get(i));
       }
     }
-    return deaf;
+    return unresponsive;
   }
 
   @Override

@@ -163,7 +163,9 @@ final class ChainInbox implements InputChannel.Listener {
         () -> {
           orders.settled().ifPresent(over -> view = view.next(over.upTo(), over.running()));
           orders.triggers().forEach(barrier -> triggers.put(barrier.checkpointId(), barrier));
-          orders.overtaking().forEach((id, after) -> alignmentTimeouts.put(id, after.toNanos()));
+          orders
+              .alignmentTimeouts()
+              .forEach((id, after) -> alignmentTimeouts.put(id, after.toNanos()));
           triggers.keySet().removeIf(view::isOver);
           alignmentTimeouts.keySet().removeIf(view::isOver);
           completed = Math.max(completed, orders.completed());

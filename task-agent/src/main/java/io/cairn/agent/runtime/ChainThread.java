@@ -140,7 +140,7 @@ final class ChainThread implements Runnable {
    * Returns the watermark of a task, or null if it has none. All tasks of a chain share one
    * watermark, so each later task is reported as waiting for the first.
    */
-  private TaskLoad.@Nullable StreamClock clock(int stage) {
+  private TaskLoad.@Nullable TaskWatermark clock(int stage) {
     ChainMachine machine = stepped;
     TaskIdentity first = tasks.first();
     if (machine == null || !first.node().traits().isTimed()) {
@@ -149,7 +149,7 @@ final class ChainThread implements Runnable {
     ChainWatermark reached = machine.timeReached();
     int port = reached.port();
     int sender = port < 0 ? -1 : tasks.inputs().get(port).key().fromTask();
-    return new TaskLoad.StreamClock(reached, stage == 0 ? sender : first.task());
+    return new TaskLoad.TaskWatermark(reached, stage == 0 ? sender : first.task());
   }
 
   /**

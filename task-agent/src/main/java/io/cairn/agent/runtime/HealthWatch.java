@@ -82,7 +82,7 @@ final class HealthWatch {
    * then chosen to let the watermark wait.
    */
   private long watermarkHeldNanos(TaskLoad load, long nowNanos) {
-    TaskLoad.StreamClock time = load.time();
+    TaskLoad.TaskWatermark time = load.time();
     if (time == null) {
       return 0;
     }

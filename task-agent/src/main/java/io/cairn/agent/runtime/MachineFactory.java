@@ -415,7 +415,7 @@ final class MachineFactory {
               task.spec().restoredCheckpoint(),
               checkpointId -> services.listener().committed(task.task(), checkpointId),
               Optional.of(
-                  new SinkTaskCode.Beside(
+                  new SinkTaskCode.Spooling(
                       services.directories().spool(task.task()), sinkCalls(task)))),
           factory.create());
     }

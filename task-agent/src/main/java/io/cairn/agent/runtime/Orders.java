@@ -16,15 +16,15 @@ import java.util.Optional;
  * @param settled which checkpoints have ended; tasks stop any work for these
  * @param triggers the barriers that sources must emit, unless they have done so already or the
  *     checkpoint has ended
- * @param overtaking the alignment timeouts, by checkpoint. A checkpoint becomes unaligned at a task
- *     that still lacks barriers this long after it first received the timeout.
+ * @param alignmentTimeouts the alignment timeouts, by checkpoint. A checkpoint becomes unaligned at
+ *     a task that still lacks barriers this long after it first received the timeout.
  * @param completed the newest COMPLETED checkpoint, up to which sinks commit, or 0 if there is none
  * @param draining whether sources must stop emitting and report the end of their input
  */
 public record Orders(
     Optional<Settled> settled,
     List<Barrier> triggers,
-    Map<Long, Duration> overtaking,
+    Map<Long, Duration> alignmentTimeouts,
     long completed,
     boolean draining) {
 
@@ -40,30 +40,30 @@ public record Orders(
   /** Returns a copy that says which checkpoints have ended; see {@link Settled}. */
   public Orders settle(long upTo, List<Long> running) {
     return new Orders(
-        Optional.of(new Settled(upTo, running)), triggers, overtaking, completed, draining);
+        Optional.of(new Settled(upTo, running)), triggers, alignmentTimeouts, completed, draining);
   }
 
   /** Returns a copy with one more barrier for the sources to emit. */
   public Orders trigger(Barrier barrier) {
     List<Barrier> all = new ArrayList<>(triggers);
     all.add(barrier);
-    return new Orders(settled, all, overtaking, completed, draining);
+    return new Orders(settled, all, alignmentTimeouts, completed, draining);
   }
 
   /** Returns a copy that lets a checkpoint become unaligned after the given timeout. */
-  public Orders overtake(long checkpointId, Duration after) {
-    Map<Long, Duration> all = new HashMap<>(overtaking);
+  public Orders unalignAfter(long checkpointId, Duration after) {
+    Map<Long, Duration> all = new HashMap<>(alignmentTimeouts);
     all.put(checkpointId, after);
     return new Orders(settled, triggers, all, completed, draining);
   }
 
   /** Returns a copy that announces a COMPLETED checkpoint. */
   public Orders complete(long checkpointId) {
-    return new Orders(settled, triggers, overtaking, checkpointId, draining);
+    return new Orders(settled, triggers, alignmentTimeouts, checkpointId, draining);
   }
 
   /** Returns a copy that makes the sources end their input. */
   public Orders drain() {
-    return new Orders(settled, triggers, overtaking, completed, true);
+    return new Orders(settled, triggers, alignmentTimeouts, completed, true);
   }
 }

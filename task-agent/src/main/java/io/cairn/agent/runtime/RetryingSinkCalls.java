@@ -93,7 +93,7 @@ final class RetryingSinkCalls implements SinkCalls {
   }
 
   @Override
-  public void add(Errand call) {
+  public void add(Call call) {
     pending.add(nanoClock.getAsLong());
     try {
       thread.execute(() -> untilDone(call));
@@ -141,7 +141,7 @@ final class RetryingSinkCalls implements SinkCalls {
     }
   }
 
-  private void untilDone(Errand call) {
+  private void untilDone(Call call) {
     Duration pause = FIRST_PAUSE;
     int refusals = 0;
     while (!thread.isShutdown()) {

@@ -74,17 +74,17 @@ final class Snapshotter implements TaskSnapshots {
     context.keepLists();
     Optional<PendingSnapshot> begun = begin(checkpointId);
     if (begun.isPresent()) {
-      StateMetrics figures = store.figures();
+      StateMetrics metrics = store.metrics();
       long since = reachedNanos;
       long stoodNanos = System.nanoTime() - since;
-      AtBarrier atBarrier = new AtBarrier(checkpointId, alignment, since, stoodNanos, figures);
+      AtBarrier atBarrier = new AtBarrier(checkpointId, alignment, since, stoodNanos, metrics);
       localStages.execute(() -> finish(begun.get(), atBarrier, outside));
     }
   }
 
   /** The measurements that are taken at the barrier. */
   private record AtBarrier(
-      long checkpointId, Alignment alignment, long since, long stoodNanos, StateMetrics figures) {}
+      long checkpointId, Alignment alignment, long since, long stoodNanos, StateMetrics metrics) {}
 
   /** Stops all reports of snapshots, and waits for a report that is in progress. */
   void close() {
@@ -159,10 +159,10 @@ final class Snapshotter implements TaskSnapshots {
             local,
             TimeUnit.NANOSECONDS.toMillis(alignment.nanos()),
             alignment.bytes(),
-            alignment.overtaken(),
+            alignment.inFlightBytes(),
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - atBarrier.since()),
             new SnapshotCost(atBarrier.stoodNanos() + beside, atOnce),
-            atBarrier.figures());
+            atBarrier.metrics());
     synchronized (reporting) {
       if (closed) {
         return;

@@ -62,6 +62,6 @@ final class TaskChains {
 
   private boolean isHere(int task) {
     TaskPlace place = spec.places().get(task);
-    return place.part() == spec.part() && place.agentId().equals(agentId);
+    return place.region() == spec.region() && place.agentId().equals(agentId);
   }
 }

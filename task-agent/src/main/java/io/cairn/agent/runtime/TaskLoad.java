@@ -29,7 +29,7 @@ public record TaskLoad(
     long backPressuredNanos,
     long idleNanos,
     @Nullable InputProgress input,
-    @Nullable StreamClock time,
+    @Nullable TaskWatermark time,
     int queuePercent) {
 
   /**
@@ -38,5 +38,5 @@ public record TaskLoad(
    * @param heldBy the number of the sender with the lowest watermark, or -1 if no sender holds it
    *     back
    */
-  public record StreamClock(ChainWatermark reached, int heldBy) {}
+  public record TaskWatermark(ChainWatermark reached, int heldBy) {}
 }

@@ -8,21 +8,21 @@ import io.cairn.storage.state.StateMetrics;
  *
  * @param alignMillis the time from the first barrier to the last one
  * @param alignBytes the size of the records that were read from other channels during that time
- * @param overtakenBytes the size of the in-flight records that an unaligned checkpoint has added to
+ * @param inFlightBytes the size of the in-flight records that an unaligned checkpoint has added to
  *     the snapshot
  * @param localMillis the time from the last barrier until the snapshot was durable
  * @param cost the cost of the snapshot so far, without its upload
- * @param figures the metrics of the task's keyed state at the barrier
+ * @param metrics the metrics of the task's keyed state at the barrier
  */
 public record TaskSnapshot(
     long checkpointId,
     LocalSnapshot local,
     long alignMillis,
     long alignBytes,
-    long overtakenBytes,
+    long inFlightBytes,
     long localMillis,
     SnapshotCost cost,
-    StateMetrics figures) {
+    StateMetrics metrics) {
   /** Creates a snapshot without in-flight records, cost or metrics of keyed state. */
   public TaskSnapshot(
       long checkpointId, LocalSnapshot local, long alignMillis, long alignBytes, long localMillis) {

@@ -380,7 +380,7 @@ public final class SessionClient implements AutoCloseable, CoordinatorLink.Event
             .addAllProgress(listener.progress())
             .addAllAligning(listener.aligning())
             .addAllKept(listener.kept())
-            .addAllActivity(listener.movement())
+            .addAllActivity(listener.activity())
             .addAllLines(listener.lines(welcome.getTerm()))
             .setStuckTasks(listener.stuckTasks())
             .setDiskFull(listener.diskFull())

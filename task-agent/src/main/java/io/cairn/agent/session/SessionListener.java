@@ -95,7 +95,7 @@ public interface SessionListener {
   }
 
   /** Returns the progress and health of the tasks. The list is empty for most heartbeats. */
-  default List<TaskActivity> movement() {
+  default List<TaskActivity> activity() {
     return List.of();
   }
 

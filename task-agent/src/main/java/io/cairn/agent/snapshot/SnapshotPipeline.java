@@ -422,7 +422,7 @@ public final class SnapshotPipeline {
     SnapshotStats stats =
         SnapshotStats.newBuilder()
             .setAlignMillis(upload.snapshot.alignMillis())
-            .setOvertakenBytes(upload.snapshot.overtakenBytes())
+            .setOvertakenBytes(upload.snapshot.inFlightBytes())
             .setLocalMillis(upload.snapshot.localMillis())
             .setUploadMillis(took.toMillis())
             .setUploadedBytes(stored.uploadedBytes())

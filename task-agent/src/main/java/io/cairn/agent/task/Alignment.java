@@ -6,10 +6,10 @@ package io.cairn.agent.task;
  *
  * @param nanos the time from the first barrier to the last one
  * @param bytes the size of the records that the task read from other channels during that time
- * @param overtaken the size in bytes of the in-flight records that an unaligned checkpoint stores
- *     in the snapshot
+ * @param inFlightBytes the size in bytes of the in-flight records that an unaligned checkpoint
+ *     stores in the snapshot
  */
-public record Alignment(long nanos, long bytes, long overtaken) {
+public record Alignment(long nanos, long bytes, long inFlightBytes) {
   /** The metrics of a task that did not wait for any barrier, such as a source. */
   public static final Alignment NONE = new Alignment(0, 0, 0);
 }

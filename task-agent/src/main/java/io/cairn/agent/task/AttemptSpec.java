@@ -16,8 +16,8 @@ import java.util.Map;
  * @param leavesTransactions whether sinks must not commit the prepared transactions in the restored
  *     state, because another job is still running and commits them
  * @param places the location of every task of the job, in task order
- * @param part the failover region that this attempt runs; the tasks of other regions start and stop
- *     independently
+ * @param region the failover region that this attempt runs; the tasks of other regions start and
+ *     stop independently
  * @param inherited the rules for restored states that the job's code does not declare
  * @param formatLevel the cluster's format level; tasks write nothing that needs a higher level
  * @param badRecords the bad-record policies that a user has set to override the job's own, by
@@ -32,7 +32,7 @@ public record AttemptSpec(
     long restoredCheckpoint,
     boolean leavesTransactions,
     List<TaskPlace> places,
-    int part,
+    int region,
     InheritedStates inherited,
     int formatLevel,
     Map<String, BadRecordPolicy> badRecords) {

@@ -192,7 +192,7 @@ public final class ChainOutputs {
       throw new IllegalArgumentException(
           String.format(
               Locale.ROOT,
-              "a record has %,d bytes, more than %,d: emit its parts one by one",
+              "a record has %,d bytes, more than %,d: split it into smaller records",
               bytes,
               Elements.MAX_BYTES_IN_PIECES));
     }

@@ -8,7 +8,7 @@ package io.cairn.agent.task;
  *     watermark yet. {@link Long#MAX_VALUE} means that the input has ended.
  * @param port the input channel that holds the watermark back, or -1 if the chain begins with a
  *     source
- * @param part the source's split that holds the watermark back; empty if the chain has no source,
+ * @param split the source's split that holds the watermark back; empty if the chain has no source,
  *     or the source does not name its splits
  * @param idle whether all input of the chain is idle
  * @param maxAheadMillis how far the job allows a timestamp to be ahead of the wall clock. {@link
@@ -16,10 +16,10 @@ package io.cairn.agent.task;
  *     does not know the limit.
  */
 public record ChainWatermark(
-    long millis, int port, String part, boolean idle, long maxAheadMillis) {
+    long millis, int port, String split, boolean idle, long maxAheadMillis) {
   /** Creates the watermark of a chain that is active and has no limit for timestamps. */
-  public ChainWatermark(long millis, int port, String part) {
-    this(millis, port, part, false, Long.MAX_VALUE);
+  public ChainWatermark(long millis, int port, String split) {
+    this(millis, port, split, false, Long.MAX_VALUE);
   }
 
   /** Returns whether {@link #millis} is a point in time rather than one of the special values. */

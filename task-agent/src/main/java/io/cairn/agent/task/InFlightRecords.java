@@ -56,7 +56,7 @@ public record InFlightRecords(Origin origin, ChannelBuffer records) {
    */
   public static List<InFlightRecords> of(OperatorStateStore state) throws IOException {
     List<InFlightRecords> all = new ArrayList<>();
-    List<byte[]> kept = state.getList(OperatorStateNames.OVERTAKEN);
+    List<byte[]> kept = state.getList(OperatorStateNames.IN_FLIGHT);
     for (byte[] bytes : kept == null ? List.<byte[]>of() : kept) {
       all.add(decode(bytes));
     }
@@ -82,14 +82,14 @@ public record InFlightRecords(Origin origin, ChannelBuffer records) {
   /** Replaces the in-flight records in a task's operator state with the given batches. */
   static void keep(List<InFlightRecords> all, OperatorStateStore state) throws IOException {
     if (all.isEmpty()) {
-      state.remove(OperatorStateNames.OVERTAKEN);
+      state.remove(OperatorStateNames.IN_FLIGHT);
       return;
     }
     List<byte[]> encoded = new ArrayList<>();
     for (InFlightRecords each : all) {
       encoded.add(each.encode());
     }
-    state.putList(OperatorStateNames.OVERTAKEN, OperatorStateStore.Redistribution.UNION, encoded);
+    state.putList(OperatorStateNames.IN_FLIGHT, OperatorStateStore.Redistribution.UNION, encoded);
   }
 
   static InFlightRecords decode(byte[] bytes) throws IOException {

@@ -177,18 +177,18 @@ final class KeyTimers implements Timers {
       return false;
     }
     long atMillis = due.time();
-    if (due.word().equals(NO_NAME)) {
+    if (due.tag().equals(NO_NAME)) {
       if (older != null) {
         older.remove(atMillis);
       }
     } else {
-      OptionalLong really = named().take(due.word(), atMillis, byMillis);
+      OptionalLong really = named().take(due.tag(), atMillis, byMillis);
       if (really.isEmpty()) {
         return true;
       }
       atMillis = really.getAsLong();
     }
-    callback.onTimer(due.key(), due.word(), atMillis);
+    callback.onTimer(due.key(), due.tag(), atMillis);
     return true;
   }
 }

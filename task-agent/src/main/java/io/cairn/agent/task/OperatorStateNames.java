@@ -29,7 +29,7 @@ public final class OperatorStateNames {
   public static final String PREPARED = "prepared";
 
   /** The list of an unaligned checkpoint's in-flight records. See {@link InFlightRecords}. */
-  public static final String OVERTAKEN = OperatorStateStore.RUNTIME_PREFIX + "overtaken";
+  public static final String IN_FLIGHT = OperatorStateStore.RUNTIME_PREFIX + "overtaken";
 
   /** The list of the watermarks of a keyed task's key groups. See {@link GroupTimes}. */
   static final String TIME = OperatorStateStore.RUNTIME_PREFIX + "time";

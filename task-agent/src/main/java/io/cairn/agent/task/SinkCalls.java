@@ -13,12 +13,12 @@ public interface SinkCalls {
 
   /** A call to the external system. It is retried if it throws an {@link java.io.IOException}. */
   @FunctionalInterface
-  interface Errand {
+  interface Call {
     void run() throws Exception;
   }
 
   /** Schedules a call to run after all calls that were added before. */
-  void add(Errand call);
+  void add(Call call);
 
   /** Returns a future that completes when every call that was added so far has succeeded. */
   CompletableFuture<Void> done();

@@ -54,7 +54,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
    * @param spool the local directory to which the sink writes first
    * @param calls the queue for the sink's calls to its external system
    */
-  public record Beside(Path spool, SinkCalls calls) {}
+  public record Spooling(Path spool, SinkCalls calls) {}
 
   /**
    * Creates the sink, but does not open it. The sink does all its work on the task's thread.
@@ -74,7 +74,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
 
   /**
    * Creates the sink, but does not open it. If the sink is a {@link SpoolingSink} and {@code
-   * beside} is present, it calls its external system in the background.
+   * resources} is present, it calls its external system in the background.
    */
   public SinkTaskCode(
       Supplier<? extends Sink<T>> code,
@@ -82,11 +82,11 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
       OperatorStateStore state,
       long restoredCheckpoint,
       LongConsumer onCommitted,
-      Optional<Beside> beside) {
+      Optional<Spooling> resources) {
     this.sink = code.get();
     this.calls =
-        sink instanceof SpoolingSink<T> spooling && beside.isPresent()
-            ? spool(spooling, beside.get())
+        sink instanceof SpoolingSink<T> spooling && resources.isPresent()
+            ? spool(spooling, resources.get())
             : null;
     this.context = context;
     this.state = state;
@@ -94,7 +94,7 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
     this.onCommitted = onCommitted;
   }
 
-  private void outside(SinkCalls.Errand call) throws Exception {
+  private void outside(SinkCalls.Call call) throws Exception {
     if (calls == null) {
       call.run();
     } else {
@@ -102,12 +102,12 @@ public final class SinkTaskCode<T> implements RecordCode<T> {
     }
   }
 
-  private SinkCalls spool(SpoolingSink<T> spooling, Beside beside) {
+  private SinkCalls spool(SpoolingSink<T> spooling, Spooling resources) {
     persisting = spooling::persist;
     delaying = spooling.delaysCheckpoints();
-    SinkCalls background = beside.calls();
+    SinkCalls background = resources.calls();
     background.watch(spooling::deliveryProgress);
-    spooling.spoolTo(beside.spool(), batch -> background.add(() -> spooling.persist(batch)));
+    spooling.spoolTo(resources.spool(), batch -> background.add(() -> spooling.persist(batch)));
     return background;
   }
 

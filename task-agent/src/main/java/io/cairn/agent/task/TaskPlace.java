@@ -5,6 +5,6 @@ import io.cairn.agent.channel.DataAddress;
 /**
  * The location of a task: the agent that runs it, and the address of that agent's data plane.
  *
- * @param part the task's failover region; tasks in different regions exchange no records
+ * @param region the task's failover region; tasks in different regions exchange no records
  */
-public record TaskPlace(String agentId, DataAddress address, int part) {}
+public record TaskPlace(String agentId, DataAddress address, int region) {}

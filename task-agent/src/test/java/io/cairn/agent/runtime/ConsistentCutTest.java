@@ -77,7 +77,7 @@ class ConsistentCutTest {
                     () -> outside.emittedBeyond(before) && (!unaligned || outside.pileUp()));
             id++;
             cut = unaligned ? running.unaligned(id) : running.checkpoint(id, false);
-            inFlightBytes += cut.values().stream().mapToLong(TaskSnapshot::overtakenBytes).sum();
+            inFlightBytes += cut.values().stream().mapToLong(TaskSnapshot::inFlightBytes).sum();
             restoredFrom = id;
             long now = assertConsistent(agents, job, id, cut);
             assertTrue(now > reached, "no record between two cuts: nothing was tested");
@@ -149,7 +149,7 @@ class ConsistentCutTest {
 
   private static Map<Integer, Long> inFlightBytes(Map<Integer, TaskSnapshot> cut) {
     Map<Integer, Long> bytes = new TreeMap<>();
-    cut.forEach((task, snapshot) -> bytes.put(task, snapshot.overtakenBytes()));
+    cut.forEach((task, snapshot) -> bytes.put(task, snapshot.inFlightBytes()));
     return bytes;
   }
 
@@ -163,7 +163,7 @@ class ConsistentCutTest {
         running.recorder().await("records that wait", outside::pileUp);
         cut = running.unaligned(1);
       }
-      assertTrue(cut.values().stream().anyMatch(task -> task.overtakenBytes() > 0));
+      assertTrue(cut.values().stream().anyMatch(task -> task.inFlightBytes() > 0));
       long last = assertConsistent(agents, job, 1, cut) + MORE_AT_THE_END;
       outside.endAt(last);
       JobDefinition other = job.withParallelism(List.of(2, 1, 4, 2, 2)); // "check" had 3

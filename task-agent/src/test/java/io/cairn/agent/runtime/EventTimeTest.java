@@ -116,7 +116,7 @@ class EventTimeTest {
       List<TaskLoad> loads =
           first.runtimes().stream().flatMap(runtime -> runtime.loads().stream()).toList();
       for (TaskLoad load : loads) {
-        TaskLoad.StreamClock time = load.time();
+        TaskLoad.TaskWatermark time = load.time();
         boolean source = load.task().startsWith("clicks/");
         assertTrue(time != null && time.reached().isTime(), load.toString());
         assertEquals(source, time.heldBy() < 0, load.toString());

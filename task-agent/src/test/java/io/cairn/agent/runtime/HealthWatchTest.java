@@ -11,7 +11,7 @@ class HealthWatchTest {
   private long lateRecords;
 
   private TaskHealth look(int second, long read, int queuePercent, ChainWatermark watermark) {
-    TaskLoad.StreamClock time = new TaskLoad.StreamClock(watermark, 0);
+    TaskLoad.TaskWatermark time = new TaskLoad.TaskWatermark(watermark, 0);
     TaskLoad load = new TaskLoad(1, 1, "daily/0", read, 0, 0, 0, 0, null, time, queuePercent);
     return watch.look(
         load,

@@ -63,7 +63,7 @@ class InFlightRecordTypeTest {
       store
           .operatorState()
           .putList(
-              OperatorStateNames.OVERTAKEN,
+              OperatorStateNames.IN_FLIGHT,
               OperatorStateStore.Redistribution.UNION,
               List.of(bytes.toByteArray()));
       return new TaskSnapshot(1, store.snapshotLocal(directory.resolve("snapshot")), 0, 0, 0);

@@ -222,7 +222,7 @@ final class LoopbackAgents implements AutoCloseable {
 
     /** The same, with barriers that wait for nothing. */
     Map<Integer, TaskSnapshot> unaligned(long id) throws InterruptedException {
-      runtimes.forEach(runtime -> runtime.tell(Orders.NONE.overtake(id, Duration.ZERO)));
+      runtimes.forEach(runtime -> runtime.tell(Orders.NONE.unalignAfter(id, Duration.ZERO)));
       return checkpoint(id, false);
     }
 
@@ -245,7 +245,7 @@ final class LoopbackAgents implements AutoCloseable {
     /** The same, with barriers that wait for nothing. */
     Map<Integer, TaskSnapshot> haltUnaligned(long id) throws InterruptedException {
       runtimes.forEach(runtime -> runtime.tell(Orders.NONE.trigger(new Barrier(id, false, true))));
-      runtimes.forEach(runtime -> runtime.tell(Orders.NONE.overtake(id, Duration.ZERO)));
+      runtimes.forEach(runtime -> runtime.tell(Orders.NONE.unalignAfter(id, Duration.ZERO)));
       return halt(id);
     }
 

@@ -181,7 +181,7 @@ class TaskFailureTest {
 
   /** Beside it the source may be found, which waits for it to take more records. */
   private static Optional<Thread> ignoring(AttemptRuntime runtime) {
-    return runtime.deaf(200).stream()
+    return runtime.unresponsive(200).stream()
         .filter(thread -> Stacks.inFull(thread).contains("ignoreInterruptsUntil"))
         .findFirst();
   }
@@ -203,20 +203,20 @@ class TaskFailureTest {
       AttemptRuntime runtime = running.runtimes().get(0);
       runtime.tell(Orders.NONE.settle(3, List.of()));
       running.recorder().await("a task that does not react", () -> ignoring(runtime).isPresent());
-      Thread deaf = ignoring(runtime).orElseThrow();
+      Thread unresponsive = ignoring(runtime).orElseThrow();
 
       assertFalse(runtime.stop(Duration.ofMillis(300)), "it has not ended");
       for (Thread other : runtime.alive()) {
-        if (!other.equals(deaf)) {
+        if (!other.equals(unresponsive)) {
           other.join(20_000);
         }
       }
-      assertEquals(List.of(deaf), runtime.alive());
-      assertTrue(Stacks.inShort(deaf).length() > 0);
+      assertEquals(List.of(unresponsive), runtime.alive());
+      assertTrue(Stacks.inShort(unresponsive).length() > 0);
       released.countDown();
-      deaf.join(20_000);
+      unresponsive.join(20_000);
       assertEquals(List.of(), runtime.alive());
-      assertEquals("", Stacks.inShort(deaf), "a dead thread is nowhere");
+      assertEquals("", Stacks.inShort(unresponsive), "a dead thread is nowhere");
     }
   }
 

@@ -132,7 +132,7 @@ class TaskHealthTest {
 
   private TaskActivity await(int task, Predicate<TaskActivity> condition) throws Exception {
     while (!Thread.interrupted()) {
-      for (TaskActivity seen : running.runtimes().get(0).movement()) {
+      for (TaskActivity seen : running.runtimes().get(0).activity()) {
         if (seen.load().number() == task && condition.test(seen)) {
           return seen;
         }
