@@ -19,8 +19,8 @@ final class DeferredSinkCalls implements SinkCalls {
   }
 
   @Override
-  public void add(Call errand) {
-    waiting.add(errand);
+  public void add(Call call) {
+    waiting.add(call);
   }
 
   @Override

@@ -314,7 +314,7 @@ public final class PlayedCluster implements AutoCloseable {
       for (PlayedJob job : all) {
         JobState state = log.state().job(job.id());
         if (now && state != null && state.status() == JobStatus.RUNNING) {
-          live().ifPresent(live -> job.process(playedUntil, SPEAK_MILLIS, live.movement()));
+          live().ifPresent(live -> job.process(playedUntil, SPEAK_MILLIS, live.tasks()));
         }
       }
     }

@@ -35,7 +35,7 @@ public final class FormatLevel {
   public static final int NEWEST = 8;
 
   /** The level from which snapshots may hold the in-flight records of unaligned checkpoints. */
-  public static final int OVERTAKING = 4;
+  public static final int UNALIGNED_CHECKPOINTS = 4;
 
   /** The level from which timers are stored as rows ordered by time, and may have names. */
   public static final int TIMED_ROWS = 6;

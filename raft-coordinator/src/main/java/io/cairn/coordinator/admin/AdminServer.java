@@ -131,7 +131,7 @@ public final class AdminServer implements AutoCloseable {
     LeaderRoute toLeader =
         new LeaderRoute(cluster.replica(), cluster.members(), forwarding, routeThreads);
     ProgressQueries progressQueries =
-        new ProgressQueries(cluster.replica(), live.movement(), toLeader, System::nanoTime);
+        new ProgressQueries(cluster.replica(), live.tasks(), toLeader, System::nanoTime);
     HealthMeters.register(observation.metrics(), progressQueries);
     this.paces =
         new JobPaces(

@@ -81,7 +81,7 @@ public final class LiveProgress implements AgentTroubles {
   private final JobLog log = new JobLog();
   private final FailedLinks links = new FailedLinks(System::nanoTime);
   private final RefusedAgents refusals = new RefusedAgents(System::nanoTime);
-  private final ReportedProgress movement = new ReportedProgress(System::nanoTime);
+  private final ReportedProgress tasks = new ReportedProgress(System::nanoTime);
   private final JobPlans plans = new JobPlans(System::nanoTime);
   private final RecentPaces paces = new RecentPaces(System::nanoTime);
 
@@ -96,8 +96,8 @@ public final class LiveProgress implements AgentTroubles {
   }
 
   /** Returns the rates and lags that tasks report. */
-  public ReportedProgress movement() {
-    return movement;
+  public ReportedProgress tasks() {
+    return tasks;
   }
 
   /** Returns the open questions about jars. */
@@ -165,6 +165,6 @@ public final class LiveProgress implements AgentTroubles {
     log.clear();
     links.clear();
     refusals.clear();
-    movement.clear();
+    tasks.clear();
   }
 }

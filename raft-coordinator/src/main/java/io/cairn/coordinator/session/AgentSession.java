@@ -189,7 +189,7 @@ final class AgentSession {
     }
     for (TaskActivity task : heartbeat.getActivityList()) {
       progress
-          .movement()
+          .tasks()
           .put(new JobId(task.getJobId()), task.getTask(), ProgressReports.counters(task));
     }
     progress

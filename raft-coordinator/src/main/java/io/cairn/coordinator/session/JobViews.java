@@ -61,10 +61,10 @@ final class JobViews {
               .setBaseCheckpoint(open.base().value())
               .setAcksWanted(open.status().wantsAcks());
       long timeout = job.policy().get(Setting.ALIGNMENT_TIMEOUT_MILLIS);
-      if (formatLevel >= FormatLevel.OVERTAKING
+      if (formatLevel >= FormatLevel.UNALIGNED_CHECKPOINTS
           && open.kind().mayBeUnaligned()
           && timeout != CheckpointPolicy.NEVER) {
-        running.setOvertakeAfterMillis(timeout);
+        running.setUnalignAfterMillis(timeout);
       }
       view.addRunning(running);
     }

@@ -275,7 +275,7 @@ final class Sessions {
     reports.retry();
     ClusterState state = replicated.state();
     progress
-        .movement()
+        .tasks()
         .retain(
             jobId -> {
               JobState job = state.job(jobId);

@@ -42,7 +42,7 @@ final class JobTroublesTest {
       JobId job = new JobId(admin.run(1));
       JsonNode progress;
       do { // the leader judges once a second
-        admin.progress.movement().put(job, 1, waiting(Duration.ofSeconds(40)));
+        admin.progress.tasks().put(job, 1, waiting(Duration.ofSeconds(40)));
         progress = admin.get("jobs/flights/movement").json();
       } while (progress.path("troubles").isEmpty());
       assertTrue(progress.path("told").asText().startsWith("output waits for " + STORE));

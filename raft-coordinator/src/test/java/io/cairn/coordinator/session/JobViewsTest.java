@@ -49,16 +49,16 @@ class JobViewsTest {
   @Test
   void checkpointsMayBeUnalignedOnceAllProcessesKnowSuchSnapshots() {
     JobState job = job(Samples.request(1, CheckpointKind.MANUAL, "one"));
-    assertFalse(told(job, FormatLevel.OVERTAKING - 1).hasOvertakeAfterMillis());
+    assertFalse(told(job, FormatLevel.UNALIGNED_CHECKPOINTS - 1).hasUnalignAfterMillis());
     assertEquals(
         Setting.ALIGNMENT_TIMEOUT_MILLIS.usual(),
-        told(job, FormatLevel.OVERTAKING).getOvertakeAfterMillis());
+        told(job, FormatLevel.UNALIGNED_CHECKPOINTS).getUnalignAfterMillis());
   }
 
   @Test
   void aSavepointHoldsNoInFlightRecords() {
     JobState job = job(Samples.request(1, CheckpointKind.SAVEPOINT, "one"));
-    assertFalse(told(job, FormatLevel.NEWEST).hasOvertakeAfterMillis());
+    assertFalse(told(job, FormatLevel.NEWEST).hasUnalignAfterMillis());
   }
 
   @Test
@@ -67,6 +67,6 @@ class JobViewsTest {
         job(
             Samples.settings(1, "never", Setting.ALIGNMENT_TIMEOUT_MILLIS, CheckpointPolicy.NEVER),
             Samples.request(1, CheckpointKind.MANUAL, "one"));
-    assertFalse(told(job, FormatLevel.NEWEST).hasOvertakeAfterMillis());
+    assertFalse(told(job, FormatLevel.NEWEST).hasUnalignAfterMillis());
   }
 }

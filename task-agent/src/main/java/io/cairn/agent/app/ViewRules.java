@@ -28,10 +28,10 @@ public final class ViewRules {
                 || kind == CheckpointKind.CHECKPOINT_KIND_RELOCATION
                 || kind == CheckpointKind.CHECKPOINT_KIND_RESCALE;
         orders = orders.trigger(new Barrier(running.getCheckpointId(), last, halts));
-        if (running.hasOvertakeAfterMillis()) {
+        if (running.hasUnalignAfterMillis()) {
           orders =
               orders.unalignAfter(
-                  running.getCheckpointId(), Duration.ofMillis(running.getOvertakeAfterMillis()));
+                  running.getCheckpointId(), Duration.ofMillis(running.getUnalignAfterMillis()));
         }
       }
     }

@@ -25,13 +25,13 @@ const counts = (health) => LEFT_OUT.flatMap(([field, name]) =>
   health[field].map((of) => html`<p><strong>${name}:</strong> ${count(of.total)} at ${of.operator}, now ${compact(of.perSecond)}/s</p>`));
 
 /** Draws the job's alarms about its output, each with its remedy. Coordinators of older releases report no such alarms. */
-export const troubles = (movement) => (movement?.troubles?.length
-  ? html`<ul class="alarms">${movement.troubles.map((trouble) => html`<li class=${trouble.severity}><div>${trouble.what}: ${trouble.why}</div><div class="then">${trouble.next}</div></li>`)}</ul>`
+export const troubles = (progress) => (progress?.troubles?.length
+  ? html`<ul class="alarms">${progress.troubles.map((trouble) => html`<li class=${trouble.severity}><div>${trouble.what}: ${trouble.why}</div><div class="then">${trouble.next}</div></li>`)}</ul>`
   : '');
 
 /** Draws a card with a row for each sink, and the counts of records that were left out. */
-export const delivery = (movement) => {
-  const health = movement?.health;
+export const delivery = (progress) => {
+  const health = progress?.health;
   const lines = health ? counts(health) : [];
   if (!health?.sinks.length && lines.length === 0) return '';
   return html`<section class="card">${health.sinks.length ? table('Delivery since the tasks began', SINK_COLUMNS, health.sinks, '') : ''}${lines}</section>`;

@@ -80,20 +80,20 @@ const operatorOf = (task) => (task ?? '').replace(/\/\d+$/, '');
 /**
  * Draws the graph of a job.
  *
- * @param movement the response of `GET jobs/JOB/movement`, or null if there is none
+ * @param progress the response of `GET jobs/JOB/movement`, or null if there is none
  * @param selected the id of the operator whose tasks are shown, or an empty string
  */
-export const graph = (job, movement, selected) => {
+export const graph = (job, progress, selected) => {
   const available = Math.min(document.documentElement.clientWidth, WIDEST) - (innerWidth <= PHONE ? PHONE_MARGIN : MARGIN);
-  const paces = new Map((movement?.flow?.operators ?? []).map((pace) => [pace.id, pace]));
+  const paces = new Map((progress?.flow?.operators ?? []).map((pace) => [pace.id, pace]));
   const withWatermarks = [...paces.values()].some(({ timeMillis }) => timeMillis !== undefined);
   const geometry = geometryOf(job.operators, job.edges ?? [], withWatermarks, available);
   // Two edges can join the same operators. So rates are matched by position, as both lists are in the order of the graph.
-  const edges = (job.edges ?? []).map((edge, i) => ({ edge, shape: geometry.edges[i], from: paces.get(edge.from), to: paces.get(edge.to), rate: movement?.flow?.edges?.[i]?.recordsPerSecond }));
+  const edges = (job.edges ?? []).map((edge, i) => ({ edge, shape: geometry.edges[i], from: paces.get(edge.from), to: paces.get(edge.to), rate: progress?.flow?.edges?.[i]?.recordsPerSecond }));
   const maxRate = Math.max(10, ...edges.map(({ rate }) => rate ?? 0));
-  const bottleneck = operatorOf(movement?.slowest);
-  const sinks = new Map((movement?.health?.sinks ?? []).map((sink) => [sink.operator, sink]));
-  const troubles = new Map((movement?.troubles ?? []).filter(({ severity }) => severity === 'critical').map((trouble) => [trouble.operator, trouble]));
+  const bottleneck = operatorOf(progress?.slowest);
+  const sinks = new Map((progress?.health?.sinks ?? []).map((sink) => [sink.operator, sink]));
+  const troubles = new Map((progress?.troubles ?? []).filter(({ severity }) => severity === 'critical').map((trouble) => [trouble.operator, trouble]));
   const { width, height, small } = geometry;
   const zoom = Math.max(MIN_ZOOM, Math.min(1, available / width));
   // The negative margin takes back the width that scaling has freed. Otherwise a graph that fits would get a scroll bar.

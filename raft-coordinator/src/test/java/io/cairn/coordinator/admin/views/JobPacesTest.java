@@ -38,7 +38,7 @@ class JobPacesTest {
     TaskCounters.Input input = new TaskCounters.Input(emitted, 900);
     admin
         .progress
-        .movement()
+        .tasks()
         .put(
             JOB,
             task,

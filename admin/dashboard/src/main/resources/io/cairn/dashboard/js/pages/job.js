@@ -31,7 +31,7 @@ export const queries = ({ job, operator }) => {
   return {
     job: { path: `jobs/${job}?${tasks}`, when: mine },
     list: { path: `jobs/${job}/checkpoints?limit=${SHOWN}`, every: (list) => (list?.checkpoints.some(inProgress) ? BUSY_MILLIS : IDLE_MILLIS), when: mine },
-    movement: { path: `jobs/${job}/movement?${tasks}`, every: PACE_MILLIS, optional: true },
+    progress: { path: `jobs/${job}/movement?${tasks}`, every: PACE_MILLIS, optional: true },
   };
 };
 
@@ -66,8 +66,8 @@ const paceColumns = (paces) => {
 };
 
 /** Draws the tasks of the operator that the user has selected in the graph. */
-const tasksView = (job, movement, operator) => {
-  const paces = new Map((movement?.tasks ?? []).map((pace) => [pace.task, pace]));
+const tasksView = (job, progress, operator) => {
+  const paces = new Map((progress?.tasks ?? []).map((pace) => [pace.task, pace]));
   const rows = (job.placement ?? []).filter((task) => task.operator === operator.id);
   return html`<section class="card chosen">
     <div class="heading"><h2>${operator.id} <span class="quiet">${operator.kind.toLowerCase()}, ×${operator.parallelism}</span></h2><span class="spacer"></span>
@@ -85,25 +85,25 @@ const tasksView = (job, movement, operator) => {
 
 const metric = (name, value, tone = '') => html`<div><dd class=${tone}>${value}</dd><dt>${name}</dt></div>`;
 
-const left = (movement) => {
-  if (!movement?.input) return '';
-  if (movement.input.left === 0) return 'nothing';
-  return movement.caughtUpInMillis === undefined ? compact(movement.input.left) : duration(Math.round(movement.caughtUpInMillis / 1000) * 1000);
+const left = (progress) => {
+  if (!progress?.input) return '';
+  if (progress.input.left === 0) return 'nothing';
+  return progress.caughtUpInMillis === undefined ? compact(progress.input.left) : duration(Math.round(progress.caughtUpInMillis / 1000) * 1000);
 };
 
-const metrics = (job, movement, list) => html`<dl class="figures">
-  ${metric('records per second', movement?.recordsPerSecond === undefined ? '–' : compact(movement.recordsPerSecond))}
-  ${movement?.input ? metric(movement.caughtUpInMillis === undefined ? 'left to read' : 'until caught up', left(movement)) : ''}
+const metrics = (job, progress, list) => html`<dl class="figures">
+  ${metric('records per second', progress?.recordsPerSecond === undefined ? '–' : compact(progress.recordsPerSecond))}
+  ${progress?.input ? metric(progress.caughtUpInMillis === undefined ? 'left to read' : 'until caught up', left(progress)) : ''}
   ${metric('last checkpoint', job.lastCompletedAt ? ago(job.lastCompletedAt) : 'none yet')}
   ${metric('median duration', duration(list.summary?.end_to_end_duration.p50))}
   ${metric('tasks running', `${job.runningTasks} of ${job.tasks}`)}
   ${metric('restarts', job.restarts)}
 </dl>`;
 
-const story = (job, movement) => html`
-  ${movement?.told ? html`<p class="lead">${movement.told}</p>` : ''}
-  ${troubles(movement)}
-  ${movement?.time ? html`<p><strong>Watermark:</strong> ${movement.time}</p>` : ''}
+const story = (job, progress) => html`
+  ${progress?.told ? html`<p class="lead">${progress.told}</p>` : ''}
+  ${troubles(progress)}
+  ${progress?.time ? html`<p><strong>Watermark:</strong> ${progress.time}</p>` : ''}
   ${job.waitsFor ? html`<p class="trouble"><strong>Waits:</strong> ${job.waitsFor}</p>` : ''}
   ${job.reason ? html`<p class=${job.state === 'RUNNING' ? '' : 'trouble'}><strong>Last failure${job.reasonAt ? `, ${ago(job.reasonAt)}` : ''}:</strong> ${job.reason}</p>` : ''}`;
 
@@ -120,24 +120,24 @@ const plots = (job) => {
 
 let lastObserved = null;
 
-const observe = (job, movement) => {
-  if (!movement?.recent || movement === lastObserved) return;
-  lastObserved = movement;
-  const busy = Math.max(0, ...movement.flow.operators.map(({ busyPercent }) => busyPercent));
-  curves.observe(job.id, { recent: movement.recent, recordsPerSecond: movement.recordsPerSecond, left: movement.input?.left, busyPercent: busy }, POINT_MILLIS);
+const observe = (job, progress) => {
+  if (!progress?.recent || progress === lastObserved) return;
+  lastObserved = progress;
+  const busy = Math.max(0, ...progress.flow.operators.map(({ busyPercent }) => busyPercent));
+  curves.observe(job.id, { recent: progress.recent, recordsPerSecond: progress.recordsPerSecond, left: progress.input?.left, busyPercent: busy }, POINT_MILLIS);
 };
 
-export const view = ({ job, list, movement }, { operator }) => {
-  observe(job, movement);
+export const view = ({ job, list, progress }, { operator }) => {
+  observe(job, progress);
   const chosen = job.operators.find(({ id }) => id === operator);
   return html`
     ${crumbs(html`<a href="#/">Jobs</a> / ${job.name}`)}
     <h1>${job.name} ${badge(job.state)} <span class="since quiet">${job.since ? html`for ${duration(Math.max(1000, Math.floor((Date.now() - job.since) / 1000) * 1000))}` : ''}</span><span class="spacer"></span> ${actions(job)}</h1>
-    ${story(job, movement)}
-    ${metrics(job, movement, list)}
-    <section class="card flow">${graph(job, movement, operator)}</section>
-    ${chosen ? tasksView(job, movement, chosen) : ''}
-    ${delivery(movement)}
+    ${story(job, progress)}
+    ${metrics(job, progress, list)}
+    <section class="card flow">${graph(job, progress, operator)}</section>
+    ${chosen ? tasksView(job, progress, chosen) : ''}
+    ${delivery(progress)}
     <section class="card">
       <div class="heading"><h2>Checkpoints</h2> ${badge(job.checkpointing)} <span class="quiet">${job.pace?.reason ?? ''}</span><span class="spacer"></span>
         <a href="#/jobs/${job.id}/settings">Settings</a> <a href="#/jobs/${job.id}/savepoints">Savepoints</a></div>

@@ -48,17 +48,17 @@ const merge = (value, { jobs }) => {
 
 export const queries = () => ({
   jobs: { path: 'jobs', every: 15_000, merge },
-  movement: { path: (before) => (before ? 'movement' : 'movement?recent=true'), every: PACE_MILLIS, optional: true },
+  progress: { path: (before) => (before ? 'movement' : 'movement?recent=true'), every: PACE_MILLIS, optional: true },
   health: { path: 'health', every: 3000, optional: true, when: (change) => change.cluster || change.jobs.some(({ state }) => state !== 'RUNNING') },
 });
 
 /** The last response that was added to the curves. It keeps a redraw from adding the same response again. */
 let lastObserved = null;
 
-const observe = (movement, jobs) => {
-  if (!movement || movement === lastObserved) return;
-  lastObserved = movement;
-  movement.jobs.forEach((pace) => curves.observe(pace.id, pace, POINT_MILLIS));
+const observe = (progress, jobs) => {
+  if (!progress || progress === lastObserved) return;
+  lastObserved = progress;
+  progress.jobs.forEach((pace) => curves.observe(pace.id, pace, POINT_MILLIS));
   curves.keepOnly(new Set(jobs.map(({ id }) => id)));
 };
 
@@ -193,8 +193,8 @@ const agentsView = (agents) => html`<section class="card">
   ], agents, 'No agent has registered. "cairn agent --config FILE" starts one.')}
 </section>`;
 
-const pulse = (movement, cluster, jobs, health) => {
-  const known = (movement?.jobs ?? []).filter(({ recordsPerSecond }) => recordsPerSecond !== undefined);
+const pulse = (progress, cluster, jobs, health) => {
+  const known = (progress?.jobs ?? []).filter(({ recordsPerSecond }) => recordsPerSecond !== undefined);
   const rate = known.reduce((sum, { recordsPerSecond }) => sum + recordsPerSecond, 0);
   const agents = cluster.agents.filter(({ state }) => state === 'REGISTERED');
   const running = jobs.filter(({ state }) => state === 'RUNNING').length;
@@ -212,13 +212,13 @@ const pulse = (movement, cluster, jobs, health) => {
   </section>`;
 };
 
-export const view = ({ cluster, jobs: { jobs }, movement, health }) => {
-  observe(movement, jobs);
-  const paces = new Map((movement?.jobs ?? []).map((pace) => [pace.id, pace]));
+export const view = ({ cluster, jobs: { jobs }, progress, health }) => {
+  observe(progress, jobs);
+  const paces = new Map((progress?.jobs ?? []).map((pace) => [pace.id, pace]));
   const subjects = new Set((health?.alarms ?? []).flatMap(({ subjects: names }) => names ?? []));
   return html`
     <h1 class="hidden">Jobs</h1>
-    ${pulse(movement, cluster, jobs, health)}
+    ${pulse(progress, cluster, jobs, health)}
     <section class="card"><h2>Needs attention</h2>${attention(cluster, jobs, health)}</section>
     ${jobsView(jobs, paces, subjects)}
     ${endedView(jobs)}
