@@ -23,9 +23,9 @@ public final class FormatLevel {
    *   <li>4: Snapshots may hold the in-flight records of unaligned checkpoints.
    *   <li>5: Jobs may have goals for their checkpoints, and operators with a fixed parallelism.
    *       Failover regions restart independently.
-   *   <li>6: New code must declare the states that it restores, unless they are dropped by name.
-   *       Timers are stored as rows ordered by time. Streams have watermarks, and a record may be
-   *       sent in pieces.
+   *   <li>6: A job's new code must declare every restored state, except for states that the user
+   *       drops by name. Timers are stored as rows ordered by time. Streams have watermarks, and a
+   *       record may be sent in pieces.
    *   <li>7: A user can override an operator's policy for bad records. Sources and sinks store the
    *       identity of what they read and write.
    *   <li>8: An operator chain takes one slot. An edge says whether it is unchained, and at which
@@ -46,8 +46,8 @@ public final class FormatLevel {
   private FormatLevel() {}
 
   /**
-   * Returns the level that a received value stands for. A release that knows no levels sends 0,
-   * which means the first level.
+   * Returns the level that a received value stands for. A release from before format levels existed
+   * sends 0, which means the first level.
    */
   public static int told(int level) {
     return Math.max(FIRST, level);

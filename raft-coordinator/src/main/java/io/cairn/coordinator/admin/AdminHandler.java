@@ -41,7 +41,10 @@ final class AdminHandler extends Handler.Abstract {
   private final AccessControl access;
   private final Dashboard dashboard = new Dashboard();
 
-  /** The text pages that are served in addition to the routes, and the recorders of requests. */
+  /**
+   * The text pages that are served in addition to the routes, and the metrics and audit log that
+   * record each request.
+   */
   record Pages(TextPages texts, HttpMeters meters, AuditLog audit) {}
 
   AdminHandler(
@@ -61,7 +64,8 @@ final class AdminHandler extends Handler.Abstract {
       if (answersItself(request, response, callback)) {
         return true;
       }
-      // Jetty would end a request that transfers no data, even while it waits for a blob store.
+      // Ignore the idle timeout. Otherwise Jetty would fail a request that transfers no data
+      // because it is waiting for a blob store.
       request.addIdleTimeoutListener(late -> false);
       reply = answer(request);
     } catch (ProblemException refused) {

@@ -57,7 +57,8 @@ import org.jspecify.annotations.Nullable;
  * The HTTP server of a coordinator. Its owner starts it once and closes it once.
  *
  * <p>It uses Jetty's core without servlets. The handlers are asynchronous, so a request that waits
- * for consensus holds no thread. In the JDK's own HTTP server it would hold one.
+ * for consensus holds no thread. With the JDK's own HTTP server, each waiting request would hold a
+ * thread.
  */
 public final class AdminServer implements AutoCloseable {
   private static final int ROUTE_THREADS = 2;
@@ -67,7 +68,10 @@ public final class AdminServer implements AutoCloseable {
    */
   private static final int READ_THREADS = 2;
 
-  /** The most queries that wait for a thread. Further clients are asked to try again later. */
+  /**
+   * The maximum number of queries that may wait for a thread. Further clients are asked to try
+   * again later.
+   */
   private static final int READ_QUEUE = 500;
 
   private final Server server;
@@ -209,8 +213,8 @@ public final class AdminServer implements AutoCloseable {
   /**
    * Warms up the HTTP client and the JSON parser. The first request of a new process takes a
    * quarter of a second, which would delay a command that waits for a new leader. So the server
-   * sends itself one request. It also parses a sample command, because otherwise only a leader
-   * would run that code.
+   * sends itself one request. It also parses a sample command, because that code would otherwise
+   * stay cold until this coordinator becomes the leader.
    */
   private void rehearse() {
     HostPort own = cluster.members().self().admin();
@@ -220,8 +224,8 @@ public final class AdminServer implements AutoCloseable {
 
   /**
    * Makes every other coordinator run a health check now. Each of them then asks this coordinator
-   * for its status, and remembers that its disk has failed. This method blocks for as long as the
-   * disk does.
+   * for its status, and remembers that this coordinator's disk has failed. This method tests the
+   * disk once more, so it blocks if the disk hangs.
    */
   public CompletableFuture<Void> reportFailedDisk() {
     self.markStuck();

@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  * header. Cookies are not used, because the browser would send them for any page, and also to the
  * other ports of this host.
  *
- * <p>The index page names its files below an <em>edition</em>, which is a checksum of all files. A
- * browser can therefore cache them for good, and still loads the new ones after an upgrade.
+ * <p>The index page refers to the other files by paths that begin with an <em>edition</em>, which
+ * is a checksum of all files. A browser can therefore cache the files forever, and still loads the
+ * new ones after an upgrade.
  */
 final class Dashboard {
   private static final String ROOT = "/io/cairn/dashboard";
@@ -50,7 +51,8 @@ final class Dashboard {
   private static final String FIRST = "/index.html";
 
   /**
-   * How the index page in the jar refers to a file. The next pattern is how a browser requests it.
+   * Matches a file's path in the index page as stored in the jar. {@link #ASKED} matches the path
+   * that a browser requests, which includes the edition's checksum.
    */
   private static final Pattern NAMED = Pattern.compile("/edition(/[^\"]+)");
 

@@ -141,8 +141,8 @@ final class Routes {
   }
 
   /**
-   * Adds a command that needs the role operator and runs on the leader. A value that the event's
-   * constructor refuses is reported as an invalid field.
+   * Adds a command that needs the operator role and runs on the leader. If the constructor of the
+   * command's event rejects a value, the reply reports an invalid field.
    */
   private void command(String request, Function<Command, CompletableFuture<Reply>> command) {
     add(

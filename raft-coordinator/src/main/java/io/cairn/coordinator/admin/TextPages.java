@@ -22,7 +22,7 @@ final class TextPages implements AutoCloseable {
   /** The path of the OpenAPI description. */
   static final String OPENAPI = "/api/v1/openapi.yaml";
 
-  /** The most requests for metrics that may wait. Each takes a few milliseconds. */
+  /** The maximum number of requests for metrics that may wait. Each takes a few milliseconds. */
   private static final int QUEUE = 32;
 
   private final Metrics metrics;

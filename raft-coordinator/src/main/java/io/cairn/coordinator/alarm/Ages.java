@@ -13,12 +13,12 @@ import java.util.function.ToLongFunction;
 
 /**
  * Tells how long ago statuses, settings and leaders changed. It uses no wall clock, because setting
- * a clock must not cause an alarm. The log has an elapsed time only for checkpoints, so each
- * coordinator records when it first saw the other changes.
+ * a clock must not cause an alarm. The replicated state records the cluster's elapsed time only for
+ * checkpoints, so each coordinator records when it first saw the other changes.
  *
  * @param elapsedMillis the cluster's current elapsed time
  * @param noted the elapsed time at which each change was first seen
- * @param sameCheckpointMillis returns for how long this coordinator has seen a job's newest
+ * @param sameCheckpointMillis returns how long ago this coordinator first saw a job's newest
  *     checkpoint. Unlike the cluster's elapsed time, this keeps counting while there is no leader
  */
 public record Ages(
@@ -27,8 +27,8 @@ public record Ages(
   private static final long LONG_AGO = 0;
 
   /**
-   * Identifies one period of a job's status. If the job gets the same status again, its attempt or
-   * its start time differs.
+   * Identifies one period during which a job has a status. A later period with the same status has
+   * a different attempt or start time.
    */
   private record Status(JobId job, JobStatus status, Attempt attempt, long wallMillis) {
     static Status of(JobState job) {
@@ -51,7 +51,7 @@ public record Ages(
     return new Ages(state.elapsedMillis(), noted, job -> 0);
   }
 
-  /** Returns the ages for a later state, {@code sinceMillis} after it was applied. */
+  /** Returns the ages for a later state, which was applied {@code sinceMillis} milliseconds ago. */
   public Ages at(ClusterState state, long sinceMillis) {
     Map<Object, Long> now = all(state);
     now.replaceAll(noted::getOrDefault);
@@ -68,7 +68,7 @@ public record Ages(
     return all;
   }
 
-  /** Returns the milliseconds since this elapsed time of the cluster. */
+  /** Returns the milliseconds that have passed since the cluster's elapsed time had this value. */
   long since(long elapsed) {
     return Math.max(0, elapsedMillis - elapsed);
   }

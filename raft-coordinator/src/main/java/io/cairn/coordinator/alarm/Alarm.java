@@ -24,7 +24,7 @@ public record Alarm(
     String detail,
     long since,
     String next) {
-  /** The most subjects that an alarm lists. */
+  /** The maximum number of subjects that an alarm lists. */
   public static final int MAX_SUBJECTS = 100;
 
   /** Copies the list. */
@@ -53,8 +53,8 @@ public record Alarm(
   }
 
   /**
-   * Returns a copy with a cause that is shortened less, because it begins with a server or a
-   * record's position.
+   * Works like {@link #because(String)}, but keeps more of the cause. Use it for a cause that
+   * begins with a server's address or a record's position.
    */
   public Alarm becauseAtLength(String cause) {
     return because(Brief.of(cause, Brief.MAX_LONG_CHARS), cause);
@@ -85,7 +85,7 @@ public record Alarm(
     return severity == Severity.CRITICAL;
   }
 
-  /** Returns the name of the only subject, or else the number of subjects in words. */
+  /** Returns the name of the only subject, or else a count such as {@code 3 jobs}. */
   public String subject() {
     return count == 1 ? subjects.get(0) : count + " " + plural();
   }

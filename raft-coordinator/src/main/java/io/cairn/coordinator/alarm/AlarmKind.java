@@ -2,7 +2,7 @@ package io.cairn.coordinator.alarm;
 
 import java.util.Locale;
 
-/** The kind of an alarm, for programs. Alarms of equal severity are sorted in this order. */
+/** The machine-readable kind of an alarm. Alarms of equal severity are sorted in this order. */
 public enum AlarmKind {
   /** There is no leader or no majority, so the cluster can decide nothing. */
   NO_LEADER,

@@ -12,8 +12,8 @@ public final class Brief {
   static final int MAX_CHARS = 100;
 
   /**
-   * The limit for a cause that begins with a server or a record's position. It fills three lines of
-   * a narrow terminal.
+   * The limit for a cause that begins with a server or a record's position. That much text fills
+   * three lines of a narrow terminal.
    */
   static final int MAX_LONG_CHARS = 220;
 

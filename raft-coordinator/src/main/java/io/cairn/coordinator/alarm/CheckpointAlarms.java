@@ -28,7 +28,7 @@ import java.util.Set;
  * effects.
  */
 final class CheckpointAlarms {
-  /** No checkpoint counts as overdue before this time, however short the interval is. */
+  /** The minimum time before a checkpoint counts as overdue, however short the interval is. */
   static final long AT_LEAST_MILLIS = 10_000;
 
   /** The number of intervals without a completed checkpoint that raises an alarm. */
@@ -122,7 +122,7 @@ final class CheckpointAlarms {
 
   /**
    * Returns when the newest completed checkpoint ended. If none has completed, it returns when the
-   * first was requested or when the job got its status, whichever is earlier.
+   * first checkpoint was requested or when the job got its status, whichever is earlier.
    */
   private Good lastGood() {
     CheckpointState newest = job.checkpoint(job.newestCompleted());
@@ -142,8 +142,8 @@ final class CheckpointAlarms {
   }
 
   /**
-   * Returns how long ago a user last changed the job's settings. The allowed intervals count from
-   * then.
+   * Returns how long ago a user last changed the job's settings. The time allowed without a
+   * checkpoint starts again with such a change.
    */
   private long changedAgo() {
     for (SettingsChange change : state.settings().changes().descendingValues()) {

@@ -15,15 +15,15 @@ import java.util.Map;
  */
 public record RankedAlarms(List<Alarm> alarms, int hidden) {
   /**
-   * The most alarms that are listed. A limit is needed because 1,000 jobs can fail for 1,000
-   * reasons.
+   * The maximum number of alarms that are listed. A limit is needed because 1,000 jobs can fail for
+   * 1,000 reasons.
    */
   public static final int MAX_ALARMS = 100;
 
   /** If one kind has more alarms than this, they are merged even if their causes differ. */
   private static final int MANY = 8;
 
-  /** The fewest alarms with the same cause that are merged. Two are still listed separately. */
+  /** Alarms with the same cause are merged if there are at least this many. */
   private static final int FOLDED_FROM = 3;
 
   private static final Comparator<Alarm> ORDER =

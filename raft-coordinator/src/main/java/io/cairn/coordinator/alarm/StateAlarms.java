@@ -22,16 +22,16 @@ import java.util.Optional;
  * Raises the alarms about jobs and agents that follow from the replicated state. This class has no
  * side effects.
  *
- * <p>A job gets at most one alarm, the most severe. A problem that keeps it from running takes
+ * <p>A job gets at most one alarm, the most severe. A problem that keeps the job from running takes
  * precedence over a problem with its checkpoints.
  */
 public final class StateAlarms {
-  /** A job that has not run for this long gets a critical alarm. A normal restart takes less. */
+  /** A job that has been down for this long gets a critical alarm. A normal restart is faster. */
   static final long NOT_RUNNING_MILLIS = 10_000;
 
   /**
-   * This many failures without a checkpoint in between, or within a minute, mean that a job makes
-   * no progress.
+   * A job counts as failing repeatedly after this many failures within a minute, or after this many
+   * failures without a completed checkpoint in between.
    */
   static final int FAILURES = 3;
 
@@ -152,8 +152,8 @@ public final class StateAlarms {
   }
 
   /**
-   * Returns the alarm about the job's checkpoints if it is critical or if there is no other.
-   * Otherwise it returns the other alarm.
+   * Returns the alarm about the job's checkpoints if that alarm is critical or if {@code otherwise}
+   * is empty. In all other cases, returns {@code otherwise}.
    */
   private Optional<Alarm> worse(JobState job, Optional<Alarm> otherwise) {
     Optional<Alarm> checkpoints = new CheckpointAlarms(state, job, ages).worst();
@@ -180,8 +180,8 @@ public final class StateAlarms {
   }
 
   /**
-   * Returns the number of attempts in the last minute, counted from the first one that requested a
-   * checkpoint in that time.
+   * Returns the number of attempts in the last minute, starting with the oldest attempt that
+   * requested a checkpoint during that minute.
    */
   private long recentAttempts(JobState job) {
     long newest = job.attemptNumber().value();
@@ -197,7 +197,8 @@ public final class StateAlarms {
 
   private Alarm notRunning(JobState job) {
     int needed = Slots.needed(state, job.spec().graph());
-    // The slots of the job's own failover regions that still run are part of what it needs.
+    // Some of the job's failover regions may still be running. Their slots are included in the
+    // needed slots, so they must count as free too.
     boolean partlyRuns = job.attempt() != null && job.attempt().isPartlyDown();
     long free = partlyRuns ? Slots.free(state, Slots.usedExcept(state, job.id())) : freeSlots;
     boolean waits = job.status() == JobStatus.SUBMITTED || job.status() == JobStatus.RESTARTING;

@@ -204,8 +204,8 @@ final class Coordinator implements AutoCloseable {
   }
 
   /**
-   * Creates the replica. It does not found a cluster by itself, because the other members must be
-   * asked first.
+   * Creates the replica. It does not bootstrap a cluster by itself, because the other members must
+   * be asked first.
    */
   private static JraftReplicatedState replica(
       CoordinatorConfig config, Optional<Tls> tls, FaultHandler faults) {
@@ -250,8 +250,8 @@ final class Coordinator implements AutoCloseable {
   }
 
   /**
-   * Returns the exception, or throws a configuration error with file, line and key if the
-   * configuration is at fault.
+   * Returns the exception unchanged, unless the configuration is at fault. In that case, throws a
+   * configuration error that names the file, line and key.
    */
   private static ReplicaStartException translated(
       CoordinatorConfig config, ReplicaStartException e) {

@@ -32,14 +32,15 @@ import java.util.stream.Stream;
  * @param bind where this process listens
  * @param replication the addresses and timings of the Raft group, whose directory is inside {@code
  *     dataDir}
- * @param agentLease the least time without a message before an agent is declared lost
- * @param longestAgentLease the most that the lease is extended to when messages arrive late
+ * @param agentLease the minimum time without a message before an agent is declared lost
+ * @param longestAgentLease the maximum to which the lease is extended when messages arrive late
  * @param formatLevel the highest format level that this coordinator lets the cluster use
  * @param orphanSweep pause between two searches for orphans in the blob store
  * @param security the settings for authentication and authorization
  * @param logFormat the format of the lines on standard error
  * @param tls the TLS settings for all ports and connections; empty without TLS
- * @param faults creates errors with file and line for problems that appear only during the start
+ * @param faults creates errors that name the file and line, for problems that are found only during
+ *     start-up
  */
 public record CoordinatorConfig(
     Path dataDir,
@@ -151,7 +152,8 @@ public record CoordinatorConfig(
   }
 
   /**
-   * Refuses to listen beyond loopback without TLS and authentication, unless the file allows it.
+   * Rejects addresses other than loopback if TLS or authentication is missing, unless the
+   * configuration file explicitly allows that.
    *
    * @throws ConfigException if an address is unsafe; the message gives the remedy
    */

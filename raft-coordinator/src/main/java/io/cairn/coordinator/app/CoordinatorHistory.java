@@ -20,14 +20,14 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Writes the entries that this coordinator applies to its event history. The apply thread and the
  * leadership listener only add to a queue, and one dedicated thread writes the file. The history
- * must never slow down the replica, so events are dropped when the queue is full, and a line says
- * how many.
+ * must never slow down the replica, so events are dropped when the queue is full, and a line in the
+ * history says how many were dropped.
  *
  * <p>Entries that are replayed after a restart are not written again.
  */
 final class CoordinatorHistory implements AutoCloseable {
   /**
-   * The queue's capacity, which is about a minute at a thousand batches a second. A queued batch
+   * The queue's capacity, which lasts about a minute at a thousand batches a second. A queued batch
    * shares most of its memory with the replicated state.
    */
   private static final int QUEUE = 1 << 16;

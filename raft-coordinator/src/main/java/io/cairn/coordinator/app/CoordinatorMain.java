@@ -70,7 +70,7 @@ public final class CoordinatorMain {
 
   /**
    * Ends the process of a removed coordinator. It bypasses the shutdown hook, which would exit with
-   * another code. The Raft log is already durable.
+   * another code. Skipping the hook is safe, because the Raft log is already durable.
    */
   private static void removed(String line) {
     LastLine.print("REMOVED " + line + "; ending with code " + ExitCode.REMOVED);

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a coordinator whose disk has failed tell the other coordinators before it halts. Otherwise
- * their alarm would say only that it does not answer. This class is thread-safe.
+ * their alarm would say only that the coordinator does not answer. This class is thread-safe.
  */
 final class DiskFailureNotice implements FaultHandler {
   /**
-   * The longest delay of the halt, which is one round of the others' health check. The replica has
-   * already stepped down during that time.
+   * The maximum time by which the halt is delayed. It allows the other coordinators one health
+   * check. The delay is safe, because the replica has already stepped down.
    */
   static final Duration LONGEST = Duration.ofSeconds(2);
 
@@ -41,8 +41,8 @@ final class DiskFailureNotice implements FaultHandler {
   }
 
   /**
-   * Notifies the others in the background, and then halts. It returns at once, because jraft takes
-   * its node out of the group only after this call.
+   * Notifies the others in the background, and then halts. This method returns at once, because
+   * jraft's node steps down only after the call has returned.
    */
   @Override
   public void diskFailed(String what, @Nullable Throwable cause) {

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raises the cluster's {@link FormatLevel} once every coordinator and agent knows a higher one. It
- * acts only on the leader. A process that does not answer is assumed not to know the level.
+ * Raises the cluster's {@link FormatLevel} once every coordinator and agent supports a higher one.
+ * It acts only on the leader. A process that does not answer is assumed not to support the higher
+ * level.
  *
  * <p>It runs on its own thread, which waits for the answers of the other coordinators.
  */
@@ -28,8 +29,8 @@ final class FormatWatch {
 
   /**
    * The interval is short, so that a new cluster has its level before a command needs it. A check
-   * is cheap: at the newest level it asks no other coordinator, and during an upgrade it stops at
-   * the first older one.
+   * is cheap: it sends no request once the cluster is at the newest level, and during an upgrade it
+   * stops at the first coordinator that still runs an older release.
    */
   private static final long PERIOD_MILLIS = 500;
 
@@ -79,8 +80,8 @@ final class FormatWatch {
   }
 
   /**
-   * Returns the lowest level that the coordinators announce. It stops asking at the first one that
-   * knows no more than the current level.
+   * Returns the lowest level that the coordinators announce. It stops asking at the first
+   * coordinator that supports no level above the current one.
    */
   private int ofMembers(int level) {
     int lowest = cluster.knownFormat();

@@ -17,8 +17,8 @@ import java.util.List;
  */
 record HistoryPosition(long index, int lines) {
   /**
-   * How much of the file's end is read. It is more than the lines of one batch, so that all lines
-   * of the last batch are counted.
+   * The number of bytes that are read from the end of the file. The lines of one batch are smaller
+   * than this, so all lines of the last batch are counted.
    */
   private static final int TAIL_BYTES = 1 << 20;
 

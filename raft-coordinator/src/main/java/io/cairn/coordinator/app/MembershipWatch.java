@@ -21,9 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Acts when this replica knows no leader. If its log is empty, it founds the cluster, provided that
- * it is allowed to and all members are empty too. If it has a log, it asks the others whether it
- * was removed.
+ * Acts when this replica knows no leader. If the replica's log is empty, this class bootstraps the
+ * cluster, provided that the configuration allows it and the logs of all other members are empty
+ * too. If the replica has a log, this class asks the other coordinators whether the replica was
+ * removed.
  *
  * <p>It runs on its own thread, which waits for the answers of the other coordinators.
  */
@@ -33,20 +34,21 @@ final class MembershipWatch {
   private static final long PERIOD_MILLIS = 100;
 
   /**
-   * The time without a leader after which the others are asked. It is longer than an election that
-   * fails once.
+   * The time without a leader after which the other coordinators are asked. It is long enough for
+   * one failed election and a second attempt.
    */
   private static final Duration SILENCE = Duration.ofSeconds(2);
 
   /**
-   * The timeout for a status. On a busy machine, a new process takes seconds for its first answers.
+   * The timeout for a status request. On a busy machine, a new process takes seconds for its first
+   * answers.
    */
   private static final Duration ANSWER = Duration.ofSeconds(10);
 
   /** The timeout for a linearizable answer, which takes up to 2.9 s. */
   private static final Duration SURE_ANSWER = Duration.ofMillis(3_200);
 
-  /** The least time before the same warning is logged again. */
+  /** The minimum time before the same warning is logged again. */
   private static final Duration REPEAT = Duration.ofSeconds(30);
 
   private final Cluster cluster;
@@ -62,7 +64,7 @@ final class MembershipWatch {
   /**
    * Creates a watch that is not started yet.
    *
-   * @param mayFound whether this replica may take part in the founding of a cluster
+   * @param mayFound whether this replica may take part in bootstrapping a cluster
    * @param removed receives a message for the operator when this replica has been removed from the
    *     cluster
    */

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Records when this coordinator first saw each job status, settings change and leader. The
- * replicated state has no elapsed time for these, and alarms need their age. The apply thread
- * writes to this class, and any thread may read it.
+ * Records when this coordinator first saw each job status, settings change and leader. Alarms need
+ * the age of these changes, but the replicated state does not record the elapsed time at which they
+ * happened. The apply thread writes to this class, and any thread may read it.
  */
 public final class AgeWatch implements AppliedListener {
   /**
@@ -52,7 +52,8 @@ public final class AgeWatch implements AppliedListener {
   public void onApplied(Applied applied) {
     appliedNanos = nanoClock.getAsLong();
     if (applied.after().elapsedMillis() - noted.elapsedMillis() >= NOTE_MILLIS) {
-      // Anything new in the state before this batch happened within a second of the previous batch.
+      // Scan the state from before this batch first. Its unseen changes happened less than a second
+      // after the last scan, so they must not get this batch's time, which may be much later.
       noted = noted.at(applied.before(), 0).at(applied.after(), 0);
     }
     if (TimeUnit.NANOSECONDS.toMillis(appliedNanos - lookedNanos) >= NOTE_MILLIS) {
@@ -77,7 +78,8 @@ public final class AgeWatch implements AppliedListener {
   }
 
   /**
-   * Returns the current ages of the things in a state, which must be the newest one or nearly so.
+   * Returns the current ages of the changes in a state. The state must be the newest one, or nearly
+   * so.
    */
   public Ages of(ClusterState state) {
     long now = nanoClock.getAsLong();

@@ -15,7 +15,7 @@ import java.net.URI;
  * @param members the addresses of the coordinators
  * @param knownFormat the highest {@link FormatLevel} that this coordinator announces
  * @param ages records how long ago things changed in the state
- * @param blobStore the root of the blob store as clients may see it, or empty if they may not
+ * @param blobStore the root URI of the blob store, or empty if it must not be shown to clients
  */
 public record Cluster(
     ReplicatedState replica,

@@ -58,8 +58,8 @@ public final class Forwarding {
   }
 
   /**
-   * Reports that there is a new leader, and fails the requests that were sent to other
-   * coordinators. A request to a dead machine would otherwise wait until its timeout.
+   * Reports that there is a new leader, and fails the pending requests that were sent to any other
+   * coordinator. A request to a dead machine would otherwise wait until its timeout.
    */
   void leads(HostPort leader) {
     for (Sent sent : underWay.values()) {

@@ -42,7 +42,10 @@ public final class LeaderRoute {
   private final Executor executor;
   private final Set<Pause> pauses = ConcurrentHashMap.newKeySet();
 
-  /** The wait between two attempts. It ends once, either by its timer or when a leader is ready. */
+  /**
+   * The wait between two attempts. It ends when its timer fires or when a leader is ready,
+   * whichever comes first.
+   */
   private final class Pause implements Runnable {
     private final Runnable next;
 
@@ -91,7 +94,7 @@ public final class LeaderRoute {
 
     @Override
     public void onLeaderLost(Term term) {
-      // the attempts notice this by themselves
+      // Nothing to do: running attempts fail by themselves and are retried.
     }
   }
 

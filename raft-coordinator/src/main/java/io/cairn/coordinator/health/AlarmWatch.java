@@ -69,7 +69,7 @@ public final class AlarmWatch {
 
   /**
    * Returns the part of an alarm's key that names the store. The output of one job may wait for
-   * several stores, and each of them gets its own log line.
+   * several stores, and each store gets its own log line.
    */
   private static String store(Alarm alarm) {
     return alarm.kind() == AlarmKind.OUTPUT_WAITS ? " " + alarm.what() : "";

@@ -7,8 +7,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A report that leaders change more often than machines fail. Each leader is healthy, but it is
- * replaced because its messages arrive too late.
+ * A report that the leader changes too often, although no machine has failed. Each leader is
+ * healthy, but it is replaced because its messages arrive too late.
  *
  * @param leaders the number of leaders that started in the last minute
  * @param latestMillis the longest delay of another coordinator's message that this replica saw in
@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Churn(int leaders, long latestMillis, String what) {
   /**
-   * The fewest leaders in a minute that count as churn. Two can be a failover and a manual
-   * transfer.
+   * The minimum number of new leaders in a minute that counts as churn. Two changes can be
+   * harmless, such as a failover followed by a manual transfer.
    */
   static final int MANY = 3;
 

@@ -12,16 +12,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides whether a new cluster may be founded. That is allowed only if <em>every</em> member
- * reports that its log is empty. A majority is not enough, because an unreachable member may hold a
- * cluster that the others have lost. This class has no side effects.
+ * Decides whether a new cluster may be bootstrapped. That is allowed only if <em>every</em> member
+ * reports that its log is empty. A majority is not enough, because an unreachable member may hold
+ * the log of an existing cluster, which the others have lost. This class has no side effects.
  */
 public final class Founding {
   private Founding() {}
 
   /**
-   * Returns the alarm of a cluster that is not founded yet. It explains why there is no leader. The
-   * result is empty if any coordinator has a log.
+   * Returns the alarm of a cluster that is not bootstrapped yet. It explains why there is no
+   * leader. The result is empty if any coordinator has a log.
    *
    * @param self the id of this coordinator
    */
@@ -50,7 +50,7 @@ public final class Founding {
   }
 
   /**
-   * Returns why the cluster cannot be founded now, or an empty result if it can.
+   * Returns why the cluster cannot be bootstrapped now, or an empty result if it can.
    *
    * @param members the Raft addresses of all members, as configured on this coordinator
    * @param others the status of each other member by its id; empty for a member that did not answer

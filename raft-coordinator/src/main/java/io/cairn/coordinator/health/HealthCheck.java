@@ -43,7 +43,10 @@ public final class HealthCheck {
    */
   private static final long CALM_MILLIS = 500;
 
-  /** Limits the rate of rounds. Each round loads all members, and many clients may ask at once. */
+  /**
+   * Limits the rate of rounds. Each round puts load on all members, and many clients may ask at
+   * once.
+   */
   private static final SharedRounds.Pace PACE = new SharedRounds.Pace(Duration.ofMillis(250), 4);
 
   private final Cluster cluster;
@@ -66,8 +69,8 @@ public final class HealthCheck {
   }
 
   /**
-   * Creates the scheduler of rounds. A round is started on the timer's thread, which is safe
-   * because starting it does not block.
+   * Creates the scheduler of rounds. A delayed round starts on the timer's thread, which is safe
+   * because starting a round does not block.
    */
   private SharedRounds<HealthReport> rounds(boolean confirmed) {
     return new SharedRounds<>(

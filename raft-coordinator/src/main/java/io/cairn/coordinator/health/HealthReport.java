@@ -60,7 +60,8 @@ final class HealthReport {
               alarms.removeIf(alarm -> lost.contains(alarm.kind()));
               alarms.add(founding);
             });
-    // A refusal overrides an expired certificate: an agent that was refused has shown a valid one.
+    // A refused registration replaces an expired certificate as the cause, because an agent can get
+    // as far as registering only with a valid certificate.
     List<Alarm> explained = Certificates.explained(answers, disks.explained(answers, alarms));
     explained = Refusals.explained(answers, explained, now);
     this.verdict = RankedAlarms.of(UploadTroubles.explained(answers, explained));

@@ -29,7 +29,8 @@ import java.util.function.Function;
  */
 public final class JobTroubles {
   /**
-   * The most problems in a status answer to another coordinator. Each takes up to about 700 bytes.
+   * The maximum number of problems in a status answer to another coordinator. Each takes up to
+   * about 700 bytes.
    */
   private static final int MOST = 300;
 
@@ -111,9 +112,9 @@ public final class JobTroubles {
   }
 
   /**
-   * Returns an alarm for each problem in the coordinators' answers. Other alarms of the job never
-   * replace these, because only these name the affected server. A kind that only a newer release
-   * knows is left out.
+   * Returns an alarm for each problem in the coordinators' answers. These alarms are shown even if
+   * the job has other alarms, because no other alarm names the affected server. A problem is left
+   * out if only a newer release knows its kind.
    *
    * @param now the time in milliseconds since 1970, by the {@link LogClock}
    */

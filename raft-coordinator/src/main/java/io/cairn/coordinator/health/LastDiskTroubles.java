@@ -31,8 +31,8 @@ final class LastDiskTroubles {
   }
 
   /**
-   * Returns the alarms, with the disk as the cause for each unreachable coordinator that reported a
-   * disk problem last.
+   * Returns the alarms with better causes. If an unreachable coordinator reported a disk problem in
+   * its last answer, that problem becomes the cause of its alarm.
    */
   List<Alarm> explained(List<Answer> answers, List<Alarm> alarms) {
     return alarms.stream()

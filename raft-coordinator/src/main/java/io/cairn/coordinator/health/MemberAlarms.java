@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberAlarms {
   /**
-   * The largest tolerated clock difference. The measurement includes the travel time of an answer,
-   * and a smaller difference bothers no user.
+   * The largest tolerated clock difference. A smaller difference bothers no user, and could not be
+   * measured reliably, because the measurement includes the network delay.
    */
   private static final long MAX_CLOCK_MILLIS = 2_000;
 
@@ -160,8 +160,8 @@ final class MemberAlarms {
   }
 
   /**
-   * Adds alarms for unwritable disks. The log keeps working for a while in preallocated space, and
-   * then the coordinator halts.
+   * Adds alarms for unwritable disks. The Raft log can still be written until its preallocated
+   * space is used up, and then the coordinator halts.
    */
   private static void ofDisks(
       List<ReplicaComparison.MemberHealth> members,

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Regularly tests the blob store or this coordinator's disk. Normal work would reveal a problem too
  * late. A leader uses the store only for checkpoints, and a follower does not use it at all. The
- * log writes into space that it allocated before the disk was full.
+ * Raft log does not notice a full disk at first, because it writes into preallocated space.
  *
  * <p>A store's client or a disk may hang for minutes. So the test runs on its own thread, and a
  * test that takes too long counts as a problem too. Any thread may read the result.
@@ -34,17 +34,18 @@ public final class Probe {
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(4);
 
   /**
-   * The failures in a row that count as a problem of the store. A single one may be a NameNode
-   * failover.
+   * The number of consecutive failures that count as a problem of the store. A single failure may
+   * be caused by a NameNode failover.
    */
   private static final int FAILURES_OF_STORE = 2;
 
   /**
-   * The size of the test file. It is too large for a file system to store it without a data block.
+   * The size of the test file. It is large enough to need a data block, because some file systems
+   * store tiny files in their metadata.
    */
   private static final int DISK_BYTES = 16 * 1024;
 
-  /** The least free space. With less, the test file may fit while the next snapshot does not. */
+  /** The minimum free space. With less, the test file may fit while the next snapshot does not. */
   private static final long LEAST_FREE_BYTES = 1 << 20;
 
   private final Question question;
@@ -84,7 +85,8 @@ public final class Probe {
 
   /** Creates a probe that looks for one small file in a blob store. The probe is not started. */
   public static Probe ofStore(BlobStore store, LongSupplier nanoClock) {
-    // If another disk is mounted in the store's place, no call fails, but all files are gone.
+    // If another disk is mounted in the store's place, no call fails, but all files are gone. So a
+    // file that disappears counts as a problem too.
     boolean[] wasThere = {false};
     Question question =
         () -> {
@@ -147,8 +149,8 @@ public final class Probe {
   }
 
   /**
-   * Reports a problem from now on. Its cause is the test's failure if there is one, or else {@code
-   * why}.
+   * Makes the probe report a problem permanently. The reported cause is the test's own failure if
+   * there is one, or else {@code why}.
    */
   public void failedForGood(String why) {
     synchronized (this) {

@@ -12,8 +12,8 @@ final class Refusals {
   private Refusals() {}
 
   /**
-   * Returns the alarms with one for each refused agent, even if it was never registered. That alarm
-   * replaces the one that says the agent is lost.
+   * Returns the given alarms plus one alarm for each refused agent, even if that agent was never
+   * registered. The new alarm replaces any alarm that says the agent is lost.
    *
    * @param now the time in milliseconds since 1970, by the {@link LogClock}
    */
@@ -23,7 +23,7 @@ final class Refusals {
       String id = refusal.agent();
       explained.removeIf(
           alarm -> alarm.kind() == AlarmKind.AGENT_LOST && alarm.subject().equals(id));
-      // The remedy follows the last colon.
+      // The text of a refusal gives the cause, then a colon, and then the remedy.
       String why = refusal.why();
       int colon = why.lastIndexOf(": ");
       explained.add(

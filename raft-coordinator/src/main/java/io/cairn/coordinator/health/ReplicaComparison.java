@@ -13,8 +13,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the other replicas with this one at a common log index. It has no side effects, and
- * reads this replica's recent state hashes from the Raft group.
+ * Compares the other replicas with this one at a common log index. This class has no side effects.
+ * It reads this replica's recent state hashes from the Raft group.
  */
 public final class ReplicaComparison {
   private static final ObjectMapper LENIENT =

@@ -17,17 +17,17 @@ public final class StandstillAlarms {
   private StandstillAlarms() {}
 
   /**
-   * A job that has something to do, and does nothing; for the other coordinators.
+   * A stalled job, as it is reported to the other coordinators.
    *
-   * @param why begins with the name of the task that is the cause
+   * @param why an explanation that begins with the name of the task that causes the stall
    */
   public record StandstillJson(String job, long forMillis, String why) {}
 
   /**
    * Returns the alarms with those for stalled jobs added. A job keeps only its most informative
    * alarm. A critical alarm takes precedence over the stall, and the stall takes precedence over a
-   * warning. The stall also replaces the alarm that no checkpoint completes, which names a waiting
-   * task and not the cause.
+   * warning. The stall also replaces the alarm that no checkpoint completes, because that alarm
+   * names a waiting task and not the cause.
    *
    * @param answers the answers of all coordinators
    * @param alarms the alarms of the jobs so far

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Adds the cause to the alarms of checkpoints whose uploads the blob store refuses. Tasks keep
- * retrying, so the replicated state only shows that they are uploading. The leader learns the cause
- * from heartbeats. This class has no side effects.
+ * Adds the cause to a checkpoint alarm if the blob store refuses the checkpoint's uploads. Tasks
+ * keep retrying, so the replicated state only shows that they are uploading. The leader learns the
+ * cause from heartbeats. This class has no side effects.
  */
 public final class UploadTroubles {
   private static final int MOST = 100;

@@ -17,7 +17,9 @@ import java.util.function.Supplier;
  * its own line. This class is thread-safe.
  */
 public final class AuditLog {
-  /** The most characters of a request's body that a line holds. The rest is cut off. */
+  /**
+   * The maximum number of characters of a request's body that a line holds. The rest is cut off.
+   */
   public static final int MAX_BODY = 4_096;
 
   private static final String ARGUMENTS = "arguments";

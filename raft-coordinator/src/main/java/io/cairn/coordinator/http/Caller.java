@@ -33,7 +33,7 @@ public record Caller(
   /** The header in which a forwarding coordinator gives the original client's name and role. */
   public static final String PRINCIPAL = "Cairn-Principal";
 
-  /** Names the member that passed the request on. */
+  /** The header that names the coordinator that forwarded the request. */
   public static final String FORWARDED_BY = "Cairn-Forwarded-By";
 
   private static final Pattern NAMED = Pattern.compile("(\\S+) ([a-z]+)");

@@ -90,7 +90,10 @@ public final class Failures {
     return why.contains(NO_BYTES) ? "it hangs up" : why;
   }
 
-  /** HDFS puts its own stack trace into the messages of its exceptions. */
+  /**
+   * Returns the first line of an exception's message, because HDFS puts whole stack traces into its
+   * messages.
+   */
   public static String firstLine(IOException failure) {
     String message = failure.getMessage();
     return message == null || message.isBlank()

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * Finds the job that a request's path names. {@code 7} and {@code job-7} are ids, and anything else
  * is a name.
  *
- * <p>A job may also be named {@code 7} or {@code job-7} and have another id. Then {@code 7} matches
- * two jobs. A command that picked one of them could stop the wrong job, so it is refused. {@code
- * id:7} and {@code name:7} are never ambiguous, because a name cannot contain a colon.
+ * <p>One job may have the name {@code 7} or {@code job-7} while another job has the id 7. The same
+ * text then matches two jobs. A command that picked one of them could stop the wrong job, so it is
+ * refused. {@code id:7} and {@code name:7} are never ambiguous, because a name cannot contain a
+ * colon.
  */
 public final class JobLookup {
   private static final String PREFIX = "job-";
@@ -24,7 +25,10 @@ public final class JobLookup {
 
   private static final String NAME = "name:";
 
-  /** The value that selects no operator. It is not a valid operator id. */
+  /**
+   * The value of the query parameter {@code operator} that selects no operator. It is not a valid
+   * operator id.
+   */
   private static final String NO_OPERATOR = "-";
 
   private JobLookup() {}
@@ -65,9 +69,9 @@ public final class JobLookup {
   }
 
   /**
-   * Returns a filter for the operators whose tasks a query wants. The parameter {@code operator}
-   * selects one operator, or none if it is {@code -}. Without it, all are selected. The filter
-   * matters because a job may have 10,000 tasks.
+   * Returns a filter that selects the operators whose tasks are included in the answer. The
+   * parameter {@code operator} selects one operator, or none if it is {@code -}. Without the
+   * parameter, all operators are selected. The filter matters because a job may have 10,000 tasks.
    */
   public static Predicate<OperatorNode> operators(Call call, JobGraph graph) {
     String id = call.query().get("operator");

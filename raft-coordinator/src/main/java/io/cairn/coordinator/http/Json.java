@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Json implements JsonSerializable {
   /**
-   * The JSON writer. It configures here which fields to omit for records of other packages, which
-   * have no Jackson annotations.
+   * The JSON writer. The records of other packages have no Jackson annotations, so the rules for
+   * omitting their fields are configured here.
    */
   private static final ObjectMapper WRITER =
       JsonMapper.builder()

@@ -11,7 +11,10 @@ public final class Limits {
   /** The largest jar of a job, including its dependencies. */
   public static final long MAX_JAR_BYTES = 256L << 20;
 
-  /** The time within which a request that needs consensus is answered, if only with an error. */
+  /**
+   * The time within which a request that needs consensus is answered. The answer may be a timeout
+   * error.
+   */
   public static final Duration CONSENSUS = Duration.ofMillis(2900);
 
   /**
@@ -21,14 +24,14 @@ public final class Limits {
   public static final Duration WORK = Duration.ofMinutes(30);
 
   /**
-   * The number of threads that write uploaded jars. As many again fetch jars from other clusters'
-   * stores.
+   * The number of threads that write uploaded jars. A second pool of the same size fetches jars
+   * from other clusters' stores.
    */
   public static final int JAR_THREADS = 2;
 
   /**
-   * The most concurrent jar uploads. Each has an open file in the blob store, for which HDFS
-   * buffers up to 5 MiB.
+   * The maximum number of concurrent jar uploads. Each has an open file in the blob store, for
+   * which HDFS buffers up to 5 MiB.
    */
   public static final int JARS_COMING = 16;
 
@@ -40,14 +43,14 @@ public final class Limits {
 
   public static final Duration JAR_SPEED_OVER = Duration.ofSeconds(60);
 
-  /** The most rows of a list in one answer. */
+  /** The maximum number of rows of a list in one answer. */
   public static final int MAX_ROWS = 1000;
 
   private static final int PATIENCES = 3;
 
   /**
-   * The longest extension of a health check. Users should have the result within 10 s, including
-   * the CLI's own time.
+   * The maximum time that is added to the time limit of a health check on busy machines. Users
+   * should have the result within 10 s, including the CLI's own time.
    */
   private static final Duration MOST_LONGER = Duration.ofSeconds(3);
 
@@ -61,8 +64,8 @@ public final class Limits {
   }
 
   /**
-   * Returns the time limit of a health check. Its extension is capped, because a cluster that
-   * cannot agree for so long is unhealthy anyway.
+   * Returns the time limit of a health check. On busy machines it grows by at most {@link
+   * #MOST_LONGER}, because a cluster that needs even longer to reach consensus is unhealthy anyway.
    */
   public static Duration judgement(ReplicatedState replica) {
     Duration longer = longer(replica);

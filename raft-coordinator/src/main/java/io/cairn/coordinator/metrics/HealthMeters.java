@@ -32,7 +32,7 @@ public final class HealthMeters {
   private final Map<Gauge, MultiGauge> gauges = new EnumMap<>(Gauge.class);
   private final Map<Gauge, List<MultiGauge.Row<?>>> rows = new EnumMap<>(Gauge.class);
 
-  /** The leader's knowledge from heartbeats. Any thread may call it. */
+  /** Provides what the leader has learned from heartbeats. Implementations are thread-safe. */
   public interface Reports {
     /** Returns the replicated state if this coordinator is the leader, or else an empty state. */
     ClusterState leaderState();

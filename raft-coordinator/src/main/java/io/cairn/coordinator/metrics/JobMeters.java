@@ -23,8 +23,8 @@ import java.util.function.Supplier;
  */
 public final class JobMeters {
   /**
-   * The most jobs that get their own metrics, with about 20 series each. Jobs that have not ended
-   * come first, and then the newest.
+   * The maximum number of jobs that get their own metrics, with about 20 series each. Jobs that
+   * have not ended are chosen first, and newer jobs are preferred to older ones.
    */
   static final int MAX_JOBS = 200;
 
@@ -43,7 +43,8 @@ public final class JobMeters {
     }
     jobs = MultiGauge.builder("cairn.jobs").description("Jobs by state").register(registry);
     agents = MultiGauge.builder("cairn.agents").description("Agents by state").register(registry);
-    // Agents also use the older name for their own slots, so a sum over all processes counts twice.
+    // "slots" is the older name of this metric. Agents report their own slots under that name too,
+    // so summing it over all processes would count each slot more than once.
     for (String name : List.of("cluster.slots", "slots")) {
       metrics.gauge(name, "Slots of the REGISTERED agents", () -> slots(state));
     }

@@ -12,8 +12,8 @@ import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
 
 /**
- * One metric of a job. If Flink has the same metric, its name and unit are used, and so is its
- * value -1 for "none yet".
+ * One metric of a job. If Flink has the same metric, Flink's name and unit are used. As in Flink,
+ * -1 means "none yet".
  */
 record JobMetric(String shown, String what, ToDoubleBiFunction<ClusterState, JobState> value) {
   /** All metrics of a job. */

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * read for each scrape, under the lock of the metrics page.
  */
 public final class ReplicaMeters {
-  /** The least time between two scans of the files, because scrapes may be frequent. */
+  /** The minimum time between two scans of the files, because scrapes may be frequent. */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private static final long RECENT = TimeUnit.MINUTES.toMillis(1);

@@ -6,8 +6,8 @@
  *
  * <p>Nothing here runs on the apply thread. A value is either read at the time of a scrape, or
  * recorded where a future completes. Metrics from the replicated state are equal on all replicas
- * and survive a failover. Counters that followed the log instead would restart at 0, differ between
- * replicas, and slow down the acks.
+ * and survive a failover. If counters were instead incremented as entries are applied, they would
+ * restart at 0, differ between replicas, and slow down the acks.
  *
  * <p>Begin with {@link io.cairn.coordinator.metrics.ReplicaMeters}.
  */

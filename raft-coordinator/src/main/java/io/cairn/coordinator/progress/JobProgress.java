@@ -27,8 +27,8 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
   static final long STILL_MILLIS = 20_000;
 
   /**
-   * A task is stalled only if its pause is also this many times longer than its longest earlier
-   * call of user code.
+   * A task is stalled only if its pause is also this many times longer than the longest call of
+   * user code that the task has made before.
    */
   private static final int STALL_FACTOR = 3;
 
@@ -63,8 +63,8 @@ public record JobProgress(JobGraph graph, SortedMap<Integer, TaskPace> tasks) {
     int slowest = busiest();
     TaskPace pace = tasks.get(slowest);
     int busy = pace == null ? -1 : pace.recent().busyPercent();
-    // If there is backpressure, a task that is not saturated can also be the cause, because it may
-    // work in bursts.
+    // If there is backpressure, use the lower threshold. A task that works in bursts can cause
+    // backpressure without being saturated.
     return busy >= (hasBackpressure() ? WORKING_PERCENT : BUSY_PERCENT)
         ? Optional.of(new Slowest(slowest, backpressuredBy(slowest)))
         : Optional.empty();

@@ -25,14 +25,19 @@ public final class ReportedProgress {
   /** A report older than this is ignored. Agents report every two seconds. */
   static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-  /** Rates are computed between two reports that are between one and two times this far apart. */
+  /**
+   * Rates are computed from two reports that are at least this far apart, and at most twice as far.
+   */
   private static final long RATE_INTERVAL_MILLIS = 10_000;
 
   private final LongSupplier nanoClock;
   private final Map<JobId, Map<Integer, Reports>> jobs = new HashMap<>();
   private int count;
 
-  /** The latest report of a task and two earlier ones. Rates are computed from first to last. */
+  /**
+   * The latest report of a task and two earlier ones. Rates are computed between {@code first} and
+   * {@code last}.
+   */
   private record Reports(TaskCounters first, TaskCounters middle, TaskCounters last, long atNanos) {
     Reports next(TaskCounters now, long nanos) {
       if (!now.follows(last)) {

@@ -49,7 +49,10 @@ public record TaskHealth(
   /** The reason that a source gives for being unable to read, and how long this has lasted. */
   public record InputTrouble(String why, long forMillis) {}
 
-  /** The number of late, future or bad records in this attempt, and the time since the last. */
+  /**
+   * The number of late, future or bad records in this attempt, and the time since the last such
+   * record.
+   */
   public record Tally(long total, long agoMillis) {
     /** The tally of no records. */
     public static final Tally NONE = new Tally(0, 0);

@@ -17,9 +17,10 @@ import java.util.regex.Pattern;
  */
 public final class TroubleRules {
   /**
-   * Output that has waited this long is a trouble. The goal is an alarm within 30 s of the last
+   * Output that has waited this long raises an alarm. The goal is an alarm within 30 s of the last
    * delivery. New output appears up to one checkpoint interval later, commonly 10 s, and reporting
-   * takes another 3 s. A normal database restart is shorter than this threshold.
+   * takes another 3 s. Together with this threshold, that makes 25 s. A normal database restart is
+   * shorter than this threshold.
    */
   static final long OUTPUT_WAITS_MILLIS = 12_000;
 
@@ -27,18 +28,19 @@ public final class TroubleRules {
   static final long OUTPUT_RECOVERED_MILLIS = 5_000;
 
   /**
-   * A source that has been unable to read for this long is a trouble. The source needs a few more
-   * seconds to notice that its server is gone.
+   * A source that has been unable to read for this long raises an alarm. The time counts from when
+   * the source notices that its server is gone, which takes a few seconds.
    */
   static final long INPUT_UNREACHABLE_MILLIS = 10_000;
 
   /**
-   * A watermark that has not advanced for this long is a trouble. This spans several idle timeouts,
-   * and even timestamps rounded to whole minutes advance the watermark within it.
+   * A watermark that has not advanced for this long raises an alarm. The threshold is as long as
+   * several idle timeouts. Even timestamps that are rounded to whole minutes advance the watermark
+   * within this time.
    */
   static final long WATERMARK_STALLED_MILLIS = 60_000;
 
-  /** A watermark this far ahead of the clock is a trouble. Normal clock skew is smaller. */
+  /** A watermark this far ahead of the clock raises an alarm. Normal clock skew is smaller. */
   static final long WATERMARK_AHEAD_MILLIS = 60_000;
 
   /**

@@ -17,7 +17,10 @@ public interface AppliedListener {
   /** Called after a batch has been applied, and before the futures of its proposers complete. */
   void onApplied(Applied applied);
 
-  /** Called after a snapshot has replaced the whole state, at start-up or sent by the leader. */
+  /**
+   * Called after a snapshot has replaced the whole state. That happens at start-up, and when the
+   * leader sends a snapshot.
+   */
   default void onReplaced(long index, ClusterState state) {}
 
   /**

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 
 /**
  * Provides the current list of coordinators as this replica knows it. The list comes from the
- * configuration file until the log records the members, and only from the log after that. This
- * class is thread-safe and does not block.
+ * configuration file until the log records the members, and after that it comes only from the log.
+ * This class is thread-safe and does not block.
  */
 public final class CurrentMembership {
   private final Membership configured;

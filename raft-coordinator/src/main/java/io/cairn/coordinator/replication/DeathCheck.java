@@ -31,7 +31,10 @@ import org.slf4j.LoggerFactory;
 final class DeathCheck implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DeathCheck.class);
 
-  /** How often the port is probed. A dying process may close its listening socket last. */
+  /**
+   * The maximum number of probes of the port. One is not enough, because a dying process may close
+   * its listening socket after its connections.
+   */
   private static final int ATTEMPTS = 10;
 
   private static final long PAUSE_MILLIS = 20;

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the time that passes between the leader's batches, which each batch carries into the
+ * Measures the time that passes between the leader's batches. Each batch records that time in the
  * log. Fractions of a millisecond are carried over to the next batch. The {@link Proposer}'s lock
  * guards this class.
  */

@@ -10,8 +10,8 @@ import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 /**
  * Warms up the election code by asking another coordinator for its vote in term 0. Such a request
  * has no effect once any leader has existed. In a new process, the first vote request and the first
- * response take ten times as long as later ones, which would delay a real election. This class is
- * thread-safe.
+ * response take ten times as long as later ones, so without the warm-up a real election would be
+ * slow. This class is thread-safe.
  */
 final class ElectionRehearsal {
   private final String group;

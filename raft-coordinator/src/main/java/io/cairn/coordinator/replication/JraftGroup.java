@@ -35,8 +35,9 @@ final class JraftGroup implements ReplicaGroup {
   private volatile @Nullable ReplicaStatus lastStatus;
 
   /**
-   * A requested change, with the deadline for a new replica to respond. {@code sure} is true once
-   * the check for live replicas has been repeated after a pause.
+   * A requested change, with the deadline for a new replica to respond. Before a voter is removed,
+   * the check for live replicas runs twice, with a pause in between. {@code sure} is true for the
+   * second check.
    */
   private record Change(
       Optional<HostPort> removing, Optional<HostPort> adding, long deadlineNanos, boolean sure) {
@@ -78,9 +79,9 @@ final class JraftGroup implements ReplicaGroup {
       lastStatus = status;
       return status;
     } catch (IllegalStateException failed) {
-      // A failed node throws, but the other coordinators still ask for its status, so return the
-      // last known one. Never return an old empty status, because the others might then bootstrap a
-      // new cluster.
+      // A failed jraft node throws an exception, but the other coordinators still ask for its
+      // status, so return the last known one. Never return an old empty status, because the others
+      // might then bootstrap a new cluster.
       ReplicaStatus last = lastStatus;
       if (last == null || last.isEmpty()) {
         throw failed;

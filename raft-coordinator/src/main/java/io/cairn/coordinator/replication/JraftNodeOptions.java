@@ -22,9 +22,9 @@ final class JraftNodeOptions {
     options.setLogUri(storages.files().log().toString());
     options.setRaftMetaUri(storages.files().vote().toString());
     options.setSnapshotUri(storages.files().snapshots().toString());
-    // Without an initial configuration, an empty replica neither votes nor starts elections. A
-    // replica that lost its disk must not help to elect a leader that lacks entries which it had
-    // acknowledged.
+    // Without an initial configuration, an empty replica neither votes nor starts elections. That
+    // matters if the replica has lost its disk: it could otherwise help to elect a leader that
+    // lacks entries which this replica had acknowledged.
     options.setInitialConf(
         settings.bootstrap()
             ? JraftAddresses.configuration(settings.membership())

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the storages of one jraft node for its log, its vote and its snapshots. jraft opens the
- * log first, and the other two check their files against it.
+ * log first, and the other two storages check their files against the log.
  */
 final class JraftStorages extends DefaultJRaftServiceFactory {
   private final ReplicaFiles files;

@@ -7,8 +7,9 @@ import java.time.Duration;
  * timeout.
  *
  * @param patience the current election timeout
- * @param extra how much that exceeds the configured timeout, which is zero in a healthy cluster.
- *     Callers that wait for the cluster extend their own timeouts by a multiple of it.
+ * @param extra how much the current timeout exceeds the configured one. This is zero in a healthy
+ *     cluster. Callers that wait for the cluster extend their own timeouts by a multiple of this
+ *     value.
  * @param latest the longest delay of a message in the last minute
  */
 public record Lateness(Duration patience, Duration extra, Duration latest) {
@@ -23,7 +24,7 @@ public record Lateness(Duration patience, Duration extra, Duration latest) {
 
   /**
    * Returns whether delays may have caused a false timeout. That is the case if the timeout has
-   * grown, or if one delay took more than a third of it.
+   * grown, or if one delay was longer than a third of the timeout.
    */
   public boolean isUnusual() {
     return !extra.isZero() || latest.multipliedBy(LATE).compareTo(patience) > 0;

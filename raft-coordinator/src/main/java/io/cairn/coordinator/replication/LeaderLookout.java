@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Connects the parts with which a replica detects the loss of its leader. It passes messages and
+ * Wires together the components that detect the loss of a replica's leader. It passes messages and
  * closed connections to {@link LeaderWatch} and {@link DeathCheck}. It also creates the jraft
  * timers and options that act on their results. This class is thread-safe.
  */
@@ -140,7 +140,10 @@ final class LeaderLookout implements AutoCloseable {
     }
   }
 
-  /** Tells a refused connection from a missing route or a timeout, which have the same type. */
+  /**
+   * Returns whether the connection was refused. A missing route or a timeout can throw the same
+   * exception type, so only the message tells them apart.
+   */
   private static boolean isRefusal(ConnectException e) {
     return String.valueOf(e.getMessage()).contains("refused");
   }

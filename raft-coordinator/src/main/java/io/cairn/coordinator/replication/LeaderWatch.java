@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
  * Decides when a follower should start an election. That is when the leader has sent nothing for
  * longer than the {@link Patience}, or immediately when {@link DeathCheck} has proved it dead.
  *
- * <p>To avoid split votes, each replica has a rank. It waits longer than the first replica by its
- * rank times a fixed spread. After granting a pre-vote, it gives that candidate time to win. While
- * it is a candidate itself, it denies pre-votes to replicas of a later rank.
+ * <p>To avoid split votes, each replica has a rank. A replica delays its election by its rank
+ * multiplied by a fixed spread. After granting a pre-vote, a replica gives that candidate time to
+ * win. While a replica is a candidate itself, it denies pre-votes to replicas of a later rank.
  *
  * <p>This class is thread-safe and does not read a clock itself. All times are nanoseconds of one
  * monotonic clock.
@@ -66,8 +66,8 @@ public final class LeaderWatch {
   /**
    * Records a message from the leader of a term.
    *
-   * @return whether this is a new leader and the previous one had timed out. If that one turns out
-   *     to be alive, the caller should call {@link Patience#wasTooShort}.
+   * @return whether this is a new leader and the previous one had timed out. If the previous leader
+   *     turns out to be alive, the caller should call {@link Patience#wasTooShort}.
    */
   public synchronized boolean heard(long ofTerm, long now) {
     if (ofTerm < term) {
@@ -109,8 +109,9 @@ public final class LeaderWatch {
   }
 
   /**
-   * Records a pre-vote request from another replica. If a connection has closed here too since the
-   * leader's last message, the two signs together prove the leader dead without a probe.
+   * Records a pre-vote request from another replica. Such a request means that the other replica
+   * has lost the leader. If this replica has also seen a connection close since the leader's last
+   * message, the leader counts as dead without a probe.
    */
   public synchronized void asked(long now) {
     var unused = died(now);
@@ -179,7 +180,8 @@ public final class LeaderWatch {
 
   private long dueNanos(long now, int rank) {
     if (isGivenUpAsDead()) {
-      // The other replicas may notice the death a moment later.
+      // Stagger the elections by rank here too, because the replicas may not notice the death at
+      // the same moment.
       return deadNanos + spreadNanos / 3 * rank;
     }
     long needed = patience.nanos(now);
@@ -197,8 +199,8 @@ public final class LeaderWatch {
   }
 
   /**
-   * Returns the pause before this replica repeats its pre-vote request. The others may notice the
-   * leader's loss a little later, and deny the first request.
+   * Returns the pause before this replica repeats its pre-vote request. The request must be
+   * repeated because the other replicas deny it until they too have noticed the leader's loss.
    */
   public synchronized long againNanos(long now) {
     return isGivenUpAsDead()

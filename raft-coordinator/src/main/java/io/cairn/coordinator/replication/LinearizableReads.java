@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Performs linearizable reads with Raft's ReadIndex protocol. A read waits until a quorum has
  * confirmed the leader, and this replica has applied everything that the leader had committed.
  *
- * <p>Concurrent reads share a confirmation, provided that it began after they did. During an
- * election, a read is retried until its time limit.
+ * <p>Concurrent reads share one confirmation, provided that the confirmation began after all those
+ * reads arrived. During an election, a read is retried until its time limit.
  */
 final class LinearizableReads {
   /**
@@ -36,8 +36,8 @@ final class LinearizableReads {
   static final SharedRounds.Pace PACE = new SharedRounds.Pace(Duration.ofMillis(50), 10);
 
   /**
-   * A read with less time left is not retried, because its deadline would also apply to the reads
-   * that share its confirmation.
+   * A read with less time left than this is not retried. Its short deadline would also apply to all
+   * reads that share its confirmation, and could make them fail.
    */
   static final Duration SHORTEST = Duration.ofMillis(250);
 

@@ -68,8 +68,8 @@ public final class MembershipChanges {
   }
 
   /**
-   * Returns whether the log records this member with these addresses. A new member receives no
-   * entries before that.
+   * Returns whether the log records this member with these addresses. A new member receives no log
+   * entries until it is recorded.
    */
   public boolean described(ClusterMember member) {
     return stateOf(member).equals(replica.state().members().present().get(member.id()));
@@ -182,7 +182,10 @@ public final class MembershipChanges {
         : propose(order.term(), events);
   }
 
-  /** Removes a new member's record again if the change is refused, so that it is not announced. */
+  /**
+   * Removes a new member's record again if the change is refused, so that the refused coordinator
+   * is not listed as a member.
+   */
   private CompletableFuture<Void> undoing(
       Order order, ClusterMember member, boolean described, CompletableFuture<Void> change) {
     return change.exceptionallyCompose(

@@ -31,8 +31,9 @@ final class Proposer implements Runnable {
   static final int MAX_ENTRIES_IN_FLIGHT = 64;
 
   /**
-   * The maximum number of events that share the fixed cost of one entry. The acks of one segment
-   * need only about 20 bytes each, so 2,048 of them take 40 KiB.
+   * The maximum number of events in one entry. Batching spreads an entry's fixed cost over its
+   * events. Acks that refer to the same segment need only about 20 bytes each, so 2,048 of them
+   * take 40 KiB.
    */
   static final int MAX_EVENTS_PER_ENTRY = 2_048;
 
@@ -43,8 +44,8 @@ final class Proposer implements Runnable {
   static final long MAX_BYTES_PER_ENTRY = 4L << 20;
 
   /**
-   * The maximum size of all uncommitted entries: 64 entries of 256 KiB, which is the size at which
-   * jraft splits its requests.
+   * The maximum size of all uncommitted entries: 64 entries of 256 KiB each. jraft splits its
+   * requests at 256 KiB.
    */
   static final long MAX_BYTES_IN_FLIGHT = 16L << 20;
 
@@ -207,8 +208,8 @@ final class Proposer implements Runnable {
 
   /**
    * Returns whether jraft rejected the entry before it reached the log. jraft uses the same error
-   * code for that and for a lost leadership, so this method has to compare messages. With an
-   * unknown message, the outcome is treated as unknown.
+   * code for such a rejection and for lost leadership, so this method has to compare messages. If
+   * the message is not recognized, the outcome is treated as unknown.
    */
   private static boolean refusedAtOnce(Status status) {
     String text = String.valueOf(status.getErrorMsg());

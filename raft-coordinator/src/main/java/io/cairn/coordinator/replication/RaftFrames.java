@@ -19,23 +19,23 @@ import org.slf4j.LoggerFactory;
 /**
  * Checks each frame on a Raft connection before Bolt, jraft's network library, decodes it. If a
  * frame is too long, stays incomplete or is not one of jraft's protobuf messages, this class logs
- * one line and closes the connection. Without this check, Bolt would wait for up to 2 GiB and let
- * the peer choose the deserializer.
+ * one line and closes the connection. Without this check, Bolt would buffer frames of up to 2 GiB
+ * and let the peer choose the deserializer.
  *
  * <p>All connections share one instance, on both the client and the server side. The state of a
  * connection is kept in its channel's attributes.
  */
 final class RaftFrames implements CommandDecoder {
   /**
-   * The maximum size of a frame's body. The largest real request has one agent report of 4 MiB
-   * after 512 KiB of other entries, and this limit leaves ample room above that.
+   * The maximum size of a frame's body. The largest legitimate request holds 512 KiB of entries
+   * followed by one agent report of 4 MiB, which is well below this limit.
    */
   static final int MAX_BODY_BYTES = 16 << 20;
 
   /** The time limit from a frame's first byte to its last. */
   static final int DEADLINE_SECONDS = 10;
 
-  // Bolt's codes are heartbeat, request and response.
+  // Bolt's command codes are 0 (heartbeat), 1 (request) and 2 (response).
   private static final short MAX_COMMAND_CODE = 2;
   private static final int TYPE_OFFSET = 1;
   private static final int CODE_OFFSET = 2;

@@ -29,7 +29,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class RaftRpc implements AutoCloseable {
   private static final int THREADS = 4;
 
-  /** The capacity of the request queue. Peers send only a few requests before they wait. */
+  /**
+   * The capacity of the request queue. It is ample, because peers send only a few requests before
+   * they wait for responses.
+   */
   private static final int MAX_WAITING = 1_024;
 
   private final Endpoint endpoint;
@@ -94,7 +97,7 @@ final class RaftRpc implements AutoCloseable {
     bolt.addConnectionEventProcessor(
         ConnectionEventType.CLOSE,
         (remote, connection) -> {
-          // A client that failed the TLS handshake was not a coordinator.
+          // Ignore a client that failed the TLS handshake, because it was not a coordinator.
           if (tls.isEmpty() || (connection != null && TlsGate.passed(connection.getChannel()))) {
             events.connectionLost();
           }

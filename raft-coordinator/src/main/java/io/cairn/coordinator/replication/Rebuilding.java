@@ -15,9 +15,10 @@ import org.slf4j.LoggerFactory;
  * Allows a rebuilt replica to vote again once it has caught up. A replica that started with an
  * empty disk may have lost earlier votes and acknowledged entries, so it must not vote at first.
  *
- * <p>It has caught up when a linearizable read succeeds. A majority has then confirmed the leader,
- * and this replica has every entry that it ever helped to commit. No candidate of that term or an
- * earlier one can still win with its vote. See docs/decisions/0024-votes-after-a-rebuild.md.
+ * <p>The replica has caught up when a linearizable read succeeds. A majority has then confirmed the
+ * leader, and this replica has every entry that it ever helped to commit. No candidate of that
+ * leader's term or an earlier term can still win with this replica's vote. See
+ * docs/decisions/0024-votes-after-a-rebuild.md.
  *
  * <p>This class is thread-safe and does its work on the given executor.
  */

@@ -7,7 +7,7 @@ import java.time.Duration;
 /**
  * The settings with which a replica starts.
  *
- * @param membership the configured coordinators. Once the log records the members, it takes
+ * @param membership the configured coordinators. Once the log records the members, the log takes
  *     precedence.
  * @param directory the directory for the log, the vote and the snapshots. No other process may use
  *     it.
@@ -15,10 +15,9 @@ import java.time.Duration;
  *     empty log neither votes nor starts elections, and waits to receive the log from the others.
  * @param electionTimeout the minimum time without a message from the leader after which a follower
  *     starts an election
- * @param longestElectionTimeout the maximum of that time. {@link Patience} chooses the actual value
- *     between the two.
- * @param maxElectionDelay the extra time that each further follower waits before it starts an
- *     election
+ * @param longestElectionTimeout the upper limit of the election timeout. {@link Patience} chooses
+ *     the actual value between the two.
+ * @param maxElectionDelay the time by which the elections of the followers are staggered
  * @param snapshotInterval the time between snapshots, or zero for no periodic snapshots
  */
 public record ReplicationSettings(

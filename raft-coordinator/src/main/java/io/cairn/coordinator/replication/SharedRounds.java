@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets concurrent callers share one remote request, called a round. A round serves all callers who
  * arrived before it began, and no caller who arrived later. Rounds are rate-limited: after a pause,
- * a few may begin at once, and further ones keep a fixed distance. Rounds may overlap, so a stuck
- * round does not block later callers.
+ * a few rounds may begin at once, and further rounds begin at a fixed interval. Rounds may overlap,
+ * so a stuck round does not block later callers.
  *
  * <p>Sharing is safe for linearizable reads. A write that was confirmed before the read arrived was
  * also committed before the round began, so the round includes it.
@@ -76,8 +76,8 @@ public final class SharedRounds<T> {
   /**
    * Joins the next round that begins, and returns a separate future for its result.
    *
-   * @param deadlineNanos the caller's deadline. It also applies to the other callers in the round,
-   *     unless one of them has an earlier one.
+   * @param deadlineNanos the caller's deadline. The earliest deadline of all callers applies to the
+   *     whole round.
    */
   public CompletableFuture<T> join(long deadlineNanos) {
     Gathering mine;

@@ -62,8 +62,8 @@ final class SnapshotFiles {
           } catch (IOException e) {
             status = new Status(RaftError.EIO, "the snapshot cannot be written: %s", e);
           } catch (RuntimeException | Error e) {
-            // Always report the end. Until then jraft starts no other snapshot, and the log keeps
-            // growing.
+            // Always report the result. Until jraft has the result, it starts no other snapshot,
+            // and the log keeps growing.
             status = new Status(RaftError.EINTERNAL, "the snapshot cannot be written: %s", e);
           }
           done.run(status);
@@ -118,7 +118,7 @@ final class SnapshotFiles {
 
   /**
    * Returns the checksum of a snapshot's index, term and members. jraft stores them without a
-   * checksum, and would discard the whole log because of a corrupted term.
+   * checksum, and would discard the whole log if the term were corrupted.
    */
   private static ByteString checksum(SnapshotMeta meta) {
     CRC32C crc = new CRC32C();

@@ -30,8 +30,9 @@ record SteadyVoters(NodeImpl node, LogId since) {
 
   /**
    * Runs {@code then} if the voters are unchanged, and {@code otherwise} if not. The check runs on
-   * the executor to avoid a deadlock. It needs the node's lock, while jraft reports a confirmed
-   * read under another lock that a holder of the node's lock may be waiting for.
+   * the executor to avoid a deadlock. jraft holds a second lock while it reports a confirmed read.
+   * The check needs the node's lock, and the thread that holds the node's lock may be waiting for
+   * that second lock.
    */
   void ifStill(Executor executor, Runnable then, Consumer<Status> otherwise) {
     try {

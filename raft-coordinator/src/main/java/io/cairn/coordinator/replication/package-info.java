@@ -4,7 +4,7 @@
  *
  * <p>This is the only package that depends on jraft. It knows the Raft log, how batches of events
  * become entries, who the leader is, and how a replica starts, takes snapshots and halts. It must
- * not know what the events mean, nor sessions, HTTP or the blob store.
+ * not know what the events mean, and must not depend on sessions, HTTP or the blob store.
  *
  * <p>Begin reading at {@link io.cairn.coordinator.replication.ReplicatedState}, the interface that
  * other packages use. {@link io.cairn.coordinator.replication.JraftReplicatedState} implements it.

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * docs/http-api.md says what docs/openapi.yaml does: its end is written out of it, its words are
- * checked against it. To write the end anew: {@code mvn -pl raft-coordinator test
+ * checked against it. To regenerate the end: {@code mvn -pl raft-coordinator test
  * -Dtest=HttpReferenceTest -Dcairn.reference=write}.
  */
 class HttpReferenceTest {

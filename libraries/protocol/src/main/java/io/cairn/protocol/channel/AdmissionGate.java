@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * #DEADLINE_SECONDS}, the handler logs one line and closes the connection. It runs only on the
  * connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // channelInactive reports the close.
+@SuppressWarnings("FutureReturnValueIgnored") // No caller waits for a close to finish.
 abstract class AdmissionGate extends ByteToMessageDecoder {
   static final int DEADLINE_SECONDS = 5;
 

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * The last handler of a connection's pipeline. It translates Netty's events into calls of a {@link
  * ConnectionHandler}.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // channelInactive reports the close.
+@SuppressWarnings("FutureReturnValueIgnored") // No caller waits for a close to finish.
 final class ConnectionEnd<I extends MessageLite, O extends MessageLite>
     extends ChannelInboundHandlerAdapter {
 
@@ -72,7 +72,7 @@ final class ConnectionEnd<I extends MessageLite, O extends MessageLite>
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof ClosedChannelException) {
-      return; // A write came after the close, whose cause was already reported.
+      return; // A write hit a closed connection. The close itself is reported elsewhere.
     }
     if (!broken) {
       broken = true;

@@ -26,8 +26,8 @@ final class FramedPipeline<I extends MessageLite, O extends MessageLite>
   static final int MAX_FRAME_BYTES = 4 << 20;
 
   /**
-   * The size of the outgoing queue at which senders are asked to wait. Including one more frame of
-   * maximum size, a peer that does not read uses up to 5 MiB.
+   * The size of the outgoing queue at which senders are asked to wait. One more frame of maximum
+   * size may still be queued, so the queue for a peer that does not read grows to at most 5 MiB.
    */
   static final int HIGH_WATER_BYTES = 1 << 20;
 

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  *
  * <p>This class is thread-safe. It owns its event loops, and {@link #close} stops them.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // channelInactive reports the close.
+@SuppressWarnings("FutureReturnValueIgnored") // No caller waits for a close to finish.
 public final class FramedServer implements AutoCloseable {
 
   private static final int BACKLOG = 1024;

@@ -8,7 +8,7 @@ import java.util.List;
  * Sends this side's preamble, checks the peer's, and then removes itself from the pipeline. Later
  * handlers receive nothing until then. A peer that sends no preamble in time is disconnected.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // channelInactive reports the close.
+@SuppressWarnings("FutureReturnValueIgnored") // No caller waits for a close to finish.
 final class PreambleGate extends AdmissionGate {
 
   /** The Netty user event that signals that the preamble has been accepted. */

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * accepting   proof (32)
  * </pre>
  *
- * <p>The accepting side sends its proof only to a peer that has passed. This handler runs only on
- * the connection's event loop.
+ * <p>The accepting side sends its proof only after it has verified the peer's proof. This handler
+ * runs only on the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // channelInactive reports the close.
+@SuppressWarnings("FutureReturnValueIgnored") // No caller waits for a close to finish.
 public final class ProofGate extends AdmissionGate {
   /** The preamble of this handshake, which precedes the preamble of the actual protocol. */
   static final FramedPreamble PREAMBLE = new FramedPreamble('A', 1);

@@ -13,8 +13,9 @@ import javax.crypto.spec.SecretKeySpec;
 /**
  * Mutual challenge-response authentication with a shared secret, which is never sent. Each side
  * sends a random number, and then the HMAC-SHA256 (RFC 2104) of both numbers under the secret. The
- * HMAC also covers the sender's side, so a proof cannot be reflected to its sender. It covers the
- * protocol's letter too, so a proof cannot be reused on another port.
+ * HMAC also covers whether the sender is the connecting or the accepting side, so a proof cannot be
+ * reflected to its sender. It covers the protocol's letter too, so a proof cannot be reused on
+ * another port.
  *
  * <p>This authenticates the peers when the connection is opened. It does not protect the data that
  * follows, which requires TLS. This class is thread-safe.
@@ -23,7 +24,7 @@ public final class SecretProof {
   /** The length of a random number and of a proof. */
   static final int BYTES = 32;
 
-  /** A shorter key could be found by brute force. */
+  /** The minimum length of a secret. A shorter one could be found by brute force. */
   private static final int MIN_KEY_BYTES = 16;
 
   private static final String ALGORITHM = "HmacSHA256";

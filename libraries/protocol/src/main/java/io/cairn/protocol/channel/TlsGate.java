@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * handshake has succeeded. A TLS error is logged in one line and closes the connection. This
  * handler runs only on the connection's event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // channelInactive reports the close.
+@SuppressWarnings("FutureReturnValueIgnored") // No caller waits for a close to finish.
 public final class TlsGate extends ChannelInboundHandlerAdapter {
   /** The time limit for the handshake, which is the same as for a preamble. */
   static final int HANDSHAKE_SECONDS = 5;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class CheckpointingCommands {
   private CheckpointingCommands() {}
 
-  /** Whether a checkpoint uploads only the files that its base lacks, or all files. */
+  /** Whether a checkpoint uploads only the files that its base checkpoint lacks, or all files. */
   private enum Mode {
     INCREMENTAL,
     FULL

@@ -23,15 +23,17 @@ import org.jspecify.annotations.Nullable;
  * Finds a checkpoint of another cluster, using only its files. This class only reads. Its methods
  * block, and only one thread may use it.
  *
- * <p>Pending metadata counts like published metadata. It is written when every snapshot is durable,
- * and the sinks may have committed up to it before it was published. Restoring the newest
- * checkpoint of either kind therefore commits nothing twice, whatever the other cluster decided
- * about it.
+ * <p>A checkpoint whose metadata is still pending is treated like one whose metadata is published.
+ * Pending metadata is written once every snapshot is durable, and the sinks may commit that
+ * checkpoint's output before the metadata is published. Restoring the newest checkpoint, pending or
+ * published, therefore commits nothing twice, whether or not the other cluster completed that
+ * checkpoint.
  */
 final class ForeignReader {
 
   /**
-   * The most directories of a job that are examined. This is many times more than a job can retain.
+   * The maximum number of directories of a job that are examined. This is many times more than a
+   * job can retain.
    */
   private static final int MAX_DIRECTORIES = 10_000;
 
@@ -158,8 +160,8 @@ final class ForeignReader {
   }
 
   /**
-   * Checks that all segments exist, so that a missing one fails the request and not the agents
-   * later. The blocks are verified during the restore.
+   * Checks that all segments exist, so that a missing segment fails this request instead of failing
+   * the restore on the agents later. The blocks are verified during the restore.
    */
   private Found whole(Found found) throws IOException {
     TreeSet<SegmentPath> segments = new TreeSet<>();

@@ -40,9 +40,9 @@ final class FormatGate {
   }
 
   /**
-   * Returns the level that an event needs. The fields of an event declare their levels. The one
-   * exception is a new meaning of an old field: the list of dropped operators may also name single
-   * states.
+   * Returns the level that an event needs. The fields of an event declare their levels. One case is
+   * checked here instead, because an old field got a new meaning: from a later level on, the list
+   * of dropped operators may also name single states.
    */
   static RequiredLevel required(Event event) {
     RequiredLevel declared = RequiredLevel.of(event);
@@ -55,9 +55,10 @@ final class FormatGate {
   }
 
   /**
-   * Returns a submission whose edges the cluster can store. Below format level 8, an edge cannot
-   * say that it is unchained or name its side output. A job runs without that information, so the
-   * submission is not refused. If the level is not raised in time, the information is dropped.
+   * Adapts the edges of a submitted job to the cluster's format level. Below format level 8, an
+   * edge cannot say that it is unchained or name its side output. A job can run without that
+   * information, so the submission is not refused. If the level is not raised in time, the
+   * information is dropped.
    */
   static CompletableFuture<Event> fitted(ReplicatedState replica, Event.SubmitJob submit) {
     JobGraph graph = submit.spec().graph();
@@ -71,7 +72,8 @@ final class FormatGate {
     JobSpec older =
         submit.spec().withGraph(new JobGraph(graph.operators(), plain, graph.keyGroups()));
     Event withoutDetails = new Event.SubmitJob(submit.requestId(), older, submit.restore());
-    // If the job needs a higher level anyway, waiting here too would use up the request's time.
+    // If the job needs a higher level even without that information, the proposal will wait for the
+    // level later. Waiting here too would use up the request's time limit.
     if (required(withoutDetails).level() > replica.state().members().format()) {
       return CompletableFuture.completedFuture(submit);
     }

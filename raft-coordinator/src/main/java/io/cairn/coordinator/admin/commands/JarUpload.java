@@ -16,9 +16,9 @@ import java.util.UUID;
  * are stored once and no file is ever seen half written. Any coordinator can do this, because the
  * blob store is shared. The methods block, and only one thread at a time may call them.
  *
- * <p>Jars are not stored in the job's directory. The jar must be durable before the job is logged,
- * and the job gets its id only then. Several jobs may share a jar, so a jar is not deleted with its
- * job.
+ * <p>Jars are not stored in the job's directory. That directory is named after the job's id, which
+ * is assigned only when the job is written to the Raft log, and the jar must be durable before
+ * that. Several jobs may share a jar, so a jar is not deleted with its job.
  */
 final class JarUpload {
   private static final int BUFFER_BYTES = 1 << 16;

@@ -38,8 +38,8 @@ public final class JobCommands {
   }
 
   /**
-   * Builds a part of a job's specification. A value that a constructor refuses is reported as an
-   * invalid job, not as an invalid field.
+   * Builds a part of a job's specification. If a constructor rejects a value, the error code is
+   * {@code invalid-job} instead of {@code invalid-field}.
    */
   static <T> T checked(Supplier<T> job) {
     try {

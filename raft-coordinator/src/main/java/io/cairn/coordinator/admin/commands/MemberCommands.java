@@ -95,8 +95,8 @@ public final class MemberCommands {
         .orTimeout(ANSWER.toMillis(), TimeUnit.MILLISECONDS)
         .handle(
             (view, failure) -> {
-              // Check this only now, because an earlier call may have begun the change during the
-              // wait.
+              // Check this after the new member has answered, because an earlier request may have
+              // begun the change in the meantime.
               boolean joining = changes.described(member);
               String silence = failure == null ? "" : Failures.summary(failure);
               return NewMemberCheck.refusal(member, ours, joining, view, silence);

@@ -19,8 +19,8 @@ final class NewMemberCheck {
    * Returns why the member is refused, or an empty result if it is accepted.
    *
    * @param ours the id of the cluster that it is to join
-   * @param joining whether this cluster's log already describes the member, so that it may have
-   *     received entries. It knows their cluster id only after it has applied the first ones
+   * @param joining whether this cluster's log already records the member. The member may then have
+   *     received entries, but it reports no cluster id until it has applied the first of them
    * @param view its answer from {@link ReplicaRoute}, or null if it did not answer
    * @param silence why it did not answer
    */

@@ -30,7 +30,7 @@ public final class Orphans {
   }
 
   public CompletableFuture<Reply> run(Call call) {
-    // needed only for the audit log, since a second run does no harm
+    // The request id is required only for the audit log. Repeating a run does no harm.
     var unused = Body.of(call).empty().requestId();
     return route.workOnLeader(call, term -> sweep.run().thenApply(swept -> Reply.ok(view(swept))));
   }

@@ -20,12 +20,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Refuses a job that passes a secret by value where its code expects a reference, because arguments
- * stay in the Raft log for good. {@code cairn job submit} makes the same check before it sends
- * anything, so this class protects other clients.
+ * Refuses a job whose arguments contain a secret in plain text instead of a reference to the
+ * secret. The secret would otherwise stay in the Raft log permanently. {@code cairn job submit}
+ * makes the same check before it sends anything, so this class protects other clients.
  *
  * <p>The job's jar says which arguments are secrets. If the jar cannot be read quickly, the job is
- * accepted, and its agents will refuse it.
+ * accepted. The agents then refuse the job if it has a plain-text secret.
  */
 public final class PlainSecretCheck {
   /**
@@ -44,8 +44,8 @@ public final class PlainSecretCheck {
   }
 
   /**
-   * Runs the command, unless the job has a secret by value. In that case the result fails with a
-   * {@link ProblemException}.
+   * Runs the command, unless the job has a secret in plain text. In that case the result fails with
+   * a {@link ProblemException}.
    */
   CompletableFuture<Reply> unlessIn(JobSpec spec, Supplier<CompletableFuture<Reply>> command) {
     List<String> suspects = new ArrayList<>();

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The HTTP route that returns the graph which an uploaded jar defines. It serves clients that
- * cannot run the job's code themselves, such as the dashboard and scripts. See {@link JobPlans}.
+ * The HTTP route that returns the job graph of an uploaded jar. It serves clients that cannot run
+ * the job's code themselves, such as the dashboard and scripts. See {@link JobPlans}.
  */
 public final class PlanCommands {
   /** The longest wait for an answer. It leaves time to ask three agents in turn. */

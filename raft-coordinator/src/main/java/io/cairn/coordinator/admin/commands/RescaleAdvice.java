@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 
 /**
  * Explains a refused rescale that would give different parallelisms to operators connected by a
- * forward edge. The job's author may not know of that edge, because equal parallelism was enough to
- * create it.
+ * forward edge. The job's author may not know of that edge, because it is created implicitly
+ * between operators of equal parallelism.
  *
  * <p>The state machine's own message names only the edge. That message cannot be changed, because
  * it is part of the replicated state and must be equal in all releases.

@@ -126,8 +126,9 @@ public final class RestoreCommands {
   }
 
   /**
-   * Returns the highest job id among the directories in this cluster's store. A root that was taken
-   * over has directories of jobs that this cluster did not number.
+   * Returns the highest job id among the directories in this cluster's store. If this cluster took
+   * the store over from another cluster, the store has directories whose job ids this cluster did
+   * not assign.
    */
   private long newestDirectory() throws IOException {
     long newest = 0;

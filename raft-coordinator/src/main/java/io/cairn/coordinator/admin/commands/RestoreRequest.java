@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param fresh whether the job starts without state
  * @param savepoint a savepoint as {@code JOB/NAME}, or as its directory below the blob store's
  *     root; empty if none was given
- * @param dropState the operators, and single states as {@code OPERATOR/STATE}, whose state is
- *     discarded
+ * @param dropState the state to discard; each element is an operator, or a single state as {@code
+ *     OPERATOR/STATE}
  */
 record RestoreRequest(
     boolean fresh, @OptionalField String savepoint, @OptionalField List<String> dropState) {

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param base the checkpoint that it builds on, or 0 for a full checkpoint
  * @param requestedAt the time of the request, in milliseconds since 1970 by the leader's clock
- * @param durationMillis the time from the request to the end, or until now, as the leaders measured
- *     it
+ * @param durationMillis the time from the request to the end of the checkpoint, or until now if it
+ *     is unfinished, as measured by the leaders
  * @param acks the number of tasks that have acknowledged
  * @param local the number of tasks whose snapshot is on their agent's disk
  * @param taskCount the number of tasks of the job
@@ -40,10 +40,11 @@ import org.jspecify.annotations.Nullable;
  * @param cause why it was aborted, as fields; absent if it was not aborted
  * @param savepoint the savepoint's name; absent if it is not a savepoint
  * @param salvage why its attempt ended before all acks had arrived; absent if that did not happen
- * @param slowest the task that it waits or waited for; absent if unknown
+ * @param slowest the task that the checkpoint is waiting for, or waited for longest; absent if
+ *     unknown
  * @param flink the same values under Flink's field names
- * @param tasks the number of tasks in a list of checkpoints, or one row per task in the answer
- *     about one checkpoint
+ * @param tasks in a list of checkpoints, the number of tasks; in the answer about one checkpoint,
+ *     one row per task
  */
 public record CheckpointJson(
     long id,

@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each event describes the current state, not a single change. A slow subscriber skips
  * intermediate states, and a new subscriber first gets the whole state. So nothing is buffered for
- * a subscriber, and it still always ends up with the newest state.
+ * a subscriber, yet every subscriber eventually receives the newest state.
  *
  * <p>The format is defined in the WHATWG HTML standard, section "Server-sent events".
  */
 public final class EventStream implements AutoCloseable {
   /**
-   * Enough for the open dashboards of a whole team. Each subscriber costs a connection and a few
-   * references.
+   * The maximum number of open streams, which is enough for the dashboards of a whole team. Each
+   * subscriber costs a connection and a few references.
    */
   public static final int MAX_SUBSCRIBERS = 64;
 

@@ -46,10 +46,11 @@ import org.jspecify.annotations.Nullable;
  * @param checkpointing whether periodic checkpoints are ON, OFF or PAUSED
  * @param pace how often periodic checkpoints are due, and why; absent if none are taken
  * @param origin the savepoint or checkpoint that the job started from; absent if it started empty.
- *     It names a store if it comes from another cluster
+ *     The origin names a blob store if it belongs to another cluster
  * @param rescale the pending rescale; absent if there is none
- * @param operators the operators in graph order, with their current parallelism. An operator also
- *     counts as fixed if forward edges connect it to a fixed one
+ * @param operators the operators in graph order, with their current parallelism. An operator's
+ *     parallelism is also shown as fixed if forward edges connect it to an operator with a fixed
+ *     parallelism
  * @param edges the edges of the graph; only in the answer about one job
  * @param placement a list of {@link PlacementJson}, which is empty before the first attempt; only
  *     in the answer about one job
@@ -131,8 +132,8 @@ public record JobJson(
    *
    * @param costPercent the share of the job's time that checkpoints cost; absent until one has
    *     completed
-   * @param replayMillis the most input that is processed again after a failure; absent until a
-   *     checkpoint has completed
+   * @param replayMillis the maximum time span of input that is processed again after a failure;
+   *     absent until a checkpoint has completed
    * @param reason a summary in one line
    */
   record PaceJson(
@@ -186,8 +187,9 @@ public record JobJson(
   /**
    * The objects of the replicated state that the view is made from.
    *
-   * @param state the whole state if the view depends on more than the job, or else null. That is
-   *     the case if the job waits for slots or its checkpoint interval depends on the time
+   * @param state the whole cluster state, or null if the view depends only on the job. The cluster
+   *     state is needed if the job waits for slots, or if its checkpoint interval depends on the
+   *     time
    * @param placement the placement as JSON; only in the answer about one job
    */
   record Inputs(

@@ -184,8 +184,8 @@ public final class JobPaces {
   private RecentPaces.Point point(JobState job) {
     JobProgress progress = progressQueries.of(job);
     TaskCounters.Input input = progress.input();
-    // A running job may not have reported yet, so its rate is unknown. Any other job has the rate
-    // 0.
+    // If a job has not reported, its rate is unknown (-1) while it is RUNNING, and 0 in any other
+    // status.
     double otherwise = job.status() == JobStatus.RUNNING ? -1 : 0;
     return new RecentPaces.Point(
         progress.recordsPerSecond().orElse(otherwise),

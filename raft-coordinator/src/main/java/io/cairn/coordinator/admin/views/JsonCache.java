@@ -20,17 +20,17 @@ import org.jspecify.annotations.Nullable;
  * timeout.
  *
  * <p>A {@link View} is a constant function that gets only these objects. It therefore cannot depend
- * on anything else, such as the clock or heartbeats. Caching by time would not work, because an
- * answer could be older than a confirmed write. Caching by log index would not help, because the
- * index changes with each batch of acks.
+ * on anything else, such as the clock or heartbeats. Expiring entries after a fixed time would not
+ * work, because an answer could then miss a confirmed write. Caching by log index would not help,
+ * because the index changes with each batch of acks.
  *
  * <p>This class is thread-safe. It is bounded, and evicts the least recently used entry first. It
  * holds only weak references to the state.
  */
 final class JsonCache {
   /**
-   * The size limit: a few answers of 10,000 rows, or hundreds of 1,000 rows. The memory used is
-   * twice as much, because an entry is held as text and as bytes.
+   * The size limit, which is enough for a few answers of 10,000 rows or for hundreds of answers of
+   * 1,000 rows. The memory used is twice as much, because an entry is held as text and as bytes.
    */
   static final long MAX_BYTES = 8L << 20;
 

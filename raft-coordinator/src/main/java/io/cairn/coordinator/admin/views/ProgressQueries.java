@@ -33,8 +33,8 @@ import java.util.function.Predicate;
  */
 public final class ProgressQueries implements HealthMeters.Reports {
   /**
-   * The most stalled jobs that are reported. More than that have a common cause, and become one
-   * alarm anyway.
+   * The maximum number of stalled jobs that are reported. If more jobs stall, they have a common
+   * cause, and their alarms are merged into one anyway.
    */
   private static final int MOST = 100;
 

@@ -103,9 +103,9 @@ public final class GuardedMetaStorage implements RaftMetaStorage {
   @Override
   public boolean setTermAndVotedFor(long newTerm, PeerId peer) {
     if (!peer.isEmpty() && rebuilding.isHere()) {
-      // Refusing to store the vote prevents it, because jraft casts only votes that are stored.
-      // This vote could elect a leader that lacks entries which this replica acknowledged and then
-      // lost.
+      // This replica may have lost entries that it had acknowledged, so its vote could elect a
+      // leader that lacks them. jraft casts a vote only after storing it, so refusing to store the
+      // vote prevents it.
       LOG.atInfo()
           .addKeyValue(LogFields.TERM, newTerm)
           .log("no vote in term {} for {}: this replica has not caught up yet", newTerm, peer);

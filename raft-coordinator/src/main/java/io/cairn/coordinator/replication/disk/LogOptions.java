@@ -8,8 +8,9 @@ import org.rocksdb.WALRecoveryMode;
 
 /**
  * Sets the RocksDB options for the Raft log. By default, RocksDB silently drops everything after a
- * corrupt record in its write-ahead log, which would lose committed entries. With these options it
- * fails to open instead. An incomplete last record, which a kill can leave, is still tolerated.
+ * corrupt record in its write-ahead log, which would lose committed entries. With these options,
+ * RocksDB fails to open instead. An incomplete last record, which a kill can leave, is still
+ * tolerated.
  */
 public final class LogOptions {
   private static boolean installed;
@@ -24,7 +25,7 @@ public final class LogOptions {
     if (installed) {
       return;
     }
-    RocksLibrary.load(); // Load it before jraft does, whose copy would be left behind after a kill.
+    RocksLibrary.load(); // Otherwise jraft unpacks its own copy, which a kill leaves behind.
     DBOptions options = StorageOptionsFactory.getDefaultRocksDBOptions();
     options.setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
     StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, options);

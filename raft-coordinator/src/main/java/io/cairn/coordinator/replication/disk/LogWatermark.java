@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The file is not synced after each append, because that would double the cost of appending and
  * the page cache survives a process crash. After a power loss, the mark may therefore lag behind
- * the log and protect less of it. It is never ahead of the log, because it is {@linkplain #lower
- * lowered} durably before the log is truncated.
+ * the log and protect less of it. The mark is never ahead of the log, because it is {@linkplain
+ * #lower lowered} durably before the log is truncated.
  *
  * <p>Only the thread that writes the log may use this class.
  */

@@ -25,8 +25,8 @@ final class RecordKinds {
   private static final int KIND_AT = 6;
 
   /**
-   * The recyclable variants of the types full, first, middle, last, timestamp size and predecessor
-   * information.
+   * The codes of RocksDB's recyclable record types. They are variants of the types "full", "first",
+   * "middle", "last", "timestamp size" and "predecessor information".
    */
   private static final Set<Integer> RECYCLED = Set.of(5, 6, 7, 8, 11, 131);
 

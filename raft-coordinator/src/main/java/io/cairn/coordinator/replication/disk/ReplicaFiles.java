@@ -7,8 +7,8 @@ import java.nio.file.Path;
 /**
  * Names the files in a replica's directory, and creates them for a new replica. They are created in
  * a fixed order: the {@linkplain RebuildMark rebuild mark} if needed, the {@linkplain VoteFile
- * vote}, the {@linkplain LogWatermark end of the log}, and then the log. If the vote or the end of
- * the log is missing while a later file exists, it must have been deleted.
+ * vote}, the {@linkplain LogWatermark end of the log}, and then the log. So if the vote file or the
+ * end-of-log file is missing although a later file exists, the missing file must have been deleted.
  *
  * @param directory the directory, which belongs to this replica alone
  */

@@ -4,9 +4,9 @@
  * <p>This package knows the files in a replica's directory and how jraft's storages open them. It
  * must not know elections, the state machine or what an entry means.
  *
- * <p>Its rule is that a replica must never start without an entry or a vote that it has
- * acknowledged. Raft relies on what a majority has acknowledged, so two replicas that restart with
- * less could elect a leader that lacks committed entries. Any sign of lost data therefore causes a
+ * <p>A replica must never start if it has lost an entry that it acknowledged or a vote that it
+ * cast. Raft relies on what a majority has acknowledged, so two replicas that restart with lost
+ * data could elect a leader that lacks committed entries. Any sign of lost data therefore causes a
  * {@link io.cairn.coordinator.replication.disk.DamageException}, and an administrator must rebuild
  * the replica from the others.
  *
