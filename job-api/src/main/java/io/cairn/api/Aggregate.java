@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Aggregate<T, A, V extends @Nullable Object> {
 
-  /** Returns the accumulator of no records. Merging it with another one must change nothing. */
+  /**
+   * Returns an empty accumulator. Merging it with another accumulator must give that other
+   * accumulator's value.
+   */
   A begin();
 
   /** Adds a record to an accumulator. The method may change the accumulator and return it. */

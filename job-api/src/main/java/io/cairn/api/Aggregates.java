@@ -40,9 +40,7 @@ public final class Aggregates {
     return sum(record -> 1);
   }
 
-  /**
-   * Returns the sum of a whole number that each record has. It overflows as a {@code long} does.
-   */
+  /** Returns the sum of a {@code long} value of the records. The sum wraps around on overflow. */
   public static <T> Aggregate<T, Long, Long> sum(ToLongFunction<? super T> number) {
     return new Aggregate<>() {
       @Override
@@ -90,15 +88,16 @@ public final class Aggregates {
   }
 
   /**
-   * Returns the exact sum of a decimal. The sum has as many decimal places as the value with the
-   * most. Null values are skipped, and the sum is {@link BigDecimal#ZERO} if all values are null.
+   * Returns the exact sum of a decimal value of the records. The scale of the sum is the largest
+   * scale among the values. Null values are skipped, and the sum is {@link BigDecimal#ZERO} if all
+   * values are null.
    */
   public static <T> Aggregate<T, BigDecimal, BigDecimal> sumDecimal(
       Function<? super T, ? extends @Nullable BigDecimal> number) {
     return new Sum<>(number, BigDecimal.ZERO, BigDecimal::add, Serializers.of(BigDecimal.class));
   }
 
-  /** Returns the arithmetic mean of a number that each record has. */
+  /** Returns the arithmetic mean of a {@code double} value of the records. */
   public static <T> Aggregate<T, ?, Double> average(ToDoubleFunction<? super T> number) {
     Serializer<Mean> means = Serializers.records(Mean.class);
     return new Aggregate<T, Mean, Double>() {
@@ -146,23 +145,23 @@ public final class Aggregates {
     return new Extreme<T, V>(value, Comparator.naturalOrder(), serializer);
   }
 
-  /** Returns the least of a whole number that each record has. */
+  /** Returns the minimum of a {@code long} value of the records. */
   public static <T> Aggregate<T, ?, Long> minLong(ToLongFunction<? super T> number) {
     return Aggregates.<T, Long>min(number::applyAsLong, Serializers.longs());
   }
 
   /**
-   * Returns the least of a double that each record has. NaN counts as greater than all other
-   * values, as in {@link Double#compare}.
+   * Returns the minimum of a {@code double} value of the records. NaN counts as greater than all
+   * other values, as in {@link Double#compare}.
    */
   public static <T> Aggregate<T, ?, Double> minDouble(ToDoubleFunction<? super T> number) {
     return Aggregates.<T, Double>min(number::applyAsDouble, Serializers.doubles());
   }
 
   /**
-   * Returns the record with the least value. If several records have that value, the result is the
-   * one that came first; in a sliding window, the first one of the earliest pane. Records whose
-   * value is null are skipped, and the result is null if all values are null.
+   * Returns the record with the minimum value. If several records have that value, the one that
+   * arrived first wins. In a sliding window, a record in an earlier pane wins over one in a later
+   * pane. Records whose value is null are skipped, and the result is null if all values are null.
    *
    * @param type the class of the records
    */
@@ -194,23 +193,23 @@ public final class Aggregates {
     return new Extreme<T, V>(value, Comparator.reverseOrder(), serializer);
   }
 
-  /** Returns the greatest of a whole number that each record has. */
+  /** Returns the maximum of a {@code long} value of the records. */
   public static <T> Aggregate<T, ?, Long> maxLong(ToLongFunction<? super T> number) {
     return Aggregates.<T, Long>max(number::applyAsLong, Serializers.longs());
   }
 
   /**
-   * Returns the greatest of a double that each record has. NaN counts as greater than all other
-   * values, as in {@link Double#compare}.
+   * Returns the maximum of a {@code double} value of the records. NaN counts as greater than all
+   * other values, as in {@link Double#compare}.
    */
   public static <T> Aggregate<T, ?, Double> maxDouble(ToDoubleFunction<? super T> number) {
     return Aggregates.<T, Double>max(number::applyAsDouble, Serializers.doubles());
   }
 
   /**
-   * Returns the record with the greatest value. If several records have that value, the result is
-   * the one that came first; in a sliding window, the first one of the earliest pane. Records whose
-   * value is null are skipped, and the result is null if all values are null.
+   * Returns the record with the maximum value. If several records have that value, the one that
+   * arrived first wins. In a sliding window, a record in an earlier pane wins over one in a later
+   * pane. Records whose value is null are skipped, and the result is null if all values are null.
    *
    * @param type the class of the records
    */
@@ -236,9 +235,9 @@ public final class Aggregates {
   }
 
   /**
-   * Returns the records that come first in an order, as a sorted list.
+   * Returns the top N records in the given order, as a sorted list.
    *
-   * @param most the greatest length of the list
+   * @param most the maximum length of the list
    * @param serializer the serializer of the records
    */
   public static <T> Aggregate<T, List<T>, List<T>> top(

@@ -113,7 +113,8 @@ final class AsOfJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
     }
     versions.add(place, new Kept<>(at, false, record));
     long passed = state.clock().time().passed();
-    // A record waits for the end of its span, so it may be that much older than the watermark.
+    // A waiting record is joined only at the end of its span, so it may be one span older than the
+    // watermark. Keep the versions that such a record needs.
     while (versions.size() > 1 && versions.get(1).at() + SPAN_MILLIS <= passed) {
       versions.remove(0); // A newer version is valid for every record that can still come.
     }

@@ -102,8 +102,8 @@ public final class AsyncCalls<T, R> {
 
   /**
    * Sets how many calls a task may have in flight; the default is 100. At that limit the task stops
-   * reading. Each checkpoint stores the records of the calls in flight, which together may have at
-   * most 16 MiB.
+   * reading. Each checkpoint stores the input records of the calls in flight. The total size of
+   * those records is limited to 16 MiB.
    */
   public AsyncCalls<T, R> atMost(int calls) {
     return new AsyncCalls<>(

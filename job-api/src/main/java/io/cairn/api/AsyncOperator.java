@@ -17,8 +17,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operator behind {@link Stream#processAsync}. The thread that completes a call only puts it
- * into a queue and wakes the task. Everything else happens on the task's thread.
+ * The operator behind {@link Stream#processAsync}. The thread that completes a call only adds the
+ * call to a queue and wakes the task. Everything else happens on the task's thread.
  *
  * <p>A record is part of the operator state from its arrival until its results are emitted. A
  * restored task therefore repeats the calls that were in flight.
@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class AsyncOperator<T, R> implements WakingOperator<T, R> {
   private static final String IN_FLIGHT = "in-flight";
 
-  // The JVM has one thread for all timeouts, which keeps the context class loader of its first
-  // user. Start that thread now, so that it does not keep the class loader of a job.
+  // CompletableFuture uses one thread for all timeouts in the JVM. That thread inherits the context
+  // class loader of the thread that starts it. Start it now with Cairn's class loader, so that it
+  // does not leak the class loader of a job.
   static {
     Thread here = Thread.currentThread();
     ClassLoader ofJob = here.getContextClassLoader();
@@ -161,7 +162,8 @@ final class AsyncOperator<T, R> implements WakingOperator<T, R> {
       return millis;
     }
     long oldest = inFlight.iterator().next().watermark;
-    // Subtracting 1 also turns the special watermark of an idle input into an ordinary one.
+    // An idle input has a special watermark value. Subtracting 1 also turns that value into an
+    // ordinary watermark, so the output is not idle while calls are in flight.
     return oldest == Long.MIN_VALUE ? oldest : oldest - 1;
   }
 

@@ -3,10 +3,10 @@ package io.cairn.api;
 import io.cairn.api.BadRecordPolicy.Action;
 
 /**
- * Applies the {@link BadRecordPolicy} of one task. That is the policy which the job's code chose,
- * unless somebody has set another with {@code cairn job bad-records}. Connectors use this class so
- * that all of them count bad records in the same way and fail with the same advice. Only one thread
- * may use it at a time.
+ * Applies the {@link BadRecordPolicy} of one task. The policy comes from the job's code, unless it
+ * has been overridden with {@code cairn job bad-records}. Connectors use this class so that all of
+ * them count bad records in the same way and fail with the same advice. Only one thread may use it
+ * at a time.
  */
 public final class BadRecords {
 
@@ -45,7 +45,7 @@ public final class BadRecords {
     return policy.action();
   }
 
-  /** Records a good record, which ends a run of bad ones. */
+  /** Notes a good record, which resets the count of consecutive bad records. */
   public void good() {
     inARow = 0;
   }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class CalendarPeriods {
   private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
 
-  /** The largest change to or from summer time that a zone makes, in Antarctica/Troll. */
+  /** The largest daylight saving shift of any time zone, which is that of Antarctica/Troll. */
   private static final Duration LARGEST_CLOCK_CHANGE = Duration.ofHours(2);
 
   /** With one slot for each hour, the cache covers records that are ten days out of order. */
@@ -31,7 +31,10 @@ final class CalendarPeriods {
   private final ToLongFunction<LocalDate> numberOfDate;
   private final LongFunction<LocalDate> firstDateOfNumber;
 
-  /** Needs no lock: a period is immutable, and a thread that misses one computes it again. */
+  /**
+   * The cache needs no lock, because periods are immutable and a cache miss only means that the
+   * period is computed again.
+   */
   private final @Nullable Period[] cache = new Period[CACHE_SLOTS];
 
   /** One day, week or month. */
@@ -86,8 +89,8 @@ final class CalendarPeriods {
   }
 
   /**
-   * Returns the number of the period that ends at about the given time. The answer is right even if
-   * an agent with other rules for the zone has computed that end.
+   * Returns the number of the period that ends at about the given time. The time need not be exact,
+   * because it may come from an agent that has different rules for the time zone.
    */
   long numberEndingNear(long end) {
     return periodOf(end - 12 * HOUR_MILLIS).number();
@@ -96,7 +99,8 @@ final class CalendarPeriods {
   private Period lookUp(long timestamp) {
     Instant instant = Instant.ofEpochMilli(timestamp);
     long number = numberOfDate.applyAsLong(LocalDate.ofInstant(instant, zone));
-    // If the clock is set back across midnight, the old date returns after the new day has begun.
+    // If daylight saving sets the clock back across midnight, the old date occurs again after the
+    // new day has begun. Such a time belongs to the new day.
     while (startSecond(number + 1) <= instant.getEpochSecond()) {
       number++;
     }

@@ -5,8 +5,9 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 
 /**
- * The aggregate behind {@code Aggregates.all}, which computes several aggregates in one pass. Its
- * accumulator is an array of their accumulators, which are stored one after the other.
+ * The aggregate behind {@code Aggregates.all}, which computes several member aggregates in one
+ * pass. Its accumulator is an array of the members' accumulators, which are serialized one after
+ * the other.
  *
  * @param <V> the type of the combined result
  */
@@ -23,7 +24,10 @@ final class CombinedAggregate<T, V> implements Aggregate<T, Object[], V> {
       this.values = values;
     }
 
-    /** Returns the result of the member at an index. That member is passed for its type only. */
+    /**
+     * Returns the result of the member at an index. The member itself is passed only so that the
+     * compiler can infer the result type.
+     */
     @SuppressWarnings({"unchecked", "UnusedVariable"}) // The member has computed this value.
     <R> R of(int index, Aggregate<?, ?, R> member) {
       return (R) values[index];

@@ -12,10 +12,13 @@ package io.cairn.api;
  * @param reason what is wrong with the record
  */
 public record DeadLetter(Kind kind, String operator, String position, String text, String reason) {
-  /** The greatest length of {@link #text}, so that a huge record cannot block the sink. */
+  /** The maximum length of {@link #text}, so that a huge record cannot block the sink. */
   public static final int MAX_CHARACTERS = 10_000;
 
-  /** Limits the reason, because a parser or a store may quote a huge record. */
+  /**
+   * The maximum length of the reason. A limit is needed because a parser or a store may quote a
+   * huge record.
+   */
   private static final int MAX_REASON_CHARACTERS = 2_000;
 
   private static final int REPLACEMENT_CHARACTER = 0xFFFD;

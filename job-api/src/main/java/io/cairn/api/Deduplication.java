@@ -6,9 +6,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operator behind {@link KeyedStream#deduplicate}. For each key, it stores when it passed on a
- * record. It keeps these times in a {@link SpanState} whose spans are as long as the deduplication
- * interval, so old entries are dropped without timers.
+ * The operator behind {@link KeyedStream#deduplicate}. For each key, it stores the times of the
+ * records that it has emitted. These times are kept in a {@link SpanState} whose spans are as long
+ * as the deduplication interval, so old entries are dropped without timers.
  */
 final class Deduplication<K, T> implements KeyedOperator<K, T, T> {
   private static final int ONLY_ENTRY = 0;

@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * An edge while the job is being defined. Whether it must carry timestamps is known only when the
- * whole job has been defined.
+ * An edge of a job that is still being defined. It is only a draft, because the rest of the job
+ * decides whether the edge must carry timestamps.
  *
  * @param from the index of the sending operator
  * @param to the index of the receiving operator
  * @param stream the whole stream that the receiver reads, which may be a union
- * @param origin the origin of that stream at which this edge begins
+ * @param origin where this edge begins, which is one of the stream's origins
  */
 record EdgeDraft<T>(
     int from,

@@ -17,8 +17,8 @@ public interface EventClock {
   long lateBefore();
 
   /**
-   * Returns the watermark of the whole task. An older record is late whatever its key is, and all
-   * earlier timers have fired.
+   * Returns the watermark of the whole task. A record with an older timestamp is late, whatever its
+   * key is. All timers before this watermark have fired.
    */
   long passed();
 

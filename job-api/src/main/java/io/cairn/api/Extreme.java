@@ -6,8 +6,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The aggregate behind the minimums and maximums of {@link Aggregates}. It keeps the value that
- * comes first in an order. Of two equal values it keeps the one that it had first.
+ * The aggregate behind the minimums and maximums of {@link Aggregates}. It keeps the smallest value
+ * according to a comparator. If two values are equal, the earlier one wins.
  *
  * <p>The accumulator is stored as one byte that is 1 if there is a value, and then the value.
  */

@@ -1,11 +1,11 @@
 package io.cairn.api;
 
 /**
- * A split of a source's input that has an order of its own, such as a partition or a file. The
- * watermark waits for the slowest split that is not idle. A source gets its splits from {@link
- * TaskContext#inputSplit}, and calls {@link #begin} before it emits records from one. A source that
- * reads a single split, or reads its splits one after the other, need not do that. Only the task's
- * thread may use a split.
+ * An independently ordered split of a source's input, such as a partition or a file. The watermark
+ * waits for the slowest split that is not idle. A source gets its splits from {@link
+ * TaskContext#inputSplit}, and calls {@link #begin} before it emits records from one. A source does
+ * not need this interface if it reads a single split, or reads its splits one after the other. Only
+ * the task's thread may use a split.
  *
  * <p>A split becomes idle only when the source has proof that it has read the split to its current
  * end. On each poll, call {@link #idle} while there is such proof. Call {@code pause(true)} while
@@ -17,18 +17,20 @@ public interface InputSplit {
   void begin();
 
   /**
-   * Reports that the source has just seen that it has emitted everything in this split. Call it on
-   * each poll while that is true. Returning {@link Poll#idle} reports the same for every split on
-   * which the poll called neither this method nor {@link #pause}.
+   * Reports that the source has just verified that it has emitted everything in this split. Call it
+   * on each poll while that is true. A poll that returns {@link Poll#idle} makes this report for
+   * all splits, except those on which it has called this method or {@link #pause}.
    */
   void idle();
 
   /**
-   * Does the same as {@link #idle()} for proof that was obtained earlier. The watermark then
-   * advances only as far as it could at that earlier time, so old proof never makes a record late.
+   * Does the same as {@link #idle()} for a source that verified the end of the split some time ago.
+   * The watermark then advances only as far as it could have at that earlier time, so outdated
+   * proof never makes a record late.
    *
-   * @param proofAgeNanos the source has emitted everything that was written to the split until this
-   *     long ago. Measure from when the request was sent, and not from when the answer was read.
+   * @param proofAgeNanos the age of the proof: the source has emitted everything that was written
+   *     to the split before then. Measure the age from when the request was sent, and not from when
+   *     the response was read.
    */
   default void idle(long proofAgeNanos) {
     idle();

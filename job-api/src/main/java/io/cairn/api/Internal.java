@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a declaration that is public only because Cairn's runtime or its connectors need it. Jobs
- * should not use it, and the Javadoc leaves it out. A declaration that a release has offered
- * without this mark keeps working.
+ * should not use such a declaration, and the Javadoc omits it. If an earlier release published a
+ * declaration without this annotation, that declaration stays supported.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

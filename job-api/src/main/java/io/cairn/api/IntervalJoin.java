@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * could still match it.
  */
 final class IntervalJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
-  /** Shorter spans would only make more rows. */
+  /** The minimum length of a span. Shorter spans would only create more rows in the state. */
   private static final long LEAST_SPAN_MILLIS = 1_000;
 
   private final JoinedStreams.Plan<L, R, O> plan;

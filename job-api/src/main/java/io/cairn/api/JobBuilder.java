@@ -39,10 +39,10 @@ public final class JobBuilder {
   /** The number of key groups if none is set. It bounds the parallelism of keyed operators. */
   public static final int DEFAULT_KEY_GROUPS = 128;
 
-  /** The greatest number of key groups. Each stored key begins with its group, in two bytes. */
+  /** The maximum number of key groups. Each stored key begins with its key group in two bytes. */
   public static final int MAX_KEY_GROUPS = 32_768;
 
-  /** The greatest number of tasks in one job. The coordinators have the same limit. */
+  /** The maximum number of tasks in one job. The coordinators have the same limit. */
   public static final int MAX_TASKS = 10_000;
 
   private final JobGraphDraft graph = new JobGraphDraft();

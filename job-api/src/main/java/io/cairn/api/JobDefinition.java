@@ -7,7 +7,7 @@ import java.util.function.BiFunction;
 
 /**
  * The result of running a job's definition. The runtime reads its {@link #plan}. The other
- * accessors offer views of that plan in the form that the first releases had. This class is
+ * accessors are views of that plan, kept for compatibility with the first releases. This class is
  * immutable.
  */
 @Internal
@@ -70,7 +70,8 @@ public final class JobDefinition {
   }
 
   /**
-   * Returns the same job with other code of the same types. Tests use it to observe operators.
+   * Returns the same job with the operators' code replaced. The new code must have the same record
+   * types. Tests use this method to observe operators.
    *
    * @param change takes the id and the code of each operator, and returns the new code
    */

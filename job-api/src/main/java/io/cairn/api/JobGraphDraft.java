@@ -122,8 +122,8 @@ final class JobGraphDraft {
   }
 
   /**
-   * Returns the indexes of the operators that need the timestamp of each record, for themselves or
-   * for a later operator. No other operator pays for timestamps.
+   * Returns the indexes of the operators that need the timestamp of each record, either for their
+   * own use or to pass it on downstream. All other operators are spared the cost of timestamps.
    */
   Set<Integer> needingTimestamps() {
     Set<Integer> needing = new HashSet<>();

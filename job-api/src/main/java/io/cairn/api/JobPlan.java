@@ -76,8 +76,8 @@ public record JobPlan(
     }
 
     /**
-     * Returns the partitioning that is reported to the coordinators. They treat broadcast and
-     * pointwise edges like round robin edges, and know only the last kind.
+     * Returns the partitioning that is reported to the coordinators. The coordinators do not know
+     * broadcast and pointwise edges, so those are reported as round robin.
      */
     public Partitioning coordinatorPartitioning() {
       return isBroadcast() || partitioning == Partitioning.POINTWISE

@@ -228,8 +228,8 @@ public final class JoinedStreams<K, L, R> {
             result,
             joinType,
             late);
-    // In an interval join it is chance which record matches first, so the timestamp would be chance
-    // too.
+    // In an interval join, the first match depends on the order of arrival. The timestamp of a
+    // semi-join's result would therefore not be deterministic.
     boolean byChance = joinType == JoinType.SEMI && rule instanceof JoinRule.Within;
     TimestampUse use = byChance ? TimestampUse.READS_AND_DROPS : TimestampUse.READS;
     return new PairedStreams<>(first, second, spanMillis + AHEAD_MILLIS)

@@ -7,24 +7,24 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Changes the edges of a job so that the records of a key reach a {@link KeyedOutput} in their
- * order.
+ * Changes the edges of a job so that the records of each key reach a {@link KeyedOutput} in order.
  *
  * <p>With round robin, two records of a key can take different paths, and the older one may arrive
  * last. So the edge into such a sink is partitioned by the output's key. Further upstream that key
- * is not known, because operators may change the records. There, each task sends to one fixed task
- * instead, back to the nearest {@code keyBy} or source.
+ * is not known, because operators may change the records. On those upstream edges, each task sends
+ * all its records to one fixed task instead. This applies as far back as the nearest {@code keyBy}
+ * or source.
  *
- * <p>Forward edges already keep the order. An explicit {@code rebalance()} before the last edge is
- * left alone, because the job has chosen speed over order.
+ * <p>Forward edges already keep the order. An explicit {@code rebalance()} upstream of the sink's
+ * own edge is left unchanged, because the job has chosen speed over order.
  */
 final class KeyOrder {
   private KeyOrder() {}
 
   /**
-   * Replaces the round robin edges that could change the order of a key.
+   * Replaces the round robin edges that could reorder the records of a key.
    *
-   * @param byDefault the indexes of the edges whose partitioning the job has left open
+   * @param byDefault the indexes of the edges for which the job has not chosen a partitioning
    */
   static List<JobPlan.Edge<?>> keptIn(
       List<JobPlan.Node> nodes,
@@ -33,7 +33,8 @@ final class KeyOrder {
       int keyGroups) {
     List<JobPlan.Edge<?>> kept = new ArrayList<>(edges);
     Set<Integer> ordered = new HashSet<>();
-    // An operator's inputs are defined before its outputs, so one pass from the end finds all.
+    // An operator's inputs are defined before its outputs, so one backward pass finds all edges
+    // that must keep the order.
     for (int index = edges.size() - 1; index >= 0; index--) {
       JobPlan.Edge<?> edge = edges.get(index);
       JobPlan.Node receiver = nodes.get(edge.to());

@@ -108,10 +108,10 @@ public interface KeyedContext extends TaskContext {
   }
 
   /**
-   * Declares the length of the windows that this operator implements itself, including any allowed
-   * lateness. Call it in {@code open}. After a {@link Watermarks#REWIND_ARGUMENT rewind}, the
-   * operator's watermark then stays this far ahead of the clock, so that no window that may have
-   * been emitted opens again.
+   * Declares the window length of an operator that implements its own windows, including any
+   * allowed lateness. Call it in {@code open}. A {@link Watermarks#REWIND_ARGUMENT rewind} then
+   * leaves the operator's watermark this far ahead of the clock. This prevents a window that was
+   * already emitted from opening again.
    */
   default void declareWindowLength(Duration length) {}
 
@@ -130,23 +130,23 @@ public interface KeyedContext extends TaskContext {
   Timers timers();
 
   /**
-   * Declares a named timer in processing time, of which each key has one. It fires in {@link
-   * KeyedOperator#onTimer(Object, String, long, Output)}.
+   * Declares a named timer in processing time. Each key has one timer of this name. It fires in
+   * {@link KeyedOperator#onTimer(Object, String, long, Output)}.
    *
-   * @param name follows the rules for the name of a state. Timers that an older version of the job
-   *     has set fire with their old names.
+   * @param name the name, which follows the same rules as the name of a state. Timers that were set
+   *     by an older version of the job still fire under their old names.
    */
   default Timer timer(String name) {
     throw new UnsupportedOperationException("this context has no named timers: " + name);
   }
 
   /**
-   * Declares a named timer in event time, of which each key has one. It fires when the {@link
-   * Stream#withWatermarks watermark} reaches its time. All timers that are due fire before the next
-   * record is processed. {@link Timer#nowMillis} returns the watermark.
+   * Declares a named timer in event time. Each key has one timer of this name. It fires when the
+   * {@link Stream#withWatermarks watermark} reaches its time. All timers that are due fire before
+   * the next record is processed. {@link Timer#nowMillis} returns the watermark.
    *
-   * <p>When the input ends, each timer that is set fires once. A timer that is set after that does
-   * not fire.
+   * <p>When the input ends, each pending timer fires once. A timer that is set after the end of the
+   * input does not fire.
    */
   default Timer eventTimer(String name) {
     throw new UnsupportedOperationException("this context has no event time: " + name);

@@ -233,7 +233,7 @@ public final class KeyedStream<K, T> {
       Serializer<R> serializer) {
     Serializer<T> firsts = records.serializer();
     Serializer<U> seconds = other.records().serializer();
-    // It is chance which of two records comes last, so neither timestamp would be right.
+    // Which of two records arrives last is not deterministic, so the result inherits no timestamp.
     return with(other)
         .add(
             id,
@@ -281,12 +281,12 @@ public final class KeyedStream<K, T> {
   }
 
   /**
-   * Passes on the first record of each key, and drops the records of that key that lie within the
-   * given time of it. That time is event time if the records have {@link Stream#withWatermarks
-   * timestamps}, and processing time otherwise.
+   * Emits the first record of each key, and drops the other records of that key within the given
+   * interval. The interval is in event time if the records have {@link Stream#withWatermarks
+   * timestamps}, and in processing time otherwise.
    *
-   * @param within the least time between two records of a key; a duplicate that is behind the
-   *     watermark by more than this may be passed on
+   * @param within the minimum time between two emitted records of a key. A duplicate may get
+   *     through if it is more than this far behind the watermark.
    */
   public Stream<T> deduplicate(String id, int parallelism, Duration within) {
     return deduplicate(id, parallelism, within, records.hasTimestamps());

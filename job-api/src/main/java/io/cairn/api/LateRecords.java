@@ -5,8 +5,8 @@ import java.util.Optional;
 
 /**
  * Handles the records that come too late for a window or a join. They go to the side output that
- * the job has chosen for them. Without one they are counted, and go to the job's dead-letter sink
- * if it has one. Only the task's thread may use this class.
+ * the job has chosen for them. If there is no such side output, they are counted, and go to the
+ * job's dead-letter sink if the job has one. Only the task's thread may use this class.
  */
 final class LateRecords {
   private final TaskMetrics.Counter counter;

@@ -52,7 +52,10 @@ record Origin<T>(
         operator, side, Optional.of(next), results, Optional.empty(), hasTimestamps());
   }
 
-  /** Returns whether the timestamps come from the operator, and from no function on the way. */
+  /**
+   * Returns whether the records take their timestamps from the operator, because none of the steps
+   * after it has a timestamp function.
+   */
   boolean needsOperatorsTimestamp() {
     if (at.isPresent()) {
       return false;

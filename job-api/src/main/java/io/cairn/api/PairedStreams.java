@@ -24,8 +24,8 @@ public final class PairedStreams<K, L, R> {
 
   /**
    * Aligns the watermarks of the two streams. The operator stops reading a stream whose watermark
-   * is too far ahead of the other's. So its records do not pile up in the state when old input is
-   * replayed. The built-in joins do this without being asked.
+   * is too far ahead of the other's. This keeps the records of the faster stream from piling up in
+   * the state when old input is replayed. The built-in joins align their inputs automatically.
    *
    * @param ahead how far a stream may be ahead. The out-of-orderness from {@link
    *     Stream#withWatermarks} is added to it.

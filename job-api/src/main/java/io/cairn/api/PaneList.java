@@ -41,8 +41,8 @@ final class PaneList<T, A> implements Panes<T, A> {
 
   /**
    * Finds the pane of a calendar window. The stored panes may come from an agent with another
-   * version of the time zone database, so they may overlap the period that this agent computes. Two
-   * days must never be merged because of that, and one day must not be split.
+   * version of the time zone database, so they may overlap the period that this agent computes.
+   * Such an overlap must never merge two days into one pane, or split one day into two.
    */
   private PaneBounds calendarBoundsFor(long timestamp) {
     int next = firstEndingAfter(timestamp);
@@ -54,7 +54,8 @@ final class PaneList<T, A> implements Panes<T, A> {
     long gapEnd = next == panes.size() ? Long.MAX_VALUE : panes.get(next).start();
     long start = Math.max(period.start(), gapStart);
     long end = Math.min(period.end(), gapEnd);
-    // A neighbour whose middle lies in the period is the same period, and grows to take the record.
+    // If the middle of a neighbouring pane lies in the period, that pane stands for the same
+    // period. It is extended to include the record.
     if (next > 0 && period.contains(middle(panes.get(next - 1)))) {
       start = panes.get(next - 1).start();
     }
@@ -88,7 +89,8 @@ final class PaneList<T, A> implements Panes<T, A> {
     for (int i = from + 1; i < to; i++) { // The record joins several sessions.
       accumulator = aggregate.merge(accumulator, panes.get(i).value());
     }
-    // A session that has ended and is extended by a late record may be due before its removal was.
+    // A late record may extend a session that has already ended. The new end may come before the
+    // timer that was set for the session's removal.
     boolean hasNewEnd = from == to || panes.get(to - 1).end() != pane.end();
     boolean dueFirst = hasNewEnd && rules.nextDue(pane.start(), pane.end(), now) < nextDue(now);
     Pane<A> updated = new Pane<>(pane.start(), pane.end(), aggregate.add(accumulator, record));

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class PaneNode {
   static final int SLOT_BITS = 2;
 
-  /** More slots would mean fewer rows for a result, but more bytes to write for each record. */
+  /**
+   * The number of slots is a trade-off. With more slots, a window result would read fewer rows, but
+   * each record would write more bytes.
+   */
   static final int SLOTS = 1 << SLOT_BITS;
 
   private static final int SUMMARIZED = 1 << SLOTS;

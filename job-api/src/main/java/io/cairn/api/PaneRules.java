@@ -5,7 +5,8 @@ package io.cairn.api;
  * kept.
  *
  * @param latenessMillis the allowed lateness
- * @param accumulators the serializer of the aggregate, which may be expensive to make
+ * @param accumulators the serializer of the accumulators, which is kept here because creating it
+ *     may be expensive
  */
 record PaneRules<T, A>(
     Windows windows,

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * The keyed state of a window operator. It chooses the layout for each key: a {@link PaneList} for
  * a few panes, and a {@link PaneTree} for many. Only the task's thread may use this class.
  *
- * <p>Every key begins with a list in the state {@value #LISTS}. When the list is loaded and has
- * become too long, its panes move to the state {@value #TREES}. The lists of releases that had no
- * trees are migrated by the same rule. An empty list stays behind to mark that the key has a tree,
- * so a key without a tree costs no second read.
+ * <p>Every key begins with a list in the state {@value #LISTS}. If the list has become too long
+ * when it is loaded, its panes move to a tree in the state {@value #TREES}. The same rule migrates
+ * the lists that were written by releases without trees. An empty list stays behind as a marker
+ * that the key has a tree. Thanks to this marker, the second state is never read for a key without
+ * a tree.
  */
 final class PaneStore<T, A> {
   /** The name of the state in which every key that has panes has a row. */

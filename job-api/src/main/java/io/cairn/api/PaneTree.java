@@ -17,19 +17,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the panes of a key in a segment tree, for sliding windows that have many panes. A record
- * usually changes one small row. A result takes O(log n) merges, in the order of time, and the
- * aggregate needs no inverse.
+ * usually changes one small row. A window result takes O(log n) merges, in the order of time. The
+ * aggregate does not need an operation that subtracts a pane.
  *
  * <p>A pane's <em>number</em> is its start divided by its length. Its <em>position</em> is that
  * number with the sign bit flipped, so that times before and after 1970 have a common root. The
  * lowest two bits of a position select the slot in a leaf, and the other bits are the index of that
  * leaf. The index of a node is in turn its position at the next level. Only {@link PaneNode nodes}
  * with panes below them are stored. They are read one by one, because a scan of the state would
- * flush its write buffer.
+ * flush the state's write buffer.
  *
- * <p>The summary of a node is computed when a window first contains the whole node, and is then
- * kept in its parent. A record that changes a summarized node drops the summaries above it. Records
- * that are ahead of the watermark therefore touch only their leaf, in whatever order they come.
+ * <p>The <em>summary</em> of a node is the merge of all panes below it. It is computed when a
+ * window first contains the whole node, and is then kept in the node's parent. A record that
+ * changes a summarized node invalidates the summaries above it. Nodes ahead of the watermark
+ * usually have no summaries yet, so a record there touches only its leaf, even if it arrives out of
+ * order.
  *
  * <p>The header is stored in the first slot of a node at level -1: the length of a pane (8 bytes),
  * the number of the first pane (8) and the level of the root (1).

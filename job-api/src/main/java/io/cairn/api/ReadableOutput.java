@@ -7,8 +7,8 @@ import java.util.List;
  * implements this interface in the supplier that it gives to {@link Stream#sink}.
  *
  * <p>Only {@code JobTrial} and {@code cairn chaos} call these methods, to check the output of a
- * job. For each run they create a new destination beside the job's own, let the job write to it,
- * read it, and remove it.
+ * job. For each run they create a temporary destination next to the job's real one. The job writes
+ * to the temporary destination, which is then read and removed.
  */
 public interface ReadableOutput {
   /** Returns the name of the destination, as the job has given it. */

@@ -1,11 +1,12 @@
 package io.cairn.api;
 
 /**
- * The timestamp of the record that a task is processing, which the records that it emits inherit.
- * Each task has one, and only the task's thread may use it.
+ * Holds the timestamp of the record that a task is processing. The records that the task emits
+ * inherit this timestamp. Each task has one instance, and only the task's thread may use it.
  *
- * <p>The runtime sets it before each record and each timer, but only in tasks whose operator or a
- * later one needs it. A built-in operator sets it before it emits a result with another timestamp.
+ * <p>The runtime sets the timestamp before each record and each timer, but only if the task's
+ * operator or a downstream operator needs it. A built-in operator sets it before emitting a result
+ * that has a different timestamp.
  */
 @Internal
 public final class RecordTimestamp {

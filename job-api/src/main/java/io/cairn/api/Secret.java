@@ -18,8 +18,8 @@ public final class Secret {
   private final String reference;
 
   /**
-   * Checks the reference. The error does not quote it, because it may be the secret itself by
-   * mistake.
+   * Checks the reference. The error message does not quote the value, because the user may have
+   * passed the secret itself by mistake.
    */
   Secret(String name, String reference) {
     if (!reference.startsWith(FILE) && !reference.startsWith(VARIABLE)) {

@@ -25,12 +25,12 @@ public interface Serializer<T> {
 
   /**
    * Returns the name of the format, such as {@code flight/2}. The name is stored with keys and
-   * keyed state, and state can be opened only with the name under which it was written. Change the
-   * name whenever the format changes.
+   * keyed state. State can be opened only by a serializer whose format name matches the stored one.
+   * Change the name whenever the format changes.
    *
    * <p>The serializers of records and protobuf messages in {@link Serializers} return a description
-   * of their type instead. State of an older version of that type is accepted if it can still be
-   * read.
+   * of their type instead. They also accept state of an older version of that type, if they can
+   * still read it.
    */
   default String schema() {
     return "unnamed";

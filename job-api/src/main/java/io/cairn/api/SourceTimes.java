@@ -44,8 +44,9 @@ final class SourceTimes {
   }
 
   /**
-   * Sets the side output for a source's future records. Such a job does not expect future
-   * timestamps, so its limit for them is never lifted.
+   * Sets the side output for a source's future records. A job that sets one treats future
+   * timestamps as errors, so the limit on future timestamps is never lifted automatically for this
+   * source.
    */
   // The settings and the side output belong to the stream of the same source.
   @SuppressWarnings("unchecked")
@@ -74,9 +75,9 @@ final class SourceTimes {
   }
 
   /**
-   * Refuses two settings that would go wrong without an error. First, an operator cannot follow the
-   * clock for one idle source and wait for another. Second, future records would be lost if no
-   * operator read their side output.
+   * Rejects two configurations that would otherwise misbehave silently. The first is an operator
+   * whose sources disagree on {@link Watermarks#waitWhenIdle}. The second is a side output for
+   * future records that no operator reads, because those records would be lost.
    */
   static void check(JobPlan plan) {
     for (int node = 0; node < plan.nodes().size(); node++) {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the records of the current key for a join, by span of time and in the order of their
- * arrival. Each row of the state holds a limited number of records, so adding a record costs the
- * same however many the span has.
+ * arrival. Each row of the state holds a limited number of records, so the cost of adding a record
+ * does not grow with the size of the span.
  *
  * <p>Row 0 holds the newest records. Each time it is full, its records move to the next free row:
  * first to row 1, then to row 2, and so on.

@@ -10,11 +10,10 @@ import java.util.List;
  * each task gets its own splits back. Otherwise the splits are distributed round robin, each to one
  * task. A split that has been read to its end may be left out of later checkpoints.
  *
- * <p>In {@code open}, the source checks {@link TaskContext#restoredSplits}. If that is absent, the
- * job starts without state, and the source divides its input by {@link TaskContext#instance}. If it
- * is present, the input has been divided already, even if the list has no elements.
- *
- * @param <T> the record type
+ * <p>In {@code open}, the source calls {@link TaskContext#restoredSplits}. If there is no list, the
+ * job starts without state, and the source divides its input by {@link TaskContext#instance}. If
+ * there is a list, even an empty one, the input has already been divided and the task reads just
+ * those splits.
  */
 public interface SplitSource<T> extends Source<T> {
 

@@ -13,9 +13,9 @@ import java.util.function.Consumer;
  * checkpoint completes only when all calls before it have returned.
  *
  * <p>An {@link java.io.IOException} from one of those calls counts as an outage. The call is then
- * repeated until it succeeds, although it may already have taken effect in part or in whole. Any
- * other exception fails the task. So does a {@link java.nio.file.NoSuchFileException}, and so does
- * a destination that keeps refusing the call.
+ * retried until it succeeds, even though it may already have taken effect partly or completely. Any
+ * other exception fails the task. The task also fails on a {@link
+ * java.nio.file.NoSuchFileException}, or if the destination keeps refusing the call.
  *
  * <p>If {@code spoolTo} is not called, for example because another sink wraps this one, {@code
  * prepare} itself must make the transaction durable.
@@ -61,10 +61,10 @@ public interface SpoolingSink<T> extends Sink<T> {
 
   /**
    * Returns how much output is waiting and how much has been delivered, for monitoring. Any thread
-   * may call this method at any time after the sink was made, so it must not block.
+   * may call this method at any time after the sink was created, so it must not block.
    *
-   * @return the progress, or nothing if the sink does not know it. The agent then judges by the
-   *     duration of its calls.
+   * @return the progress, or nothing if the sink does not know it. The agent then estimates the
+   *     delay from how long its calls to the sink take.
    */
   default Optional<DeliveryProgress> deliveryProgress() {
     return Optional.empty();

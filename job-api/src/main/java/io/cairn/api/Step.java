@@ -31,7 +31,7 @@ public final class Step<T, R> {
     /** The step makes other records. It gets a copy of a mutable record. */
     TRANSFORMS,
 
-    /** The source's watermark is made from the records that this step emits. */
+    /** The source's watermark is derived from the records that this step emits. */
     ASSIGNS_WATERMARKS
   }
 
@@ -73,7 +73,7 @@ public final class Step<T, R> {
     };
   }
 
-  /** Returns the result of a job's function, which must not be null. */
+  /** Checks that a user function has not returned null, and returns its result. */
   static <R> R resultOf(String method, R result) {
     if (result == null) {
       throw new NullPointerException(
@@ -92,7 +92,10 @@ public final class Step<T, R> {
     return input.serializer();
   }
 
-  /** Returns how to get the timestamp from a record that this step reads, if it holds one. */
+  /**
+   * Returns the function that extracts the timestamp from this step's input records, if there is
+   * one.
+   */
   public Optional<ToLongFunction<? super T>> inputTimestamp() {
     return input.at();
   }

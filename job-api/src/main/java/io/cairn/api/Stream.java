@@ -161,8 +161,8 @@ public final class Stream<T> extends FormerStreamMethods<T> {
   }
 
   /**
-   * Takes the timestamps from the records of this stream, in place of those that they inherit. The
-   * watermark still comes from the sources, so a record with an older timestamp may be late.
+   * Assigns new timestamps, which are extracted from the records and replace the inherited ones.
+   * The watermark still comes from the sources, so a record with an older timestamp may be late.
    */
   public Stream<T> withTimestamps(Function<? super T, Instant> at) {
     return withTimestampsMillis(record -> millisOf(at.apply(record)));
@@ -233,9 +233,10 @@ public final class Stream<T> extends FormerStreamMethods<T> {
 
   /**
    * Adds an operator for asynchronous I/O: it calls a service for each record, without waiting for
-   * one answer before the next call. Checkpoints go on while calls are open. A call that a failure
-   * cuts off is made again, so the results of each record are emitted once. The results inherit no
-   * timestamps; use {@link #withTimestamps} before a window or a join.
+   * one answer before the next call. Checkpoints continue while calls are in flight. A call that is
+   * interrupted by a failure is repeated after the restore, and the results of each record are
+   * emitted once. The results inherit no timestamps; use {@link #withTimestamps} before a window or
+   * a join.
    *
    * @param calls makes one instance for each task
    * @param serializer the serializer of the results
@@ -276,8 +277,9 @@ public final class Stream<T> extends FormerStreamMethods<T> {
   }
 
   /**
-   * Adds an operator of which each task also gets all records of a broadcast stream, such as rules.
-   * The broadcast stream needs no watermark, and the operator's watermark does not wait for it.
+   * Adds an operator that also reads a broadcast stream, such as a stream of rules. Every task
+   * receives all broadcast records. The broadcast stream needs no watermark, and the operator's
+   * watermark does not wait for it.
    *
    * @param toAll the broadcast stream
    * @param serializer the serializer of the results
@@ -360,8 +362,8 @@ public final class Stream<T> extends FormerStreamMethods<T> {
   }
 
   /**
-   * Returns the records of both streams, interleaved in any order. Call {@link #forward} or {@link
-   * #rebalance} after it, not before.
+   * Returns the records of both streams, interleaved in any order. If you need {@link #forward} or
+   * {@link #rebalance}, call it on the union and not on its inputs.
    */
   public Stream<T> union(Stream<T> other) {
     JobGraphDraft.check(other.job == job, "union of streams of two jobs");
@@ -424,7 +426,10 @@ public final class Stream<T> extends FormerStreamMethods<T> {
     return new OperatorDescription(id, OperatorKind.TRANSFORM, parallelism);
   }
 
-  /** Returns the function that gets the timestamp from a record, if all origins have the same. */
+  /**
+   * Returns the function that gets the timestamp from a record, if all origins use the same
+   * function.
+   */
   Optional<ToLongFunction<? super T>> at() {
     boolean same = origins.stream().map(Origin::at).distinct().count() == 1;
     return same ? origins.get(0).at() : Optional.empty();

@@ -50,9 +50,9 @@ public interface TaskContext {
   int parallelism();
 
   /**
-   * Returns whether this task is responsible for what a task of an older attempt has left in an
-   * external system. Each older task has exactly one such successor. If the parallelism is
-   * unchanged, that is the task with the same index.
+   * Returns whether this task is responsible for the leftovers of an older attempt's task in an
+   * external system, such as open transactions. Exactly one current task is responsible for each
+   * older task. If the parallelism is unchanged, it is the task with the same index.
    */
   default boolean standsFor(int olderInstance) {
     return olderInstance % parallelism() == instance();
@@ -61,7 +61,7 @@ public interface TaskContext {
   /**
    * Returns the cluster's format level at the start of this attempt. During an upgrade, an older
    * release may restore this task's snapshots. Cairn's own sources, operators and sinks therefore
-   * write no format above this level.
+   * never write a format that is newer than this level.
    */
   default int formatLevel() {
     return Integer.MAX_VALUE;
@@ -149,7 +149,8 @@ public interface TaskContext {
    * @param id an id that stays the same over restarts, such as the name of a partition
    */
   default InputSplit inputSplit(String id) {
-    return inputPart(id); // A context written for an earlier release overrides the former name.
+    // Implementations written for an earlier release override only the deprecated method.
+    return inputPart(id);
   }
 
   /**
@@ -164,7 +165,7 @@ public interface TaskContext {
   @SuppressWarnings("deprecation")
   default <V> OperatorState<V> operatorState(
       String name, Serializer<V> serializer, OperatorState.Redistribution redistribution) {
-    // A context written for an earlier release overrides the former name.
+    // Implementations written for an earlier release override only the deprecated method.
     return taskList(name, serializer, TaskList.Sharing.of(redistribution));
   }
 

@@ -18,7 +18,7 @@ import java.time.Duration;
  * [a-z][a-z0-9_]{0,63}}, and a task may have at most {@value #MOST} metrics.
  */
 public interface TaskMetrics {
-  /** The greatest number of metrics that a task may have. */
+  /** The maximum number of metrics that a task may have. */
   int MOST = 100;
 
   /** Returns a counter. It is served with the suffix {@code _total}. */

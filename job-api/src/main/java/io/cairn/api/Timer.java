@@ -3,9 +3,9 @@ package io.cairn.api;
 import java.util.OptionalLong;
 
 /**
- * A named timer, of which each key has one. Setting it again replaces its earlier time. Postponing
- * it costs only one small write, so it suits timeouts such as "no record for 30 minutes". Timers
- * are part of the keyed state. Only the task's thread may use them.
+ * A named timer. Each key has one timer per name. Setting it again replaces its earlier time.
+ * Postponing it costs only one small write, so it suits timeouts such as "no record for 30
+ * minutes". Timers are part of the keyed state. Only the task's thread may use them.
  *
  * <pre>{@code
  * public void open(KeyedContext context) {

@@ -5,10 +5,12 @@ enum TimestampUse {
   /** Each result inherits the timestamp of the record or the timer that caused it. */
   PASSES_ON(false, true),
 
-  /** The operator needs the timestamps itself, as a window does, and its results have some too. */
+  /**
+   * The operator needs the timestamps itself, as a window does, and gives its results timestamps.
+   */
   READS(true, true),
 
-  /** The operator needs the timestamps, but no timestamp would be right for its results. */
+  /** The operator needs the timestamps, but its results have no meaningful timestamp. */
   READS_AND_DROPS(true, false),
 
   /** The operator does not need timestamps, and its results have none. */

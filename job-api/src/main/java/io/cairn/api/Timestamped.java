@@ -1,8 +1,8 @@
 package io.cairn.api;
 
 /**
- * A record with its inherited timestamp, as it travels over an edge. Only edges whose receiver
- * needs timestamps that it cannot get from the records themselves use this type.
+ * A record with its inherited timestamp, as it travels over an edge. An edge uses this type only if
+ * its receiver needs timestamps and cannot extract them from the records.
  */
 @Internal
 public record Timestamped<T>(long millis, T record) {

@@ -25,7 +25,7 @@ final class TtlMapState<M, V> implements MapState<M, V> {
   private final LongSupplier clock;
   private final long millis;
 
-  /** The first known time that this instance has seen. */
+  /** The first valid time that this instance has read from its clock. */
   private long since = UNKNOWN_TIME;
 
   private long newest = UNKNOWN_TIME;
@@ -37,7 +37,8 @@ final class TtlMapState<M, V> implements MapState<M, V> {
   }
 
   /**
-   * Returns the current time. After the end of the input, it returns the last time before that end.
+   * Returns the current time. Once the input has ended, it returns the last valid time that was
+   * seen.
    */
   private long now() {
     long now = clock.getAsLong();

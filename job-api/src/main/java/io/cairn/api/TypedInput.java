@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * An input that knows the type of its records. A connector implements this interface in the
  * supplier that it gives to {@link JobBuilder#source}, so that the job need not name the type a
- * second time. Formats implement it to tell their connector.
+ * second time. A format implements this interface to pass the record type on to its connector.
  *
  * @param <T> the record type
  */

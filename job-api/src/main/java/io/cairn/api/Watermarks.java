@@ -24,16 +24,20 @@ public final class Watermarks {
    */
   public static final String REWIND_ARGUMENT = "cairn.watermarks.rewind";
 
-  /** This is long enough for a producer's retries and a change of leader in Kafka. */
+  /**
+   * The default idle timeout is long enough to cover a Kafka producer's retries and a leader
+   * change.
+   */
   private static final long DEFAULT_IDLE_TIMEOUT_MILLIS = 10_000;
 
   /**
-   * This is more than clocks drift, and less than the smallest error that a wrong time zone causes.
+   * The default limit is larger than normal clock drift, but smaller than any error caused by a
+   * wrong time zone.
    */
   private static final long DEFAULT_MAX_AHEAD_MILLIS = 300_000;
 
   /**
-   * Longer durations are cut to this one, which means "for ever" and can be added to a timestamp
+   * The cap on all durations. It effectively means "for ever", but can be added to a timestamp
    * without overflow.
    */
   private static final Duration LONGEST = Duration.ofMillis(1L << 60);
@@ -87,10 +91,10 @@ public final class Watermarks {
   }
 
   /**
-   * Makes the watermark wait for the next record when all input is idle. By default, it then
-   * follows the clock. With this setting, a producer that was down can catch up without its records
-   * being late, but the last windows stay open until it does. All sources that feed the same
-   * operator must make the same choice.
+   * Makes the watermark wait for the next record when all input is idle. By default, the watermark
+   * of idle input follows the clock. With this setting, a producer that was down can catch up
+   * without its records being late. In return, the last windows stay open until new records arrive.
+   * All sources that feed the same operator must make the same choice.
    */
   public Watermarks waitWhenIdle() {
     return new Watermarks(
@@ -98,9 +102,9 @@ public final class Watermarks {
   }
 
   /**
-   * Sets how far a timestamp may be ahead of the agent's clock and still move the watermark.
-   * Without this setting the limit is 5 minutes, and it is lifted for a source whose records all
-   * lie beyond it.
+   * Sets how far a timestamp may be ahead of the agent's clock and still move the watermark. The
+   * default limit is 5 minutes. That default is lifted automatically if all records of a source are
+   * further ahead.
    */
   public Watermarks maxAheadOfClock(Duration limit) {
     return withLimit(millis("a limit ahead of the clock", limit, 0));
@@ -139,7 +143,8 @@ public final class Watermarks {
   }
 
   /**
-   * Returns whether {@link #maxAheadMillis} is lifted for a source whose records all lie beyond it.
+   * Returns whether the limit {@link #maxAheadMillis} is lifted automatically if all records of a
+   * source exceed it.
    */
   public boolean detectsFutureStreams() {
     return detectsFutureStreams;

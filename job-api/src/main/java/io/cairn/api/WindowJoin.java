@@ -101,12 +101,13 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   }
 
   /**
-   * Emits the results of a tumbling or sliding window. Returns the end of the next window that
-   * shares a record of the first stream with it, or {@link Long#MAX_VALUE} if there is none.
+   * Emits the results of a tumbling or sliding window.
    *
-   * @param clears whether to delete the panes for which this is the last window. That is needed at
-   *     the end of the input: this method then runs ahead of the key's remaining timers, which must
-   *     not emit the same windows again.
+   * @param clears whether to delete the panes that belong to no later window. This is needed at the
+   *     end of the input, when windows are emitted before their timers fire. Those timers would
+   *     otherwise emit the same windows again.
+   * @return the end of the next window that contains one of this window's records from the first
+   *     stream, or {@link Long#MAX_VALUE} if there is none
    */
   private long join(Opened<L, R> state, long end, boolean clears, Output<O> out) throws Exception {
     List<L> firsts = new ArrayList<>();
@@ -130,9 +131,9 @@ final class WindowJoin<K, L, R, O> implements KeyedPair<K, L, R, O> {
   }
 
   /**
-   * Emits the results of a calendar window, and deletes its records of the first stream. If an
-   * agent with other rules for the time zone has set the timer, more such records may follow. They
-   * then get a timer of their own.
+   * Emits the results of a calendar window, and deletes the window's records from the first stream.
+   * The timer may fire early if it was set by an agent with different time zone rules. More records
+   * may then arrive for this window, and they set a new timer.
    */
   private void joinPeriod(Opened<L, R> state, long period, long end, Output<O> out)
       throws Exception {

@@ -24,7 +24,8 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
   /**
    * The state and the timers that {@link #open} declares.
    *
-   * @param timers each key with panes has one that fires no later than the key's next event
+   * @param timers the window timers. Each key with panes has a timer that fires no later than the
+   *     key's next event.
    * @param early the timer for early results, or null if the job has not asked for them
    */
   private record Opened<T, A>(
@@ -90,7 +91,10 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
     }
   }
 
-  /** Emits a new result for each window of a pane that has ended within the allowed lateness. */
+  /**
+   * Emits an updated result for each window that contains the pane, has already ended, and is still
+   * within the allowed lateness.
+   */
   private void emitUpdates(K key, PaneBounds pane, Panes<T, A> panes, long now, Output<R> out)
       throws Exception {
     long end = windows.nextEnd(pane.start(), pane.end(), now - rules.lateMillis());
@@ -138,7 +142,10 @@ final class WindowOperator<K, T, A, V, R> implements KeyedOperator<K, T, R> {
     panes.removeExpired(time);
   }
 
-  /** Handles all events from the given time on. After the end of the input no new timer fires. */
+  /**
+   * Handles all remaining events from the given time on. This is needed at the end of the input,
+   * when new timers no longer fire.
+   */
   private void fireAll(K key, Panes<T, A> panes, long from, Output<R> out) throws Exception {
     for (long time = from; !panes.isEmpty(); time = panes.nextDue(time)) {
       fire(key, panes, time, out);

@@ -92,11 +92,12 @@ public final class Windows {
    * Returns one window for each calendar day in a time zone. {@link Window#startDate} gives the
    * date of such a window.
    *
-   * <p>A day has 23 or 25 hours when summer time begins or ends. If midnight does not exist, the
-   * day begins at its first valid time. If midnight occurs twice, the day begins at the first one.
+   * <p>A day has 23 or 25 hours when daylight saving time begins or ends. If midnight does not
+   * exist, the day begins at its first valid time. If midnight occurs twice, the day begins at the
+   * first one.
    *
-   * <p>The zone's rules come from the agent's JVM. A window that is open keeps its bounds when its
-   * task moves to an agent with other rules.
+   * <p>The zone's rules come from the agent's JVM. An open window keeps its bounds when its task
+   * moves to an agent with different rules.
    */
   public static Windows calendarDays(ZoneId zone) {
     return of(CalendarPeriods.days(zone));

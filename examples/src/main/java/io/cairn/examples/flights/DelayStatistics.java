@@ -32,7 +32,8 @@ final class DelayStatistics implements KeyedOperator<String, Flight, String> {
   @Override
   public void open(KeyedContext context) {
     totals = context.value(TOTALS, Totals.SERIALIZER);
-    // The greatest delays rarely change, so a state of their own is rarely written.
+    // The greatest delays rarely change. Keeping them in a separate state avoids writing them for
+    // every flight.
     worst = context.value(WORST, Serializers.listOf(Serializers.integers()));
   }
 

@@ -28,7 +28,7 @@ public record Flight(
   /** A flight is late if its delay is greater than this. */
   public static final int LATE_ABOVE_MINUTES = 15;
 
-  /** The serializer of flights on their way between tasks. */
+  /** The serializer for flights that are sent between tasks. */
   static final Serializer<Flight> SERIALIZER =
       Serializers.of("flight/1", Flight::write, Flight::read);
 
@@ -82,7 +82,10 @@ public record Flight(
         "departure_local is '" + field + "', not a time like 2001-01-31T23:59");
   }
 
-  /** Checks the shape of a time by hand, because Java's parser would take most of a line's time. */
+  /**
+   * Checks the format of a departure time by hand, because Java's date parser would dominate the
+   * cost of parsing a line.
+   */
   private static boolean isShapedAsDeparture(String field) {
     boolean shaped = field.length() == DEPARTURE.length();
     for (int i = 0; shaped && i < field.length(); i++) {

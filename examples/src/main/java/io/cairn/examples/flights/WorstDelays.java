@@ -8,7 +8,7 @@ import java.util.List;
  */
 final class WorstDelays {
 
-  /** The greatest length of the list. */
+  /** The maximum length of the list. */
   static final int SIZE = 5;
 
   private WorstDelays() {}
@@ -18,7 +18,7 @@ final class WorstDelays {
     return worst.size() < SIZE || delay > worst.get(SIZE - 1);
   }
 
-  /** Returns the list with the delay inserted, cut to its greatest length. */
+  /** Returns the list with the delay inserted, truncated to {@link #SIZE} entries. */
   static List<Integer> with(List<Integer> worst, int delay) {
     List<Integer> longer = new ArrayList<>(worst);
     int place = 0;

@@ -21,7 +21,9 @@ public final class Events {
   /** An event may refer to this many people or auctions that have not been generated yet. */
   private static final int AHEAD = 10;
 
-  /** In each run of this many auctions or people, one is the popular one. */
+  /**
+   * Each group of this many consecutive auctions or people contains one popular auction or person.
+   */
   private static final int POPULAR_EVERY = 100;
 
   private static final long BEGIN_MILLIS = 1_767_225_600_000L; // the start of 2026

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The Nexmark queries that join people, auctions and bids. They have the benchmark's numbers. */
+/**
+ * The Nexmark queries that join people, auctions and bids. The queries are numbered as in the
+ * benchmark.
+ */
 public final class JoinQueries {
   private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
   private static final long CATEGORY = 10;
@@ -38,7 +41,10 @@ public final class JoinQueries {
   /** An auction that has ended, with its winning bid. */
   public record Sold(Auction auction, Bid bid) {}
 
-  /** The average price so far of the category or the seller with the id {@code of}. */
+  /**
+   * The running average price of a category or a seller. The component {@code of} is the id of that
+   * category or seller.
+   */
   public record Average(long of, long price) {}
 
   /** A bid with its auction. */
@@ -58,7 +64,10 @@ public final class JoinQueries {
     this.events = events;
   }
 
-  /** Returns what a function finds in the events. The results inherit the events' timestamps. */
+  /**
+   * Extracts the people, auctions or bids from the events with the given function. The results
+   * inherit the events' timestamps.
+   */
   private <T> Stream<T> each(Function<Event, Optional<T>> find, Class<T> type) {
     return events.flatMap(
         (event, out) -> {
@@ -182,7 +191,10 @@ public final class JoinQueries {
             Dealing.class);
   }
 
-  /** Adds a value to a list, and returns at most the first {@code most} values in the order. */
+  /**
+   * Adds a value to a list, sorts the list in the given order, and returns up to {@code most}
+   * values from its start.
+   */
   static <T> List<T> best(List<T> known, T more, int most, Comparator<? super T> order) {
     List<T> all = new ArrayList<>(known);
     all.add(more);

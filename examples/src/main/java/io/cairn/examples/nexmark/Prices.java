@@ -6,7 +6,8 @@ import io.cairn.api.Serializers;
 import java.util.function.ToLongFunction;
 
 /**
- * Statistics of prices: their number in all and in each price range, their extremes and their sum.
+ * Statistics of prices: the total count, the count in each price range, the minimum, the maximum
+ * and the sum.
  */
 public record Prices(
     long count, long low, long middling, long high, long least, long greatest, long sum) {

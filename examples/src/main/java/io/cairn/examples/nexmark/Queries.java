@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The Nexmark queries that read only bids. Each turns one stream into another. They have the
- * benchmark's numbers.
+ * The Nexmark queries that read only bids. Each query turns one stream into another. The queries
+ * are numbered as in the benchmark.
  */
 public final class Queries {
   private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
@@ -40,7 +40,10 @@ public final class Queries {
     }
   }
 
-  /** The auctions with the most bids in the window that ends at {@code until}, and that number. */
+  /**
+   * The auctions with the most bids in the window that ends at {@code until}, and their number of
+   * bids.
+   */
   public record Hottest(long until, long bids, List<Long> auctions) {
     static Hottest of(long until, Window window, List<Popularity> most) {
       return new Hottest(

@@ -7,7 +7,7 @@ import io.cairn.examples.nexmark.StatisticQueries.ChannelDay;
  */
 public record Report(ChannelDay of, long lastMinute, Counts bids, Counts bidders, Counts auctions) {
 
-  /** A count in all, and for each price range. */
+  /** A total count, and a count for each price range. */
   public record Counts(long all, long low, long middling, long high) {
     static final Counts NONE = new Counts(0, 0, 0, 0);
 

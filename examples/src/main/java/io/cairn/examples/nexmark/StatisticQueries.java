@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The Nexmark queries whose results are updated as bids arrive, so that the last result of each key
- * is the valid one. They have the benchmark's numbers.
+ * The Nexmark queries whose results are updated as bids arrive. Each result replaces the previous
+ * result for its key. The queries are numbered as in the benchmark.
  */
 public final class StatisticQueries {
   private static final Duration DAY = Duration.ofDays(1);

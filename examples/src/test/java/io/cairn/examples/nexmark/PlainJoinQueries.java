@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The queries in which streams meet, and those that are told anew, as loops over lists. */
+/** Computes the join queries and the statistic queries with plain loops over lists. */
 final class PlainJoinQueries {
   private static final long DAY = 86_400_000;
   private final List<Person> people;

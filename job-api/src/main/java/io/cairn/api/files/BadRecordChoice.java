@@ -6,7 +6,7 @@ import io.cairn.api.SideOutput;
 import java.util.Optional;
 
 /**
- * What a job has chosen for the bad records of one file source. This class is immutable.
+ * The job's settings for the bad records of one file source. This class is immutable.
  *
  * @param policy the argument of {@link FileReading#onBadRecord}, which takes precedence
  * @param brokenLines the argument of {@link FileReading#onBrokenRecord}

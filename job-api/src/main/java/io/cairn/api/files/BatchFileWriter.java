@@ -16,8 +16,8 @@ import java.util.UUID;
  * becomes one file, {@code committed/refused-UUID.EXTENSION}. The UUID is derived from the series
  * and the batch number, and a store never replaces a file, so a batch cannot appear twice.
  *
- * <p>The file is first written to {@code pending/} under an ordinary name of the sink. If a crash
- * leaves it there, the sink's next attempt deletes it.
+ * <p>The file is first written to {@code pending/}, where it is named like any other file of the
+ * sink. If a crash leaves it there, the sink's next attempt therefore deletes it.
  */
 final class BatchFileWriter<T> implements IdempotentWriter<T> {
   private final BlobStore store;

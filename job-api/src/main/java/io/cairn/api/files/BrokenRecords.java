@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * Applies the policy for bad records to the records and the files of a source. Only the task's
  * thread may use this class.
  *
- * <p>The job's choice applies only to single records. An unreadable file is skipped only if a
- * policy has been set with {@code cairn job bad-records}.
+ * <p>The policy in the job's code applies only to individual records. A whole unreadable file is
+ * skipped only if a policy has been set with {@code cairn job bad-records}.
  */
 @SuppressWarnings("deprecation") // supports the former ways to handle bad records
 final class BrokenRecords {
@@ -90,7 +90,8 @@ final class BrokenRecords {
     count++;
     Optional<String> refusal = refusal(lines);
     if (refusal.isPresent() || (count == 1 && !isDeadLetter(lines))) {
-      long line = file == null ? 0 : file.lineOf(at.offset()); // This reads the file up to there.
+      // Finding the line number reads the file up to this offset.
+      long line = file == null ? 0 : file.lineOf(at.offset());
       String where =
           at.file() + (line == 0 ? " at byte " + at.offset() : ":" + line) + ": bad record";
       String why = where + ": " + broken.getMessage();
@@ -143,7 +144,8 @@ final class BrokenRecords {
   /**
    * Counts a bad record if the policy lets the task continue past it.
    *
-   * @return nothing if it does, or else the end of the failure's message, which names the remedy
+   * @return nothing if the task may continue. Otherwise, the last part of the error message, which
+   *     names the remedy.
    */
   private static Optional<String> refusal(BadRecords policy) {
     try {

@@ -7,9 +7,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the records of a compressed file. Such a file cannot be entered in the middle, so one task
- * reads all of it. All its records count as beginning at byte 0, and a record's index is its offset
- * in the decompressed content. Only the task's thread may use this class.
+ * Reads the records of a compressed file. Such a file is not seekable, so one task reads all of it.
+ * All its records count as beginning at byte 0, and a record's index is its offset in the
+ * decompressed content. Only the task's thread may use this class.
  *
  * @param <T> the record type
  */
@@ -69,7 +69,10 @@ public final class CompressedFile<T> implements RecordFile<T> {
     return new Reader(offset > 0 ? null : content.at(Math.max(index, content.begin()), 0));
   }
 
-  /** Returns the line of the record that was read last. The argument cannot identify any other. */
+  /**
+   * Returns the line number of the record that was read last. The argument is ignored, because all
+   * records have the same offset.
+   */
   @Override
   public long lineOf(long offset) throws IOException {
     return content.lineOf(last);

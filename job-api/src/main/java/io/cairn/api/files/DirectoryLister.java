@@ -13,9 +13,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lists a directory once a second for a source that watches or tails it. Only the first listing
- * blocks the task. Later ones run in the background, because a remote store takes seconds for
- * thousands of files and a barrier would have to wait. A missing directory yields no listing at
- * all, so its files are not mistaken for deleted. Only the task's thread may use this class.
+ * blocks the task. Later listings run in the background, because a remote store takes seconds to
+ * list thousands of files, which would delay checkpoint barriers. A missing directory yields no
+ * listing rather than an empty one, so that its files do not appear to have been deleted. Only the
+ * task's thread may use this class.
  */
 final class DirectoryLister {
   private static final Logger log = LoggerFactory.getLogger(DirectoryLister.class);
@@ -113,7 +114,10 @@ final class DirectoryLister {
     return outage.lasts() || now - listedNanos >= FRESH_NANOS ? -1 : now - provedNanos;
   }
 
-  /** Returns why listings fail or hang, if they do. A network file system may hang for long. */
+  /**
+   * Describes the problem if listings are failing or hanging. A network file system may hang for a
+   * long time without an error.
+   */
   Optional<String> trouble(long now) {
     CompletableFuture<Listing> asked = request;
     if (!outage.lasts()

@@ -6,11 +6,14 @@ import java.time.Duration;
  * The settings of a source that reads files as they arrive in a directory.
  *
  * @param settled how long a file must stay unchanged to count as complete
- * @param holdsTime whether the watermark waits while there is no file to read. The records of the
- *     next file may be as old as the last ones.
+ * @param holdsTime whether the watermark waits while there is no file to read. Waiting is safer,
+ *     because the next file may contain records that are as old as those in the previous file.
  */
 record DirectoryWatch(Duration settled, boolean holdsTime) {
-  /** The default for {@link #settled}. A healthy program does not pause this long within a file. */
+  /**
+   * The default for {@link #settled}. A healthy program does not pause this long while it writes a
+   * file.
+   */
   static final Duration SETTLED = Duration.ofSeconds(5);
 
   DirectoryWatch {

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides what to read of a complete file in a watched directory when an earlier file had the same
- * name or content. Whenever lines may be skipped or read twice, it logs a warning that names the
- * file. Only the task's thread may use this class.
+ * Handles a file in a watched directory that has the same name or content as an earlier file. This
+ * class decides which range of the new file is read. Whenever lines may be skipped or read twice,
+ * it logs a warning that names the file. Only the task's thread may use this class.
  */
 final class FileChanges {
   private static final Logger log = LoggerFactory.getLogger(FileChanges.class);
@@ -46,7 +46,10 @@ final class FileChanges {
     }
   }
 
-  /** Decides about a file whose name is known, and which has changed or was missing in between. */
+  /**
+   * Decides what to read of a file with a known name, after the file has changed or was temporarily
+   * missing.
+   */
   Verdict of(ForeignFile file, Taken before) throws IOException {
     if (before.length == 0) {
       return Verdict.whole(file);
@@ -96,8 +99,8 @@ final class FileChanges {
   }
 
   /**
-   * Decides without a fingerprint of the earlier file. There is none if an older release has found
-   * the file, or if another instance has read it after a rescale.
+   * Decides what to read when the earlier file's fingerprint is unknown. That happens if an older
+   * release found the file, or if another instance read it after a rescale.
    */
   private Verdict withoutContent(ForeignFile file, Taken before, boolean touched) {
     boolean sameLength = file.length() == before.length;

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  *
  * <p>A bad record is one that cannot be parsed or has no timestamp. It goes to the job's
  * {@linkplain io.cairn.api.JobBuilder#deadLetters dead-letter sink}. If the job has none, the task
- * fails. {@link #onBadRecord} chooses something else.
+ * fails. {@link #onBadRecord} overrides this default.
  *
  * @param <T> the record type
  */
@@ -130,8 +130,8 @@ public final class FileReading<T> implements Supplier<Source<T>>, TypedInput<T> 
    * <p>You may delete or move a file once it has been read and a later checkpoint has completed.
    * Until then, a restart needs the file.
    *
-   * <p>The watermark waits for the next file, because its records may be as old as the last ones.
-   * {@link #timeGoesOn} changes that.
+   * <p>The watermark waits for the next file, because that file may contain records that are as old
+   * as those already read. {@link #timeGoesOn} changes that.
    */
   public FileReading<T> watch() {
     return watch(DirectoryWatch.SETTLED);

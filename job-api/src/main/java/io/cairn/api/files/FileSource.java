@@ -61,7 +61,8 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
   private int formatLevel;
 
   /**
-   * The bytes that this instance reads in all passes together. After a rescale it is an estimate.
+   * The number of bytes that this instance reads, summed over all passes. After a rescale the
+   * number is an estimate.
    */
   private long share;
 
@@ -321,7 +322,10 @@ public final class FileSource<T> implements SplitSource<T>, AutoCloseable {
     return emitted;
   }
 
-  /** Returns the split with a fingerprint, by which its file is recognized even after it grows. */
+  /**
+   * Adds a fingerprint to the split, so that its file can be recognized even after the file has
+   * grown.
+   */
   private FileSplit known(FileSplit split) throws IOException {
     if (Fingerprint.isTaken(split.fingerprint())) {
       return split;

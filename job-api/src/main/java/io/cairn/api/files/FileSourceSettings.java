@@ -32,8 +32,8 @@ public record FileSourceSettings<T>(
     implements Supplier<Source<T>>, TypedInput<T> {
 
   /**
-   * Carries the job's policy for bad records in the component {@code parser}. A further component
-   * would change the public constructor, which compiled jobs may call.
+   * Wraps the parser in order to store the policy for bad records in the component {@code parser}.
+   * A separate component would change the public constructor, which already compiled jobs may call.
    */
   private record WithPolicy<T>(LineParser<T> parser, BadRecordPolicy policy)
       implements LineParser<T> {
@@ -89,7 +89,8 @@ public record FileSourceSettings<T>(
    */
   @Deprecated(since = "0.4.0")
   public FileSourceSettings<T> onBrokenLine(BrokenLines policy) {
-    // FAIL is also the component's default, so the component alone cannot show that it was chosen.
+    // FAIL is also the default of brokenLines, so an explicit FAIL is stored as a policy to tell it
+    // from the default.
     FileSourceSettings<T> changed =
         new FileSourceSettings<>(file, plainParser(), headerLines, repeat, ratePerSecond, policy);
     return policy == BrokenLines.FAIL ? changed.onBadRecord(BadRecordPolicy.fail()) : changed;
@@ -115,7 +116,9 @@ public record FileSourceSettings<T>(
     return build();
   }
 
-  /** Returns the serializer of the records, if they are plain lines or the parser knows them. */
+  /**
+   * Returns the serializer of the records, if they are plain lines or the parser knows their type.
+   */
   @Override
   public Optional<Serializer<T>> recordSerializer() {
     return reading().recordSerializer();

@@ -20,12 +20,14 @@ import org.jspecify.annotations.Nullable;
 final class FileSplits {
 
   /**
-   * A checkpoint divides the unread input of an instance into this many splits of 41 bytes or more.
+   * A checkpoint divides the unread input of an instance into this many splits. Each split takes at
+   * least 41 bytes in the checkpoint.
    */
   static final int SPLITS = 8;
 
   /**
-   * A split shorter than twice this is not divided, because opening it costs more than reading it.
+   * The minimum size of the pieces into which a split is divided. Opening a smaller piece would
+   * cost more than reading it.
    */
   private static final long LEAST_BYTES = 1 << 10;
 
@@ -100,7 +102,8 @@ final class FileSplits {
   }
 
   /**
-   * Returns how many bytes of a split can be divided. In its last pass only the unread ones can.
+   * Returns how many bytes of a split can be divided. In the last pass, only the unread bytes
+   * count.
    */
   private long divisible(FileSplit split) {
     return split.pass() + 1 < passes ? split.to() - split.from() : split.left();

@@ -12,11 +12,15 @@ import java.security.NoSuchAlgorithmException;
  */
 final class Fingerprint {
   /**
-   * This many bytes at the start identify a text file, if one of its first lines has a timestamp.
+   * How many bytes at the start of a file a fingerprint covers. That is enough to identify a text
+   * file if one of its first lines has a timestamp.
    */
   static final int START_BYTES = 1 << 10;
 
-  /** This many bytes before a position show whether the file is still the same up to there. */
+  /**
+   * How many bytes before a position a fingerprint covers. They show whether the file is unchanged
+   * up to that position.
+   */
   static final int END_BYTES = 1 << 8;
 
   /** Stands for a fingerprint that was never computed. */
@@ -25,7 +29,10 @@ final class Fingerprint {
   /** Stands for a file of which nothing has been read, so any content is acceptable. */
   static final long OF_NOTHING = 1;
 
-  /** {@link #ofContent} covers this many bytes at each end, and so all bytes of a small file. */
+  /**
+   * How many bytes {@link #ofContent} covers at each end of a file. A small file is covered
+   * completely.
+   */
   private static final int CONTENT_END_BYTES = 128 << 10;
 
   private Fingerprint() {}
@@ -52,7 +59,10 @@ final class Fingerprint {
     return ofEnds(file, length, START_BYTES, END_BYTES);
   }
 
-  /** Returns a fingerprint like {@link #upTo}, but of enough bytes to tell two versions apart. */
+  /**
+   * Returns a fingerprint like {@link #upTo}, but over many more bytes, so that it can tell two
+   * versions of a file apart.
+   */
   static long ofContent(BlobInput file, long length) throws IOException {
     return ofEnds(file, length, CONTENT_END_BYTES, CONTENT_END_BYTES);
   }

@@ -33,7 +33,7 @@ final class FormerNames {
   /**
    * Creates the detector.
    *
-   * @param settledNanos how long a file must have been unchanged before it can have been read
+   * @param settledNanos how long a file must stay unchanged before the source reads it
    */
   FormerNames(long settledNanos) {
     this.settledNanos = settledNanos;

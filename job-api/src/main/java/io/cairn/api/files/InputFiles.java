@@ -28,7 +28,10 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
 
   private static final char ANY = '*';
 
-  /** The splits of this many files add a few megabytes to each checkpoint. */
+  /**
+   * The maximum number of files. At this limit, their splits add a few megabytes to each
+   * checkpoint.
+   */
   private static final int MOST_FILES = 50_000;
 
   /** Finds the files that a URI refers to now. */
@@ -95,7 +98,8 @@ record InputFiles(URI given, BlobStore store, String single, List<BlobInfo> file
     try (BlobStore within = context.openBlobStore(directory)) {
       return !within.list("").isEmpty();
     } catch (IOException e) {
-      return false; // The caller reports why the file cannot be opened, which says more.
+      // The caller then reports why the file cannot be opened, which is the more useful error.
+      return false;
     }
   }
 

@@ -6,10 +6,11 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Handles the zero bytes at the start of a truncated log. They appear when the log's writer has not
- * opened it for appending, as when {@code copytruncate} rotates the output of {@code program >
- * app.log}. The writer then continues at its old position and leaves a hole before it. Positions in
- * checkpoints include the hole, but formats see the file without it.
+ * Handles the zero bytes at the start of a truncated log. They appear when the writer did not open
+ * the log in append mode, for example when {@code copytruncate} rotates the output of {@code
+ * program > app.log}. After the truncation, the writer continues at its old offset, which leaves a
+ * hole of zeros before that offset. Positions in checkpoints include the hole, but formats see the
+ * file without it.
  */
 final class LeadingHole {
   private static final int BLOCK_BYTES = 1 << 16;
@@ -21,7 +22,8 @@ final class LeadingHole {
   private LeadingHole() {}
 
   /**
-   * Returns whether a file with these first bytes has a hole. UTF-16 text may begin with one zero.
+   * Returns whether a file with these first bytes has a hole. Two zero bytes are required, because
+   * UTF-16 text may begin with one.
    */
   static boolean begins(byte[] start) {
     return start.length > 1 && start[0] == 0 && start[1] == 0;

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class LineReader implements Closeable {
 
-  /** A longer line is treated as a bad record, because it is hardly text. */
+  /**
+   * The maximum length of a line. A longer line is probably not text, and is treated as a bad
+   * record.
+   */
   static final int MAX_LINE_BYTES = 1 << 20;
 
   private static final int BUFFER_BYTES = 64 << 10;
@@ -103,8 +106,8 @@ final class LineReader implements Closeable {
     if (text.indexOf(REPLACEMENT) < 0) {
       return text;
     }
-    // The replacement character marks invalid UTF-8, unless the file itself contains it. A strict
-    // decoder finds out which.
+    // The replacement character either marks invalid UTF-8 or is really in the file. Decode again
+    // with a strict decoder, which throws if the bytes are invalid.
     return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, from, end)).toString();
   }
 

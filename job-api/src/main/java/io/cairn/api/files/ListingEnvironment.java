@@ -10,7 +10,10 @@ import java.util.function.LongSupplier;
  */
 record ListingEnvironment(LongSupplier nanos, Executor executor) {
 
-  /** Uses the system's clock, and starts a thread for each listing, which is once a second. */
+  /**
+   * Uses the system's clock, and starts a new thread for each listing. That is cheap enough at one
+   * listing a second.
+   */
   static final ListingEnvironment BACKGROUND =
       new ListingEnvironment(
           System::nanoTime,

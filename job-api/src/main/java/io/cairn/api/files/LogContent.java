@@ -19,8 +19,8 @@ final class LogContent implements Closeable {
   private final Optional<Compression> compression;
 
   /**
-   * The file's first bytes. They are read last in a comparison: if they still match, the file was
-   * not truncated during the earlier reads.
+   * The file's first bytes. A comparison reads them last, because a match then also proves that the
+   * file was not truncated during the comparison.
    */
   private byte[] start = new byte[0];
 
@@ -70,7 +70,8 @@ final class LogContent implements Closeable {
   }
 
   /**
-   * Returns the file's length when it was opened. For a compressed file that is the stored length.
+   * Returns the length that the file had when it was opened. For a compressed file, this is the
+   * compressed length.
    */
   long length() {
     return file.length();
@@ -130,7 +131,7 @@ final class LogContent implements Closeable {
       return compressedFingerprint() == known.packed();
     }
     if (known.packed() != Fingerprint.UNKNOWN && known.start() == LeadingHole.START) {
-      return false; // Only zeros could be compared, and they prove nothing.
+      return false; // The known start consists only of zeros, so a match would prove nothing.
     }
     if (!isCompressed() && known.read() != TailedFile.ALL && file.length() < known.read()) {
       return false;

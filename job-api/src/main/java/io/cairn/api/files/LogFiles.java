@@ -31,7 +31,10 @@ final class LogFiles {
   /** A compressed file that has not grown for this long counts as complete. */
   private static final long COMPRESSED_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** Each missing file is searched for once a second, so only this many are remembered for long. */
+  /**
+   * The maximum number of missing files that are remembered for a whole day. The limit exists
+   * because each missing file is searched for once a second.
+   */
   private static final int MOST_MISSING = 32;
 
   private final String name;
@@ -74,7 +77,10 @@ final class LogFiles {
     return readings;
   }
 
-  /** Adds a file from a checkpoint, or one that was mistaken for a separate log. */
+  /**
+   * Adds a file that was restored from a checkpoint, or that was previously mistaken for a separate
+   * log.
+   */
   void add(LogReading reading) {
     reading.set(reading.known().ofLog(name));
     readings.add(reading);
@@ -175,7 +181,10 @@ final class LogFiles {
     }
   }
 
-  /** Searches for a file under the unclaimed names, and returns whether it was found. */
+  /**
+   * Searches for a known file among the listed files that are not matched yet, and returns whether
+   * it was found.
+   */
   private boolean find(LogReading one, Map<String, ForeignFile> free, long now) throws IOException {
     for (ForeignFile file : free.values()) {
       if (is(file.path(), one)) {
@@ -208,10 +217,11 @@ final class LogFiles {
   }
 
   /**
-   * Starts tracking the files that match no known file. Older files come first, so that lines are
-   * read in the order in which they were written.
+   * Starts tracking the listed files that match no known file. Older files come first, so that
+   * lines are read in the order in which they were written.
    *
-   * @return false if some files have to wait for one that may still be being compressed
+   * @return false if it stopped at a file whose compression may still be in progress, so that newer
+   *     files have to wait
    */
   private boolean begin(Map<String, ForeignFile> free, long now, boolean patient)
       throws IOException {
@@ -301,7 +311,8 @@ final class LogFiles {
       return false;
     }
     long waited = waitedNanos(path, content, now);
-    // It may be the content that was just truncated or renamed.
+    // The file may hold the content of the current log, which was just truncated or renamed. If so,
+    // the next listing must compare again.
     unsure |= waited < COMPRESSED_AFTER_NANOS;
     return content.length() >= Fingerprint.START_BYTES || waited < LogReading.CLOSED_AFTER_NANOS;
   }
@@ -317,7 +328,8 @@ final class LogFiles {
   }
 
   /**
-   * Makes the next listing compare all files again, because one was not what the last one showed.
+   * Makes the next listing compare all files again, because a file has changed since the last
+   * listing.
    */
   void lookAgain() {
     seen = Map.of();

@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
  * class.
  *
  * <p>The instance is chosen by the {@linkplain LogNames#family family} of the log's name. So {@code
- * app.log} and {@code app-2026-12-01.log} have the same reader, whichever of them exist.
+ * app.log} and {@code app-2026-12-01.log} always go to the same instance, whether or not both
+ * exist.
  *
- * <p>Releases up to 0.3.0 chose by the whole name, and an instance is restored with only its own
- * positions. So a job that began under that rule keeps it until it runs with a single instance.
- * Under the old rule, every instance remembers the names of all logs, in order to know which log a
- * dated file belongs to.
+ * <p>Releases up to 0.3.0 chose the instance by the whole name. The rule cannot simply be switched,
+ * because each instance is restored with only its own positions. A job that began under the old
+ * rule therefore keeps that rule until the source runs once with parallelism 1. Under the old rule,
+ * every instance remembers the names of all logs, in order to know which log a dated file belongs
+ * to.
  */
 final class LogOwners {
   private static final int FORMAT_LEVEL = 7;
@@ -29,7 +31,10 @@ final class LogOwners {
    */
   private static final String BY_FAMILY = "/";
 
-  /** This many names take a few hundred kilobytes in a checkpoint. */
+  /**
+   * The maximum number of remembered names. At this limit, they take a few hundred kilobytes in a
+   * checkpoint.
+   */
   private static final int MOST_NAMES = 10_000;
 
   private final TaskContext context;

@@ -11,18 +11,22 @@ final class LogReading {
   /** After a rotation, the writer is assumed to switch to the new file within this time. */
   static final long CLOSED_AFTER_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** A file that was only renamed is found again within this time, so a warning waits this long. */
+  /**
+   * How long a file must be missing before a warning is logged. A file that was only renamed is
+   * found again sooner.
+   */
   private static final long WARN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   /**
-   * A listing may miss an existing file, as happens over NFS. A file counts as gone after this
-   * time.
+   * How long a file must be missing before it is forgotten. The delay is needed because a listing
+   * may omit an existing file, as happens over NFS.
    */
   private static final long GONE_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   /**
-   * A file that cannot be confused with a new one is remembered for longer. Its disk may merely be
-   * unmounted while programs write to the mount point.
+   * How long a missing file is remembered if its fingerprint is so distinctive that no new file
+   * could match it. The file's disk may only be unmounted while programs write new logs to the
+   * mount point. If the file were forgotten, it would be read again when the disk returns.
    */
   private static final long DISTINCT_GONE_AFTER_NANOS = TimeUnit.DAYS.toNanos(1);
 
@@ -69,7 +73,10 @@ final class LogReading {
     return known.packed() != Fingerprint.UNKNOWN;
   }
 
-  /** Returns whether only leading zeros are known of the file, which other files may have too. */
+  /**
+   * Returns whether the file's known content consists only of leading zeros. Other files may begin
+   * the same way, so this does not identify it.
+   */
   boolean isIndistinct() {
     return known.read() == 0 && !isCompressed() && known.start() == LeadingHole.START;
   }
@@ -116,10 +123,10 @@ final class LogReading {
   }
 
   /**
-   * Records that a listing lacks the file.
+   * Records that the file is missing from a listing.
    *
-   * @param empty whether the directory has no log at all, like a mount point without its disk. In
-   *     that case the time until the file is forgotten starts again.
+   * @param empty whether the directory has no log at all, as when its disk is not mounted. In that
+   *     case, the timeout for forgetting the file is restarted.
    */
   void notSeen(long now, boolean empty) {
     forgottenFrom = missing && !empty ? forgottenFrom : now;

@@ -47,7 +47,8 @@ final class NewFiles {
   private long lastSince;
 
   /**
-   * Whether this instance owns the last file, and so holds the watermark until the next one comes.
+   * Whether this instance owns the last file. If so, it holds the watermark back until the next
+   * file arrives.
    */
   private boolean ownsLast;
 
@@ -120,7 +121,7 @@ final class NewFiles {
     if (before == null || before.wasMissing || before.length != file.length()) {
       return false;
     }
-    // An older release has found the file, and did not store its time.
+    // The file was found by an older release, which did not store modification times.
     if (before.modifiedMicros == ForeignFile.UNKNOWN_TIME) {
       before.modifiedMicros = file.modifiedMicros();
     }
@@ -176,9 +177,9 @@ final class NewFiles {
   }
 
   /**
-   * Decides whether this instance holds the watermark, which the owner of the last file does. A new
-   * file must exist for a few seconds before its owner takes over. By then that instance has seen
-   * the file and holds the watermark itself.
+   * Decides whether this instance holds the watermark back, which is the duty of the instance that
+   * owns the last file. When a new last file appears, the previous owner keeps that duty for a few
+   * more seconds. By then the new owner has seen the file and holds the watermark back itself.
    */
   private void noteLast(String name, long now) {
     if (!name.equals(last)) {
@@ -193,8 +194,8 @@ final class NewFiles {
   /**
    * Reports to the runtime that there is nothing to read now.
    *
-   * @param proofAgeNanos the age of the listing that shows this, or a negative number if there is
-   *     none. Without a listing the watermark waits.
+   * @param proofAgeNanos the age of the listing that showed no unread files, or a negative number
+   *     if there is no recent listing. Without a recent listing, the watermark waits.
    */
   void pause(long proofAgeNanos) {
     if (proofAgeNanos < 0 || !growing.isEmpty()) {
@@ -206,7 +207,7 @@ final class NewFiles {
     }
   }
 
-  /** Holds the watermark, because there is unread input that cannot be read right now. */
+  /** Holds the watermark back, because there is unread input that cannot be read right now. */
   void hold() {
     inputSplit.pause(true);
   }

@@ -6,10 +6,16 @@ package io.cairn.api.files;
  */
 final class Pace {
 
-  /** After a pause the source catches up, but on no more than this much time. */
+  /**
+   * After a pause, the source emits faster to catch up. It makes up for at most this much lost
+   * time.
+   */
   private static final long CATCH_UP_NANOS = 100_000_000;
 
-  /** Shorter waits cost too much. Catching up afterwards keeps the average rate. */
+  /**
+   * The minimum wait, because shorter waits have too much overhead. The source catches up
+   * afterwards, so the average rate is unaffected.
+   */
   private static final long MIN_WAIT_NANOS = 1_000_000;
 
   private final long nanosPerRecord;
@@ -33,7 +39,7 @@ final class Pace {
     return Math.max(MIN_WAIT_NANOS, due - now);
   }
 
-  /** Records that a record was emitted. */
+  /** Notes that a record was emitted. */
   void emitted(long now) {
     long behind = Math.min(now - due, CATCH_UP_NANOS);
     due = (started ? now - behind : now) + nanosPerRecord;

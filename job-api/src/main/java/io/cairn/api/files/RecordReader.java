@@ -13,8 +13,8 @@ public interface RecordReader<T> extends Closeable {
 
   /**
    * Returns the byte offset at which the next record begins, or the file's length if there is no
-   * next record. Every reader must override this method. The default only serves readers that were
-   * written for an earlier release and override its former name.
+   * next record. Every reader must override this method. The default implementation exists only for
+   * readers from earlier releases, which override the deprecated method instead.
    */
   default long position() {
     return octet();

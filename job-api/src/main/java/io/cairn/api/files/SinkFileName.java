@@ -8,13 +8,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a file that a {@link TransactionalFileSink} writes. It identifies the writer and is
- * never used twice. Its fields are separated by dots, which operator ids cannot contain.
+ * The name of a file that a {@link TransactionalFileSink} writes. The name identifies the writer
+ * and is never used twice. Its fields are separated by dots, which operator ids cannot contain.
  *
  * <p>The second to last field begins with the cluster's id and ends with random digits. Up to
- * release 0.2.0 the whole field was random. The form has stayed the same, because older releases
- * commit these files during an upgrade and after a rollback. So their own files look like those of
- * another cluster, and are not deleted as leftovers.
+ * release 0.2.0 the whole field was random. The syntax has stayed the same, because older releases
+ * must be able to commit these files during an upgrade and after a rollback. As a side effect, a
+ * file from release 0.2.0 or earlier seems to belong to another cluster, so it is not deleted as a
+ * leftover.
  *
  * @param owner the task that wrote the file
  * @param attempt the attempt of the job that wrote the file
@@ -44,7 +45,8 @@ record SinkFileName(Owner owner, long attempt, long sequence, String unique, Str
     }
 
     /**
-     * Returns the first digits of a cluster's id. An id that is no UUID is hashed into one first.
+     * Returns the first digits of a cluster's id. An id that is not a UUID is first hashed into a
+     * UUID.
      */
     private static String digits(String clusterId) {
       String uuid =

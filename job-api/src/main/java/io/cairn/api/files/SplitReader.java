@@ -64,8 +64,8 @@ final class SplitReader<T> implements Closeable {
   }
 
   /**
-   * Classifies an exception from opening or reading a split. Its type alone is not enough, because
-   * formats wrap the errors of stores in their own exceptions.
+   * Classifies an exception from opening or reading a split. The exception's type alone is not
+   * enough, because formats wrap store errors in their own exceptions.
    *
    * @return a {@link StoreAwayException} or an {@link UnreadableFileException}, or the given
    *     exception if the task was interrupted

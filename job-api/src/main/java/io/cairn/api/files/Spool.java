@@ -23,14 +23,14 @@ import org.slf4j.LoggerFactory;
  */
 final class Spool {
   /**
-   * The size of an HDFS block. At this size the sink begins a new file, so the last can be
-   * uploaded.
+   * The size at which the sink begins a new file, so that the finished file can be uploaded. It is
+   * the size of an HDFS block.
    */
   static final long FILE_BYTES = 128L << 20;
 
   /**
-   * The disk space that is kept free for the state of tasks: this much, or a tenth of a smaller
-   * disk.
+   * The disk space that is kept free for the state of tasks. On a small disk, only a tenth of the
+   * disk is kept free.
    */
   private static final long MOST_RESERVED_BYTES = 10L << 30;
 
@@ -48,8 +48,9 @@ final class Spool {
   }
 
   /**
-   * Creates a file. It waits while the disk is nearly full and uploads will free some space. If the
-   * disk is full of other data or cannot be written, the file is written directly to the store.
+   * Creates a file. If the disk is nearly full, this method waits for pending uploads to free some
+   * space. If the disk is full of other data or cannot be written, the file is written directly to
+   * the store.
    */
   BlobOutput create(String name, SpooledOutput.Direct direct) throws IOException {
     Path file = directory.resolve(name);
@@ -124,7 +125,10 @@ final class Spool {
     output.close();
   }
 
-  /** Creates a file in the store. An existing one can only be left over from an earlier try. */
+  /**
+   * Creates a file in the store. If the file exists, it is left over from a failed upload and is
+   * replaced.
+   */
   private static BlobOutput createOrReplace(BlobStore store, String path) throws IOException {
     try {
       return store.create(path);

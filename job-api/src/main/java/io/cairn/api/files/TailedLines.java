@@ -67,7 +67,8 @@ final class TailedLines<T> implements Closeable {
   }
 
   /**
-   * Handles a file that was truncated or renamed since the last listing. The next one sorts it out.
+   * Handles a file that was truncated or renamed since the last listing. Reading pauses until the
+   * next listing has located the file again.
    */
   private static <T> Optional<TailedLines<T>> changed(LogFiles log, LogReading file) {
     file.noteNothingUpTo(Long.MAX_VALUE);

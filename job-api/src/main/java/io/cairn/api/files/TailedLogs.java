@@ -36,7 +36,7 @@ final class TailedLogs {
    */
   private String lastRead = "";
 
-  /** A placeholder split that holds the watermark while it is unknown which logs exist. */
+  /** A placeholder split that holds the watermark back until the source knows which logs exist. */
   private @Nullable InputSplit unknownLogs;
 
   /** Restores the positions from the task's state. */
@@ -121,7 +121,8 @@ final class TailedLogs {
     if (owners.isOwn(parent)) {
       dated.readings().forEach(logOf(parent)::add);
     } else if (logs.size() == 1) {
-      // The split is reused, because an instance without any split would hold the watermark.
+      // Keep the split as a placeholder, because an instance without any split would hold the
+      // watermark back.
       unknownLogs = dated.split();
     }
     if (!owners.isOwn(parent) && !dated.readings().isEmpty()) {

@@ -16,20 +16,21 @@ import org.jspecify.annotations.Nullable;
  * read them or is about to. The hash of a file's name decides which instance takes it. Only the
  * task's thread may use this class.
  *
- * <p>A listing that lacks a file does not prove that the file was deleted, because a mount point
- * without its disk looks like an empty directory. So a missing file is never forgotten because of
- * time alone. It is forgotten only when many other files have been taken as well, which still
- * limits the size of a checkpoint.
+ * <p>A file that is missing from a listing has not necessarily been deleted, because an unmounted
+ * disk looks like an empty directory. So a timeout alone never makes this class forget a missing
+ * file. Many other files must also have been taken in the meantime. This rule still limits the size
+ * of a checkpoint.
  */
 final class TakenFiles {
   /**
-   * A file that is missing for this long was not just overlooked by a listing, as can happen over
-   * NFS.
+   * How long a file must be missing before it counts as gone. The delay is needed because a listing
+   * may omit an existing file, as happens over NFS.
    */
   private static final long GONE_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   /**
-   * A missing file is remembered until this many others are taken. That is about 50 KB of state.
+   * A missing file is remembered until this many other files have been taken. Remembering this many
+   * files takes about 50 KB of state.
    */
   static final int LATER_FILES = 1_000;
 

@@ -26,10 +26,10 @@ final class UnfinishedFiles {
   }
 
   /**
-   * Returns whether a file must not be read under this name.
+   * Returns whether a file must be ignored because its name is hidden or temporary.
    *
-   * @param pattern the job's pattern for file names. If it has a temporary suffix itself, the job
-   *     wants such files.
+   * @param pattern the job's pattern for file names. If the pattern itself ends in a temporary
+   *     suffix, files with such suffixes are read.
    */
   static boolean has(String name, String pattern) {
     return isHidden(name) || (hasTemporarySuffix(name) && !hasTemporarySuffix(pattern));

@@ -23,13 +23,19 @@ final class WholeLines implements BlobInput {
 
   private final LogContent content;
 
-  /** The file offset of the buffer. It lies a little before the lines, for the next fingerprint. */
+  /**
+   * The file offset at which the buffer begins. The buffer includes some bytes before the lines,
+   * because the next fingerprint may need them.
+   */
   private final long from;
 
   private final byte[] buffer;
   private final long end;
 
-  /** Whether the view holds a single line that is too long. Only its end is in memory then. */
+  /**
+   * Whether the view holds a single line that is too long. In that case, only the end of the line
+   * is in memory.
+   */
   private final boolean tooLong;
 
   private WholeLines(LogContent content, long from, byte[] buffer, long end, boolean tooLong) {

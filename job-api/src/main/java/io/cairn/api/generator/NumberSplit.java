@@ -73,7 +73,8 @@ final class NumberSplit {
   }
 
   /**
-   * Divides a single split into several with the same numbers. Several splits are left unchanged.
+   * Divides a single split into several splits that together cover the same numbers. A list of
+   * several splits is returned unchanged.
    */
   static List<NumberSplit> divided(List<NumberSplit> splits) {
     if (splits.size() != 1 || splits.get(0).step > Long.MAX_VALUE / SPLITS) {

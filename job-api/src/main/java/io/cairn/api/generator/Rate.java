@@ -9,10 +9,16 @@ final class Rate {
   /** The highest rate, which is one record per nanosecond. */
   static final double MAX_PER_SECOND = 1e9;
 
-  /** After a pause the source catches up, but on no more than this much time. */
+  /**
+   * After a pause, the source emits faster to catch up. It makes up for at most this much lost
+   * time.
+   */
   private static final long CATCH_UP_NANOS = 100_000_000;
 
-  /** Shorter waits cost too much. Catching up afterwards keeps the average rate. */
+  /**
+   * The minimum wait, because shorter waits have too much overhead. The source catches up
+   * afterwards, so the average rate is unaffected.
+   */
   private static final long MIN_WAIT_NANOS = 1_000_000;
 
   private final double nanosPerRecord;

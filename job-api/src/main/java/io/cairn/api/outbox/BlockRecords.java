@@ -25,7 +25,10 @@ record BlockRecords<R>(List<byte[]> blocks, Serializer<R> form) implements Itera
     return records;
   }
 
-  /** Returns a block with the records of another from one index up to, but excluding, another. */
+  /**
+   * Returns a new block with the records from index {@code from}, inclusive, to index {@code to},
+   * exclusive.
+   */
   static byte[] slice(byte[] block, int from, int to) {
     return Arrays.copyOfRange(block, offsetOf(block, from), offsetOf(block, to));
   }

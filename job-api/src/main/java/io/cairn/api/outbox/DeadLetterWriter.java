@@ -25,7 +25,10 @@ public final class DeadLetterWriter implements Closeable {
   /** The format level from which every agent understands the {@linkplain Mark fine marks}. */
   private static final int FORMAT_LEVEL = 7;
 
-  /** Keeps the series apart from its outbox when both sinks write to the same store. */
+  /**
+   * The suffix that turns an outbox name into the name of its series of dead letters. The names
+   * must differ, because both sinks may write to the same store.
+   */
   private static final String SERIES_SUFFIX = ".refused";
 
   private final TaskContext context;
@@ -42,9 +45,9 @@ public final class DeadLetterWriter implements Closeable {
   }
 
   /**
-   * Returns the writer for a sink's task, or nothing if its refused records do not go to the job's
-   * dead-letter sink. They go there if no policy is set for the sink. A policy that asks for dead
-   * letters means the store's own table or topic, unless the store has none.
+   * Returns the writer for a sink's task, or nothing if the sink's refused records do not go to the
+   * job's dead-letter sink. They go there in two cases: if the sink has no policy, or if its policy
+   * asks for dead letters but its store has no dead-letter table or topic.
    *
    * @param chosen the policy that the job's code has chosen for the sink, if any
    * @param hasOwnDestination whether the sink's store has its own destination for dead letters
@@ -76,7 +79,7 @@ public final class DeadLetterWriter implements Closeable {
   /**
    * Writes dead letters, unless they have been written under the same number before.
    *
-   * @param outbox a name of the refusing sink's output that is never used again
+   * @param outbox a unique name for the output of the sink whose store refused the records
    * @param number a positive number that increases within that output
    * @param refused the refused records as text
    * @param problem describes the first record without its values, for the message of a failure

@@ -13,15 +13,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes staged blocks to the store, in transactions that are short enough not to block the store's
- * other users. One background thread delivers. Any thread may ask for the marks.
+ * other users. One background thread does the writing. Any thread may read the marks.
  */
 final class Delivery<R> {
-  /** This is added to the mark of an outbox to show that no more of its blocks may be delivered. */
+  /**
+   * The flag that seals an outbox. It is added to the mark to show that no more blocks of the
+   * outbox may be delivered.
+   */
   static final long SEALED = 1L << 62;
 
   /**
-   * The target duration of a transaction while more blocks are waiting. Other users of the store
-   * may have to wait for its end, but shorter transactions leave the store idle more often.
+   * The target duration of a transaction while more blocks are waiting. Longer transactions would
+   * make other users of the store wait longer. Shorter ones would leave the store idle more often.
    */
   private static final long GOAL_NANOS = TimeUnit.MILLISECONDS.toNanos(140);
 
@@ -50,7 +53,7 @@ final class Delivery<R> {
   /** The present target size of a transaction. */
   private int bytes = FIRST_BYTES;
 
-  /** The bad records in confirmed transactions that have not completed a block yet. */
+  /** The number of bad records in the confirmed part of a block that is only partly delivered. */
   private long badInOpenBlock;
 
   Delivery(
@@ -66,7 +69,9 @@ final class Delivery<R> {
     this.waiting = waiting;
   }
 
-  /** Records that the store has had this mark or a later one, so a lower one is an error. */
+  /**
+   * Records that the store has already reached this mark. Finding a lower mark later is an error.
+   */
   synchronized void expect(String outbox, long mark) {
     marks.put(outbox, Mark.ofBlocks(Math.max(mark, known(outbox).blocks())));
   }
@@ -123,8 +128,9 @@ final class Delivery<R> {
   /**
    * Returns whether the store has the given blocks of other instances' outboxes.
    *
-   * @param outbox an outbox of this instance, which is taken over to open the connection
-   * @param mayBeFine whether the marks of the others may be {@linkplain Mark#fine fine}
+   * @param outbox an outbox of this instance. It is taken over first, because that opens the
+   *     connection to the store.
+   * @param mayBeFine whether the other outboxes may have {@linkplain Mark#fine fine} marks
    */
   boolean storeHas(String outbox, Map<String, Long> blocksOfOthers, boolean mayBeFine)
       throws Exception {
@@ -137,7 +143,10 @@ final class Delivery<R> {
     }
   }
 
-  /** Checks the fine marks, which pass any comparison with a plain block number. */
+  /**
+   * Repeats the check for outboxes that have fine marks. A fine mark is greater than every plain
+   * block number, so it must be compared with another fine mark.
+   */
   private boolean hasByFineMarks(Map<String, Long> lastBlocks) throws Exception {
     for (Map.Entry<String, Long> last : lastBlocks.entrySet()) {
       long needed = new Mark(last.getValue(), 0, 0, true).encode();
@@ -161,7 +170,10 @@ final class Delivery<R> {
     }
   }
 
-  /** Returns false if the store has refused records. The outbox must then be taken over again. */
+  /**
+   * Delivers blocks, and returns false if the store has refused records. In that case the outbox
+   * must be taken over again.
+   */
   private boolean deliver(String outbox, long last) throws Exception {
     Mark sent = known(outbox);
     for (List<byte[]> next = next(outbox, sent, last);
@@ -184,7 +196,9 @@ final class Delivery<R> {
       sent = transaction.end();
       if (store.keepsMarks()) {
         confirm(outbox, sent);
-      } else if (sent.owed() > 0) { // A dead letter's number vouches for all records before it.
+        // Flush first, because a dead letter's number implies that the store has all earlier
+        // records.
+      } else if (sent.owed() > 0) {
         flush(outbox, sent);
       }
     }
@@ -229,9 +243,10 @@ final class Delivery<R> {
   }
 
   /**
-   * Closes an outbox of an older attempt for good, after its restored blocks are delivered. A
-   * savepoint may hold later blocks of that outbox, which the job has rolled back and produces
-   * again. The seal keeps a job that starts from that savepoint from delivering them a second time.
+   * Seals an outbox of an older attempt after its restored blocks are delivered, so that it accepts
+   * no more blocks. A savepoint may hold later blocks of that outbox. This job has rolled those
+   * blocks back and produces their records again. Without the seal, a job that starts from that
+   * savepoint would deliver the same records a second time.
    */
   void seal(String outbox) throws Exception {
     try {

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes numbered batches to a sink's destination at once, without checkpoints. Writing the same
- * batch again has no effect, even from another process. {@link DeadLetterWriter} uses this to write
- * to the job's dead-letter sink from the task of another sink.
+ * Writes numbered batches to a sink's destination immediately, without waiting for checkpoints.
+ * Writing the same batch again has no effect, even from another process. {@link DeadLetterWriter}
+ * uses this interface to write to the job's dead-letter sink from the task of another sink.
  *
- * <p>Errors and threads are as for an {@link OutboxStore}.
+ * <p>The rules for errors and threads are the same as for an {@link OutboxStore}.
  *
  * @param <T> the record type
  */

@@ -1,18 +1,20 @@
 package io.cairn.api.outbox;
 
 /**
- * How far an outbox has been delivered. The store keeps it as one number, which only increases.
+ * How far an outbox has been delivered. The store keeps the mark as one number, which only
+ * increases.
  *
- * <p>Normally that number is the number of the last delivered block. When a refused record goes to
- * the job's dead-letter sink, a transaction ends in the middle of a block (see {@link Refusals}).
- * From then on the outbox writes <em>fine</em> marks. In a fine mark, bit 61 is set, bits 25 to 60
- * hold {@link #blocks}, bits 8 to 24 hold {@link #records}, and bits 0 to 7 hold {@link #owed}.
- * Seventeen bits are enough, because a block ends at 256 KiB and a record takes at least 4 bytes.
+ * <p>Normally the mark is the number of the last delivered block. When a refused record goes to the
+ * job's dead-letter sink, a transaction ends in the middle of a block (see {@link Refusals}). From
+ * then on the outbox writes <em>fine</em> marks, which can point into a block. In a fine mark, bit
+ * 61 is set, bits 25 to 60 hold {@link #blocks}, bits 8 to 24 hold {@link #records}, and bits 0 to
+ * 7 hold {@link #owed}. The 17 bits for the record count are enough, because a block ends at 256
+ * KiB and a record takes at least 4 bytes.
  *
  * @param blocks the number of the last block that has been delivered completely
- * @param records how many records of the next block have been delivered or refused for good
- * @param owed how many of those records, counted from the last one, were refused and may still lack
- *     their dead letters
+ * @param records how many records of the next block have been delivered or permanently refused
+ * @param owed how many of those records, at their end, were refused and may still need to be
+ *     written as dead letters
  * @param fine whether the mark is stored as a fine mark
  */
 record Mark(long blocks, int records, int owed, boolean fine) {

@@ -27,24 +27,26 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sink that writes records exactly once to a store with transactions. It keeps no transaction
- * open for longer than it takes to write it. To write such a sink for a new store, implement {@link
+ * A sink that writes records exactly once to a store with transactions. A transaction stays open
+ * only while its records are being written. To write such a sink for a new store, implement {@link
  * OutboxStore}.
  *
  * <p>The sink stages records in the task's state, grouped into blocks, so they are part of each
  * checkpoint. When a checkpoint is complete, a background thread writes its blocks to the store in
  * short transactions. Each transaction also writes a <em>mark</em>, which is the number of its last
  * block. After a failure, the checkpoint contains all blocks that the store may lack, and the mark
- * says which of them the store has. So no transaction times out or blocks readers while checkpoints
- * are delayed, and the task and its checkpoints continue while the store is unavailable.
+ * says which of them the store has. As a result, a delayed checkpoint cannot make a transaction
+ * time out or block readers. The task and its checkpoints also continue while the store is
+ * unavailable.
  *
  * <p>An <em>outbox</em> is the output of one attempt of one instance. Its name is never used again.
  * A task that restores a checkpoint first delivers the rest of each older outbox, under that
  * outbox's name. So the output of an older attempt arrives before that of a newer one.
  *
- * <p>A record that the store refuses is already in a checkpoint, so new code cannot correct it. It
- * goes to the job's {@linkplain io.cairn.api.JobBuilder#deadLetters dead-letter sink}, or fails the
- * task if the job has none. A {@link io.cairn.api.BadRecordPolicy} chooses something else.
+ * <p>A record that the store refuses is already in a checkpoint, so deploying new code cannot
+ * correct it. The record goes to the job's {@linkplain io.cairn.api.JobBuilder#deadLetters
+ * dead-letter sink}, or fails the task if the job has none. A {@link io.cairn.api.BadRecordPolicy}
+ * overrides this default.
  *
  * @param <T> the record type
  * @param <R> the type in which a record is staged
@@ -57,8 +59,8 @@ public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Pro
   private static final String ORDER = "outbox-order";
 
   /**
-   * Stands for a mark that is not known yet. It keeps the list of marks from being empty, so an
-   * empty list means that the state was dropped.
+   * The placeholder for a mark that is not known yet. With it, the stored list of marks is never
+   * empty, so an empty list can only mean that the state was dropped.
    */
   private static final long NO_MARK = -1;
 
@@ -88,8 +90,9 @@ public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Pro
   private static final int BLOCK_BYTES = 256 << 10;
 
   /**
-   * When this many blocks (4 GiB) of complete checkpoints wait for the store, the task waits too.
-   * Blocks of incomplete checkpoints do not count, because those checkpoints need the task.
+   * The task blocks when this many blocks (4 GiB) from complete checkpoints are waiting for the
+   * store. Blocks from incomplete checkpoints do not count, because a blocked task could not
+   * complete those checkpoints.
    */
   private static final long MOST_WAITING = 16_384;
 
@@ -371,8 +374,8 @@ public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Pro
     Opened open = opened();
     long waiting = newest > open.removed().getOrDefault(open.name(), 0L) ? newest : 0;
     open.order().set(open.succession().entries(waiting));
-    // An instance without output also asks for a commit while it waits for other instances. That
-    // makes it read their marks before somebody deletes them.
+    // While an instance waits for other instances, it asks for a commit even if it has no output.
+    // The commit reads their marks, which an administrator may delete later.
     if (newest == prepared && !open.succession().waitsForOthers()) {
       return Optional.empty();
     }
@@ -383,7 +386,7 @@ public final class Outbox<T, R> implements SpoolingSink<T>, IdempotentWriter.Pro
   /** Removes the delivered blocks from the state, and stores the marks in their place. */
   private void removeDelivered() {
     Opened open = opened();
-    // Read before the marks, so that the marks of these outboxes are final.
+    // Copy the finished outboxes before reading the marks, so that their marks are final.
     Set<String> done = Set.copyOf(finished);
     Map<String, Long> marks = open.delivery().marks();
     marks.forEach(

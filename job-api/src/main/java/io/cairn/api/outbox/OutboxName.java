@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
  * Release 0.3.0 wrote them without the random suffix.
  *
  * <p>The numbers alone can repeat, for example in two runs of a test, or after the disks of the
- * coordinators were restored from a backup. Without the suffix, an outbox could find the mark of
- * another one and would skip that many blocks.
+ * coordinators were restored from a backup. Without the suffix, a new outbox could find the mark of
+ * an old outbox with the same name. It would then skip its own blocks up to that mark.
  */
 final class OutboxName {
   private static final int RANDOM_DIGITS = 8;
@@ -30,7 +30,10 @@ final class OutboxName {
     return outbox.startsWith(prefix(context));
   }
 
-  /** Returns whether the outbox belongs to this job, and to an instance that this one succeeds. */
+  /**
+   * Returns whether the outbox belongs to this job, and to an older instance for which this
+   * instance is {@linkplain TaskContext#standsFor responsible}.
+   */
   static boolean isOfPredecessor(String outbox, TaskContext context) {
     if (!isOfJob(outbox, context)) {
       return false;

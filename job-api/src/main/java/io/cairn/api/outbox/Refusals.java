@@ -20,25 +20,26 @@ import org.jspecify.annotations.Nullable;
  * transaction without them, as far as the policy for bad records allows. Only the delivering thread
  * may use this class, except for {@link #inARow}.
  *
- * <p>If refused records are skipped, or go to the store's own table or topic, that happens in the
- * transaction that moves the mark past their block. So nothing here needs to survive a failure.
+ * <p>Refused records may be skipped, or go to the store's own dead-letter table or topic. Either
+ * happens in the same transaction that moves the mark past their block, so nothing in this class
+ * needs to survive a failure.
  *
- * <p>The job's dead-letter sink cannot join that transaction. Writing the dead letters first would
- * be wrong, because the store may refuse other records after a crash than it did before. Instead,
- * the store's {@link Mark} records the decision:
+ * <p>The job's dead-letter sink cannot take part in that transaction. Writing the dead letters
+ * first would be wrong, because after a crash the store may accept a record that it refused before.
+ * Instead, the store's {@link Mark} records the decision:
  *
  * <ol>
- *   <li>One transaction writes the good records up to the first refused one. Its mark points behind
- *       that record, and says that a dead letter is owed for it. The record is never offered to the
- *       store again. Consecutive refused records share one such transaction.
- *   <li>The dead letter is written under the number of that mark. This step can be repeated without
- *       effect (see {@link DeadLetterWriter}).
- *   <li>Only then does the next transaction move the mark on.
+ *   <li>One transaction writes the good records up to the first refused one. Its mark points just
+ *       past that record, and says that a dead letter is <em>owed</em> for it. The record is never
+ *       offered to the store again. Consecutive refused records share one such transaction.
+ *   <li>The dead letter is written under the number of that mark. This step is idempotent (see
+ *       {@link DeadLetterWriter}).
+ *   <li>Only then does the next transaction advance the mark.
  * </ol>
  *
- * <p>Any attempt that finds a mark with owed letters continues at step 2. So each record ends up
- * either in the store or in the dead-letter sink, exactly once, and no later checkpoint is needed.
- * A crash between steps 1 and 2 loses only the store's error message.
+ * <p>Any attempt that finds a mark with owed dead letters continues at step 2. So each record ends
+ * up either in the store or in the dead-letter sink, exactly once, and no later checkpoint is
+ * needed. A crash between steps 1 and 2 loses only the store's error message.
  */
 final class Refusals<R> {
   /** Limits the error message that is kept for each refused record. */
@@ -142,8 +143,9 @@ final class Refusals<R> {
   }
 
   /**
-   * Plans the transaction for consecutive blocks. It ends before a block with a record that the
-   * policy does not accept, so that all earlier blocks are delivered before the task fails.
+   * Plans the transaction for consecutive blocks. If a block has a bad record that would fail the
+   * task, the transaction ends before that block. All earlier blocks are therefore delivered before
+   * the task fails.
    *
    * @param from the mark from which delivery continues
    * @throws IllegalStateException if the first block has such a record
@@ -177,7 +179,10 @@ final class Refusals<R> {
     return refusals.isEmpty() ? null : refusals;
   }
 
-  /** Plans a transaction that skips the refused records or writes them as the store's letters. */
+  /**
+   * Plans a transaction that skips the refused records, or writes them to the store's own
+   * dead-letter table or topic.
+   */
   private Transaction<R> withoutRefused(String outbox, Mark from, List<byte[]> open) {
     List<R> records = new ArrayList<>();
     List<RefusedRecord<R>> letters = new ArrayList<>();
@@ -216,7 +221,8 @@ final class Refusals<R> {
     int index = first.getKey();
     long before = index > from.records() ? 0 : inARow;
     policy.check(position(from.nextBlock(), index), first.getValue().reason(), before + 1);
-    // While the dead-letter sink is unavailable, the refusal is not made final.
+    // Connect first, so that the refusal does not become final while the dead-letter sink is
+    // unavailable.
     jobSink.orElseThrow().connect(outbox, problem(from.nextBlock(), index, here));
     int owed = 1;
     while (owed < Mark.MAX_OWED

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides the order in which outboxes are delivered. Those of older attempts come first, so that
- * the records of a key stay in order and an old value does not overwrite a new one. After a
+ * Decides the order in which outboxes are delivered. The outboxes of older attempts come first, so
+ * that the records of a key stay in order and an old value does not overwrite a new one. After a
  * rescale, the older records of a key may be held by another instance. This class is thread-safe.
  *
- * <p>The names of outboxes do not show their order, because a savepoint passes from one job to
- * another. So each attempt takes a generation number that is greater than all those in the
- * checkpoint that it restores.
+ * <p>The names of outboxes do not show their order, because a savepoint can carry outboxes from one
+ * job to another. Instead, each attempt takes a generation number that is greater than all
+ * generations in the restored checkpoint.
  */
 final class Succession {
   /**

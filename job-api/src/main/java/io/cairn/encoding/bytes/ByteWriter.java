@@ -28,7 +28,10 @@ public final class ByteWriter implements DataOutput {
 
   private static final int FIRST_BYTES = 256;
 
-  /** {@link #clear} drops an array that a huge value has made larger than this. */
+  /**
+   * The maximum size of the array that {@link #clear} keeps for reuse. This frees the memory after
+   * a huge value.
+   */
   private static final int KEPT_BYTES = 64 * 1024;
 
   private byte[] bytes = new byte[FIRST_BYTES];

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 
 /**
  * Detects data that a newer release has written, and builds the error message for it. Such data
- * must not be reported as damaged, because the remedy differs: it needs the newer release, not
- * another copy. This class is thread-safe.
+ * must not be reported as damaged, because the remedy is different: the user must run the newer
+ * release, not restore another copy of the data. This class is thread-safe.
  */
 @Internal
 public final class NewerFormat {
@@ -23,8 +23,8 @@ public final class NewerFormat {
    *
    * @param magic the newest magic that this release knows, such as {@code CRNVOTE1}
    * @param file the whole file or its first bytes
-   * @return the end of an error message that begins with the file's name, or nothing if the file is
-   *     not a newer version of the same format
+   * @return an error message to append to the file's name, or nothing if the file is not a newer
+   *     version of the same format
    */
   public static Optional<String> of(String magic, byte[] file) {
     int length = Math.min(magic.length(), file.length);

@@ -1,7 +1,8 @@
 /**
- * Tells a file of a newer release from a damaged file. This package knows that each binary file of
- * Cairn begins with a magic that ends in its version. It knows nothing about the content of any
- * file. Begin reading at {@link io.cairn.encoding.format.NewerFormat}.
+ * Distinguishes a file that a newer release has written from a damaged file. This package relies on
+ * each of Cairn's binary files beginning with a magic string that ends in the format version. It
+ * knows nothing else about the content of any file. Begin reading at {@link
+ * io.cairn.encoding.format.NewerFormat}.
  */
 @Internal
 @NullMarked

@@ -71,8 +71,8 @@ final class ProtobufEvolution {
   }
 
   /**
-   * Returns whether a field now shares a oneof with a field that could be set at the same time in
-   * old values. One of the two would be lost.
+   * Returns whether a field now shares a oneof with another field, although old values may have
+   * both fields set. Reading such a value would lose one of the two.
    */
   private static boolean joinsOthers(
       int number, Field was, SortedMap<Integer, Field> before, SortedMap<Integer, Field> after) {

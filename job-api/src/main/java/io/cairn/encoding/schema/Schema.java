@@ -91,7 +91,10 @@ public sealed interface Schema {
   /** A component of a record. */
   record Component(String name, Schema type) {
 
-    /** Returns whether older values that lack this component can be read. It is then empty. */
+    /**
+     * Returns whether older values that lack this component can be read. The component is then read
+     * as an empty {@code Optional}.
+     */
     boolean isOptional() {
       return type instanceof Plain plain
           && plain.word().equals("optional")

@@ -14,9 +14,9 @@ import java.time.ZonedDateTime;
 import java.util.List;
 
 /**
- * The binary formats of the date and time classes of {@code java.time}. A value is written as those
- * of these fields that its class has: the day since 1970, the nanosecond of the day, the offset in
- * seconds, and the id of the zone.
+ * The binary formats of the date and time classes of {@code java.time}. A value is written as up to
+ * four fields: the day since 1970, the nanosecond of the day, the offset in seconds, and the zone
+ * id. Each class writes only the fields that it has.
  */
 final class CalendarForms {
 

@@ -13,13 +13,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The format of a Java record: the number of its components in one byte, then the components in
- * their order. A value with fewer components was written before the last ones were added.
+ * their order. A stored value may have fewer components than the class, if it was written before
+ * the last components were added.
  *
- * <p>A record with a null component begins with the byte 255 instead. Then come the number of its
- * components, one bit for each that is set if it is null, and the components that are not null.
+ * <p>A record with a null component begins with the byte 255 instead. That byte is followed by the
+ * number of components, a bitmap of the null components, and the components that are not null.
  */
 final class RecordForm extends ValueForm {
-  /** No record has this many components, because a constructor has at most 254 parameters. */
+  /**
+   * The marker of a record with nulls. It cannot be mistaken for a number of components, because a
+   * constructor has at most 254 parameters.
+   */
   private static final int WITH_NULLS = 255;
 
   private final List<RecordComponentForm> components;
@@ -105,7 +109,10 @@ final class RecordForm extends ValueForm {
     }
   }
 
-  /** Reads a record that has null components, or that was written when its class had fewer. */
+  /**
+   * Reads a record that has null components, or that was written when its class had fewer
+   * components.
+   */
   private @Nullable Object[] readOneByOne(DataInput in, int first) throws IOException {
     int stored = first == WITH_NULLS ? in.readUnsignedByte() : first;
     int size = components.size();

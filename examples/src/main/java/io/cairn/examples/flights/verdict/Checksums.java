@@ -1,10 +1,10 @@
 package io.cairn.examples.flights.verdict;
 
 /**
- * Checksums of the {@code update} lines of one key, which do not depend on the order of the lines.
- * Each checksum is a sum of one hash for each line. Correct lines give checksums that can be
- * computed from the input. Wrong lines give the same checksums with a probability of about 1 in
- * 2^64. This class is not thread-safe.
+ * Checksums of the {@code update} lines of one key. Each checksum is the sum of one hash per line,
+ * so it does not depend on the order of the lines. The expected checksums can be computed from the
+ * input. Wrong lines produce the expected checksums only with a probability of about 1 in 2^64.
+ * This class is not thread-safe.
  */
 final class Checksums {
   private static final int LATE_ABOVE_MINUTES = 15;

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 
 /**
  * Compares the lines of one key with the expected ones. It first checks that each sequence number
- * from 1 to n appears once. It then checks each running total against the previous one. If all that
- * is right, it compares the delays with those of the input.
+ * from 1 to n appears once. It then checks each running total against the previous one. If both
+ * checks pass, it compares the delays with those of the input.
  */
 final class KeyCheck {
 

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
  *
  * <p>For each key, four things are checked. Each sequence number from 1 to n appears once. Each
  * running total and late count follows from the previous one. The delays are exactly those of the
- * input. There is one final line, with the expected values. Only the order of a key's flights is
- * free, because several source tasks read at once.
+ * input. There is one final line, with the expected values. Only the order of a key's flights may
+ * vary, because several source tasks read at once.
  *
  * @param exact whether there is no difference at all
  * @param updates the number of committed update lines
@@ -34,7 +34,7 @@ public record OutputVerdict(
     Map<Kind, Long> counts,
     List<Difference> first) {
 
-  /** The greatest number of differences that a verdict lists. */
+  /** The maximum number of differences that a verdict lists. */
   public static final int DIFFERENCES_KEPT = 10;
 
   private static final long LINES_AT_ONCE = 2_000_000;
